@@ -248,14 +248,6 @@ QString lookUpAskingRequest(Session &session, const QString &text)
     return lookUpId(session, requestRoutes, text);
 }
 
-std::optional<QJsonObject> requestIfVisible(Session &session, const QString &id)
-{
-    auto answer = session.tryGet(onePath(requestRoutes, id));
-    if (!answer && answer.error().status == 404)
-        return std::nullopt;
-    return session.orStop(std::move(answer)).value.toObject();
-}
-
 QJsonObject withProjectId(Session &session, QJsonObject rules)
 {
     const QString idMember = u"project_id"_s;

@@ -113,8 +113,6 @@ inline const ObjectRoutes jobRoutes{
 [[nodiscard]] QString lookUpRequest(Session &session, const QString &text);
 /// Also finds a request that asks the caller for a value, which they may not be allowed to see.
 [[nodiscard]] QString lookUpAskingRequest(Session &session, const QString &text);
-/// Returns nothing if there is no such request, or the caller may not see it.
-[[nodiscard]] std::optional<QJsonObject> requestIfVisible(Session &session, const QString &id);
 
 /// Returns the rules of a policy or a grant with the project's id in `project_id`. Users may also
 /// write the project's name there, or use the key `project`. Ends the command if the server is too

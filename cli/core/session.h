@@ -6,6 +6,7 @@
 #include "cli/terminal/stop.h"
 #include "shared/client/await.h"
 #include "shared/client/backoff.h"
+#include "shared/client/request_api.h"
 #include "shared/client/typed_answer.h"
 
 #include <type_traits>
@@ -69,6 +70,8 @@ public:
     [[nodiscard]] client::PeopleApi &api() { return m_api; }
 
     [[nodiscard]] const client::PeopleApi &api() const { return m_api; }
+
+    [[nodiscard]] const client::RequestApi &requests() const { return m_requests; }
 
     /// For answers that are read as they arrive.
     [[nodiscard]] client::HttpClient &http() { return m_http; }
@@ -149,6 +152,18 @@ public:
             }));
     }
 
+    /// Calls an idempotent method of a typed client, with the retries of waitWithRetry.
+    template <typename Answered, typename... Given>
+    [[nodiscard]] client::ApiResult<Answered>
+    tryCall(const client::Method<Answered, Given...> &method,
+            const std::type_identity_t<Given> &...given) const
+    {
+        return waitWithRetry<Answered>(
+            [&](QObject *context, client::PeopleCallback<Answered> callback) {
+                method(given..., context, std::move(callback));
+            });
+    }
+
     /// Send a call, or end the command if it fails. A GET, and a call with an Idempotency-Key, is
     /// retried.
     [[nodiscard]] client::JsonResponse get(const QString &path, const client::Query &query = {})
@@ -187,6 +202,7 @@ private:
     SessionSettings m_settings;
     client::HttpClient m_http;
     client::PeopleApi m_api;
+    client::RequestApi m_requests{m_api};
     TokenStore m_tokens;
     /// The token of SB_TOKEN_FILE. It may be a pipe, which can be read once.
     core::SecretBytes m_fileToken;

@@ -6,7 +6,6 @@
 #include "cli/requests/request_steps.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/client/request_api.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
@@ -43,7 +42,7 @@ int listComments(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
-    if (session.form() == OutputForm::Json || !terminalWidth())
+    if (isForPrograms(session))
         return session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
                                 commentColumns());
     if (!sayComments(session, id))
@@ -99,8 +98,7 @@ int redact(Session &session, const Invocation &given)
 
 bool sayComments(Session &session, const QString &requestId)
 {
-    const auto comments =
-        session.call(client::RequestApi(session.api()).comments, QUuid(requestId));
+    const auto comments = session.call(session.requests().comments, QUuid(requestId));
     for (const api::Comment &comment : comments.items) {
         print(harmless(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
                                         localTime(comment.createdAt))));

@@ -8,13 +8,10 @@
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/alike_requests.h"
-#include "shared/client/request_api.h"
+#include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/request_warning.h"
 
 #include <algorithm>
-
-#include <QJsonArray>
 
 namespace sb::cli {
 
@@ -31,9 +28,7 @@ const QString withoutQuestion = u"--yes"_s;
 /// Only the answer with a single request has its warnings.
 AccessRequest readWhole(Session &session, const QUuid &id)
 {
-    return session.orStop(session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
-        client::RequestApi(session.api()).get(id, context, done);
-    }));
+    return session.orStop(session.tryCall(session.requests().get, id));
 }
 
 RequestSet namedRequests(Session &session, const Invocation &given)
@@ -52,10 +47,9 @@ RequestSet namedRequests(Session &session, const Invocation &given)
 
 RequestSet requestsLike(Session &session, const AccessRequest &chosen)
 {
-    const client::RequestApi requests(session.api());
     const auto waiting = session.call(
-        requests.list, {.requesterId = core::toText(chosen.requesterId), .mayDecide = true},
-        {.limit = 1000});
+        session.requests().list,
+        {.requesterId = core::toText(chosen.requesterId), .mayDecide = true}, {.limit = 1000});
     RequestSet alike = api::alikeRequests(chosen, waiting.items);
     for (AccessRequest &request : alike)
         request = readWhole(session, request.id);
@@ -74,30 +68,30 @@ RequestSet votable(const RequestSet &named, RequestSeries &series)
         else
             series.leaveOut(core::toText(request.id), request.effectiveRef,
                             request.isPending() ? api::whyNotTogether(request, request)
-                                                : stateText(request.source));
+                                                : stateText(request));
     }
     for (const AccessRequest &request : waiting) {
         if (const QString why = api::whyNotTogether(waiting.front(), request); !why.isEmpty())
-            stop(u"Request %1\n%2 Nothing was decided."_s.arg(requestTitle(request.source), why));
+            stop(u"Request %1\n%2 Nothing was decided."_s.arg(requestTitle(request), why));
     }
     return waiting.empty() ? waiting : api::alikeRequests(waiting.front(), waiting);
 }
 
-QStringList confirmationLines(Session &session, const RequestSet &requests)
+QStringList confirmationLines(Session &session, const RequestSet &requests, bool isApproval)
 {
     const AccessRequest &first = requests.front();
     const QString project =
         ObjectNames(session).nameOf(u"project"_s, core::toText(first.projectId.value_or(QUuid())));
-    QStringList lines{harmless(u"Requests of %1 for %2/%3:"_s.arg(
-        requestForPeople(first.source)[u"requester_text"].toString(), project,
-        first.environment.value_or(QString())))};
+    QStringList lines{harmless(
+        u"Requests of %1 for %2/%3:"_s.arg(requestForPeople(first)[u"requester_text"].toString(),
+                                           project, first.environment.value_or(QString())))};
     for (const AccessRequest &request : requests) {
-        const QJsonObject told = requestForPeople(request.source);
+        const QJsonObject told = requestForPeople(request);
         const auto add = [&](const QString &title, const QString &text) {
             if (!text.isEmpty())
                 lines.append(u"  %1 %2"_s.arg(title + u':', -14).arg(harmless(text)));
         };
-        lines << QString() << requestTitle(request.source);
+        lines << QString() << requestTitle(request);
         QStringList store{request.targetProviderType, request.clusterName.value_or(QString()),
                           request.kvMount.value_or(QString())};
         store.removeAll(QString());
@@ -112,10 +106,12 @@ QStringList confirmationLines(Session &session, const RequestSet &requests)
             add(u"value"_s, line);
         add(u"reason"_s, request.justification);
         add(u"history"_s, told[u"history_text"].toString());
-        add(u"state"_s, stateText(request.source));
-        for (const QString &code : request.warnings)
-            add(u"warning"_s,
-                model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
+        if (isApproval && !request.approvalEffect.isEmpty())
+            add(u"your vote"_s, api::withLocalTimes(request.approvalEffect));
+        else
+            add(u"state"_s, stateText(request));
+        for (const QString &warning : api::warningLines(request))
+            add(u"warning"_s, warning);
     }
     return lines << QString() << api::totalText(requests);
 }
@@ -124,7 +120,7 @@ void confirmVotes(Session &session, const Invocation &given, const RequestSet &r
                   bool isApproval)
 {
     const bool asks = !given.has(withoutQuestion) && canAsk();
-    for (const QString &line : confirmationLines(session, requests))
+    for (const QString &line : confirmationLines(session, requests, isApproval))
         (asks ? print : printError)(line);
     if (given.has(withoutQuestion))
         return;
@@ -143,7 +139,7 @@ void confirmVotes(Session &session, const Invocation &given, const RequestSet &r
 client::ApiResult<AccessRequest> sendVote(Session &session, const AccessRequest &request,
                                           bool isApproval, const QString &text)
 {
-    const client::RequestApi requests(session.api());
+    const client::RequestApi &requests = session.requests();
     const QString key = client::makeIdempotencyKey();
     return session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
         // With the count, nobody gives the last approval without knowing it.
@@ -162,16 +158,16 @@ Option withoutQuestionOption()
     return {withoutQuestion, {}, u"Do not ask for a confirmation"_s};
 }
 
-void confirmOverwrite(const Invocation &given, const QJsonValue &request)
+void confirmOverwrite(const Invocation &given, const AccessRequest &request)
 {
+    const QStringList warnings = api::warningLines(request);
     QStringList texts;
     for (const QString &code : {u"changed_since"_s, u"newer_change"_s}) {
-        if (request[u"warnings"].toArray().contains(code))
-            texts.append(u"Warning: "_s + model::warningText(code));
+        if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
+            texts.append(u"Warning: "_s + harmless(warnings[at]));
     }
     // If the caller cannot approve, the server says why.
-    if (texts.isEmpty() ||
-        !(request[u"may_decide"].toBool() || request[u"may_use_emergency"].toBool()))
+    if (texts.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
         return;
     const bool asks = !given.has(withoutQuestion) && canAsk();
     (asks ? print : printError)(u"Request %1\n%2"_s.arg(requestTitle(request), texts.join(u'\n')));

@@ -11,7 +11,7 @@ namespace sb::cli {
 
 /// Warns before an approval that overwrites newer values. At a terminal, also asks, and ends the
 /// command unless the answer is yes.
-void confirmOverwrite(const Invocation &given, const QJsonValue &request);
+void confirmOverwrite(const Invocation &given, const api::AccessRequest &request);
 
 /// Returns the command with a repeatable argument, and with the options and the help for that.
 [[nodiscard]] Command forSeveralRequests(Command command);

@@ -2,8 +2,6 @@
 
 #include "cli/core/value_text.h"
 #include "cli/requests/request_view.h"
-#include "shared/client/request_api.h"
-#include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
 
 #include <QElapsedTimer>
@@ -15,28 +13,24 @@ using namespace std::chrono_literals;
 
 QString lookAgain(Session &session, const QString &requestId, const QString &key)
 {
-    const auto fetch = [&](const QString &id) {
-        return session.get(contract::pathOf(contract::routes::request, {id})).value;
+    const auto fetch = [&](const QUuid &id) {
+        return session.orStop(session.tryCall(session.requests().get, id));
     };
     // The server says why if the caller has lost the permission.
-    const QJsonValue named = fetch(requestId);
-    if (!named[u"access_is_running"].toBool() || named[u"status"] == "approved"_L1)
+    const api::AccessRequest named = fetch(QUuid(requestId));
+    if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)
         return {};
-    const QString once = client::makeIdempotencyKey();
-    const auto look = session.orStop(
-        session.waitWithRetry<api::AccessRequest>([&](QObject *context, auto callback) {
-            client::RequestApi(session.api())
-                .revealAgain(QUuid(requestId), key.isEmpty() ? QStringList() : QStringList{key},
-                             once, context, callback);
-        }));
+    const auto look = session.orStop(session.tryCall(
+        session.requests().revealAgain, named.id, key.isEmpty() ? QStringList() : QStringList{key},
+        client::makeIdempotencyKey()));
     QString id = core::toText(look.id);
     QElapsedTimer waited;
     waited.start();
     for (bool isTold = false;; (void)client::pauseFor(isTold ? 700ms : 100ms, {})) {
-        const QJsonValue now = fetch(id);
-        if (now[u"status"] == "executed"_L1)
+        const api::AccessRequest now = fetch(look.id);
+        if (now.status == api::RequestStatus::Executed)
             return id;
-        if (now[u"status"] != "approved"_L1)
+        if (now.status != api::RequestStatus::Approved)
             stop(stateText(now), exit_codes::refused);
         if (waited.hasExpired(60'000))
             stop(u"No agent has read the values yet. Try later: sbctl reveal "_s + shortenedId(id),

@@ -1,6 +1,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
 #include "cli/core/object_commands.h"
+#include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
 #include "cli/requests/comment_commands.h"
 #include "cli/requests/decide_several.h"
@@ -12,6 +13,10 @@
 #include "shared/client/backoff.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <utility>
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -26,13 +31,11 @@ namespace {
 
 const QString requestWord = u"request"_s;
 
-/// Returns the path for the request that the command names. Without a name, it is the caller's own
-/// newest request.
-QString requestPath(Session &session, const Invocation &given, const char *route)
+/// Returns the request that the command names, or else the caller's own newest one.
+QUuid namedRequestId(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    const auto id = lookUpRequest(session, given.argument(requestWord));
-    return contract::pathOf(route, {id});
+    return QUuid(lookUpRequest(session, given.argument(requestWord)));
 }
 
 int listRequests(Session &session, const Invocation &given)
@@ -59,41 +62,44 @@ int listRequests(Session &session, const Invocation &given)
     // The inbox of a server without emergencies is complete without reviews.
     if (isInbox && !page && client::isMissingFeature(page.error()))
         page = session.tryGet(path, pageQuery(given, filters));
-    return showPage(session, session.orStop(std::move(page)),
-                    isInbox ? inboxColumns() : requestListColumns(), requestForPeople);
+    return showPage(
+        session, session.orStop(std::move(page)), isInbox ? inboxColumns() : requestListColumns(),
+        [](const QJsonObject &row) { return requestForPeople(parsed<api::AccessRequest>(row)); });
+}
+
+/// The server looks for enough approvers only when it explains a request.
+void useWarningsOf(const api::Explanation &explanation, api::AccessRequest &request)
+{
+    QStringList texts;
+    for (const QString &code : explanation.warnings) {
+        QString own = model::warningText(code, request.quorum.value_or(api::Quorum()).warning);
+        // In these texts, a single brace begins a placeholder.
+        texts.append(
+            request.warningTexts.value(request.warnings.indexOf(code), own.replace(u'{', "{{"_L1)));
+    }
+    request.warnings = explanation.warnings;
+    request.warningTexts = texts;
+    request.source[u"warnings"] = QJsonArray::fromStringList(request.warnings);
+    if (request.source.contains(u"warning_texts"))
+        request.source[u"warning_texts"] = QJsonArray::fromStringList(texts);
 }
 
 int showOneRequest(Session &session, const Invocation &given)
 {
-    const auto path = requestPath(session, given, routes::request);
-    const auto request = session.get(path);
-    QJsonObject told = request.value.toObject();
-    if (told.value("status"_L1).toString() == "pending"_L1) {
-        // The server looks for enough approvers only when it explains a request.
-        const auto explanation = session.tryGet(
-            contract::pathOf(routes::requestExplain, {told.value("id"_L1).toString()}));
+    const QUuid id = namedRequestId(session, given);
+    api::AccessRequest request = session.orStop(session.tryCall(session.requests().get, id));
+    if (request.isPending()) {
         // Without an explanation, the request still has its own warnings.
-        if (explanation)
-            told.insert(u"warnings"_s, explanation->value[u"warnings"]);
+        if (const auto explanation = session.tryCall(session.requests().explain, id))
+            useWarningsOf(*explanation, request);
     }
-    const int shown = showRequest(session, told);
-    if (session.form() != OutputForm::Json && terminalWidth() &&
-        told.value("comment_count"_L1).toInt() > 0) {
+    const int shown = showRequest(session, request);
+    if (!isForPrograms(session) && request.commentCount > 0) {
         print({});
-        sayComments(session, told.value("id"_L1).toString());
+        sayComments(session, core::toText(id));
     }
-    const QJsonArray approvals = withVoters(told.value("approvals"_L1).toArray());
-    if (session.form() == OutputForm::Json || approvals.isEmpty())
-        return shown;
-    if (terminalWidth())
-        print({});
-    return session.showList(approvals,
-                            {{u"VOTE"_s, u"decision"_s, Shown::InPipes},
-                             {u"VOTE"_s, u"decision_text|decision"_s, Shown::AtTerminal},
-                             {u"BY"_s, u"approver_id"_s, Shown::InPipes},
-                             {u"BY"_s, u"approver_text|approver_id"_s, Shown::AtTerminal},
-                             {u"AT"_s, u"created_at"_s},
-                             {u"COMMENT"_s, u"comment"_s}});
+    showVotes(session, request);
+    return shown;
 }
 
 Command voting(api::Decision decision, const RequestStep &step)
@@ -109,9 +115,8 @@ Command voting(api::Decision decision, const RequestStep &step)
 
 int explain(Session &session, const Invocation &given)
 {
-    const auto path = requestPath(session, given, routes::requestExplain);
-    const auto explanation = session.get(path);
-    return showExplanation(session, explanation.value);
+    const auto path = contract::pathOf(routes::requestExplain, namedRequestId(session, given));
+    return showExplanation(session, session.get(path).value);
 }
 
 /// Adds `7 → 8` to the event of a finished change, and the end of its time to a value that an agent
@@ -141,7 +146,7 @@ QJsonArray withTexts(const Session &session, const QJsonArray &events)
 
 int timeline(Session &session, const Invocation &given)
 {
-    const auto path = requestPath(session, given, routes::requestTimeline);
+    const auto path = contract::pathOf(routes::requestTimeline, namedRequestId(session, given));
     const auto events = fetchAll(session, path);
     return session.showList(withTexts(session, events),
                             {{u"AT"_s, u"at"_s},
@@ -154,67 +159,35 @@ int timeline(Session &session, const Invocation &given)
                              {u"REVEAL UNTIL"_s, u"until_text"_s, Shown::AtTerminal}});
 }
 
-bool isOver(const QString &status)
+/// Prints what `watch` has not told yet about a request that has ended.
+void showEnd(Session &session, const api::AccessRequest &request)
 {
-    return status != "pending"_L1 && status != "approved"_L1;
+    const bool isDone = request.status == api::RequestStatus::Executed;
+    if (!isForPrograms(session)) {
+        if (isDone && !request.isPatch())
+            print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
+        return;
+    }
+    if (session.form() == OutputForm::Json)
+        (void)session.showObject(request.source, {});
+    if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
+        printError(harmless(why));
+    if (isDone && !request.note.isEmpty())
+        printError(u"Check this: "_s + harmless(request.note));
 }
-
-/// Prints the state of a watched request when it has changed.
-class Progress
-{
-public:
-    explicit Progress(const Session &session) : m_form(session.form()) {}
-
-    void show(const QJsonValue &request)
-    {
-        if (m_form == OutputForm::Json)
-            return;
-        const bool isTerminal = terminalWidth().has_value();
-        const QString text =
-            isTerminal ? stateText(request) : harmless(request[u"status"].toString());
-        if (isTerminal && m_last.isEmpty())
-            print(u"Request "_s + requestTitle(request));
-        if (text != m_last)
-            print(text);
-        m_last = text;
-    }
-
-    /// Prints the result. At a terminal, show() has done so.
-    void end(Session &session, const QJsonValue &request) const
-    {
-        if (m_form == OutputForm::Json)
-            (void)session.showObject(request, {});
-        if (m_form == OutputForm::Table && terminalWidth()) {
-            if (request[u"status"] == "executed"_L1 && request[u"type"] == "read"_L1)
-                print(u"Next: sbctl reveal "_s + shortenedId(request[u"id"].toString()));
-            return;
-        }
-        const QString why =
-            request[u"failure_reason"].toString() + request[u"reject_reason"].toString();
-        if (!why.isEmpty())
-            printError(harmless(why));
-        if (const QString note = request[u"note"].toString();
-            request[u"status"] == "executed"_L1 && !note.isEmpty())
-            printError(u"Check this: "_s + harmless(note));
-    }
-
-private:
-    OutputForm m_form;
-    QString m_last;
-};
 
 /// Polls until the request has ended. Once the server has answered, later outages are retried.
 /// Before that, an outage ends the command, because the server's address may be wrong.
 int watch(Session &session, const Invocation &given)
 {
-    const auto path = requestPath(session, given, routes::request);
+    const QUuid id = namedRequestId(session, given);
     crypto::SystemRandom random;
     client::Backoff backoff(
         random, {.first = std::chrono::milliseconds(500), .most = std::chrono::seconds(15)});
     constexpr std::chrono::milliseconds lookInterval(700);
-    Progress progress(session);
+    QString lastState;
     for (bool hasAnswered = false;;) {
-        const auto request = session.tryGet(path);
+        const auto request = session.tryCall(session.requests().get, id);
         if (!request && (!hasAnswered || !request.error().isTransient() ||
                          !request.error().refusedCertificate.isEmpty()))
             return session.complain(request.error());
@@ -222,13 +195,17 @@ int watch(Session &session, const Invocation &given)
             (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
             continue;
         }
-        hasAnswered = true;
+        if (!std::exchange(hasAnswered, true) && !isForPrograms(session))
+            print(u"Request "_s + requestTitle(*request));
         backoff.reset();
-        progress.show(request->value);
-        const QString status = request->value[u"status"].toString();
-        if (isOver(status)) {
-            progress.end(session, request->value);
-            return status == "executed"_L1 ? exit_codes::done : exit_codes::refused;
+        const QString state =
+            terminalWidth() ? stateText(*request) : harmless(request->status.text());
+        if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
+            print(state);
+        if (!request->isPending() && request->status != api::RequestStatus::Approved) {
+            showEnd(session, *request);
+            return request->status == api::RequestStatus::Executed ? exit_codes::done
+                                                                   : exit_codes::refused;
         }
         (void)client::pauseFor(lookInterval, {});
     }

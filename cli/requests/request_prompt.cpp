@@ -52,7 +52,7 @@ public:
             const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values)
                                         : sendRead(m_session, m_draft, m_keys);
             if (made)
-                return showSubmitted(m_session, made->source);
+                return showSubmitted(m_session, *made);
             const int exitCode = m_session.complain(made.error());
             // Otherwise all values would have to be typed again.
             if (!isAboutReason(made.error()))

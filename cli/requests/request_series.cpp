@@ -3,21 +3,16 @@
 #include "cli/core/value_text.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
-#include "shared/model/request_warning.h"
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-bool isReadByPerson(const Session &session)
-{
-    return session.form() == OutputForm::Table && terminalWidth();
-}
 
 QJsonObject seriesRow(const QString &id, const QString &secret, const QString &result)
 {
@@ -51,15 +46,14 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
     QJsonObject row = seriesRow(core::toText(answer->id), secret, m_done);
     row.insert(u"request"_s, answer->source);
     m_rows.append(row);
-    if (!isReadByPerson(m_session))
+    if (isForPrograms(m_session))
         return;
-    print(u"Request "_s + requestTitle(answer->source));
-    print(u"  "_s + stateText(answer->source));
+    print(u"Request "_s + requestTitle(*answer));
+    print(u"  "_s + stateText(*answer));
     // A voter has read them before.
     if (id.isEmpty()) {
-        for (const QString &code : answer->warnings)
-            print(u"  warning: "_s + harmless(model::warningText(
-                                         code, answer->quorum.value_or(api::Quorum()).warning)));
+        for (const QString &warning : api::warningLines(*answer))
+            print(u"  warning: "_s + harmless(warning));
     }
 }
 
@@ -94,7 +88,7 @@ void RequestSeries::leaveOut(const QString &id, const QString &secret, const QSt
 
 int RequestSeries::end()
 {
-    if (isReadByPerson(m_session))
+    if (!isForPrograms(m_session))
         print(u"You have %1 %2 of %3."_s.arg(m_done).arg(m_successes).arg(m_rows.size()));
     else
         (void)m_session.showList(m_rows, {{u"ID"_s, u"id"_s},

@@ -27,8 +27,12 @@ Command takingStep(const RequestStep &step)
                     body.insert(step.text->name.sliced(2), text);
                 session.requireLogin();
                 const QString id = step.find(session, given.argument(u"request"_s));
-                if (const auto seen = step.before ? requestIfVisible(session, id) : std::nullopt)
-                    step.before(given, *seen);
+                if (step.before) {
+                    const auto seen = session.tryCall(session.requests().get, QUuid(id));
+                    // In an emergency, the caller need not be allowed to see the request.
+                    if (seen || seen.error().status != 404)
+                        step.before(given, session.orStop(seen));
+                }
                 const auto answer = session.post(contract::pathOf(step.route, {id}),
                                                  QJsonDocument(body).toJson(QJsonDocument::Compact),
                                                  client::makeIdempotencyKey());

@@ -21,7 +21,7 @@ struct RequestStep
     QString said = {};
     int (*show)(Session &, const QJsonValue &answer, const QString &said) = showDecided;
     /// Gets the request before the step is sent, and may end the command.
-    void (*before)(const Invocation &, const QJsonValue &request) = nullptr;
+    void (*before)(const Invocation &, const api::AccessRequest &request) = nullptr;
     Finder find = finderOf(requestRoutes);
 
     [[nodiscard]] QString textIn(const Invocation &given) const;

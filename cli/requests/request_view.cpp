@@ -6,157 +6,71 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
+#include "shared/api/explanation.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
-#include "shared/core/timestamp_text.h"
-#include "shared/model/request_warning.h"
+#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
+#include <QHash>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using api::RequestStatus;
 
 namespace {
 
-const QString warningsMember = u"warnings"_s;
-
-/// True if the output is for programs.
-bool isForPrograms(const Session &session)
+void sayLines(const QString &title, const QStringList &lines)
 {
-    return session.form() == OutputForm::Json || !terminalWidth();
+    for (const QString &line : lines)
+        print(u"%1 %2"_s.arg(title + u':', -18).arg(harmless(line)));
 }
 
-bool isPatch(const QJsonValue &request)
+/// Prints what follows the fields or the state of a request.
+void sayDetails(const AccessRequest &request)
 {
-    return request[u"type"].toString() == "patch"_L1;
+    sayLines(u"value"_s, api::askedValueLines(request.askedValues, request.isPending()));
+    if (request.quorum)
+        sayLines(u"group"_s, api::groupLines(*request.quorum, !request.quorum->waitsFor.isEmpty()));
+    // The link is not wrapped, so that a terminal can open it.
+    if (!request.url.isEmpty())
+        sayLines(u"link"_s, {request.url});
+    sayLines(u"warning"_s, api::warningLines(request));
 }
 
-/// Prints one line for each warning code. Programs get the codes.
-void sayWarnings(const Session &session, const QJsonValue &object)
+void sayAccess(const AccessRequest &request)
 {
-    if (isForPrograms(session))
-        return;
-    const QString aboutGroups = object[u"quorum"][u"warning"].toString();
-    for (const QJsonValue &code : object[warningsMember].toArray())
-        print(u"%1 %2"_s.arg(u"warning:"_s, -18)
-                  .arg(harmless(model::warningText(code.toString(), aboutGroups))));
-}
-
-/// Prints one line for each group, if there are several.
-void sayGroups(const Session &session, const QJsonValue &object)
-{
-    if (isForPrograms(session) || !object[u"quorum"].isObject())
-        return;
-    const auto quorum = parsed<api::Quorum>(object[u"quorum"].toObject());
-    for (const QString &line : api::groupLines(quorum, !quorum.waitsFor.isEmpty()))
-        print(u"%1 %2"_s.arg(u"group:"_s, -18).arg(harmless(line)));
-}
-
-void sayAccess(const QJsonValue &request)
-{
-    const QString text =
-        api::accessText(parsed<api::AccessRequest>(request.toObject()), core::SystemClock().now());
-    if (!text.isEmpty())
+    if (const QString text = api::accessText(request, core::SystemClock().now()); !text.isEmpty())
         print(text);
 }
 
-api::AskedValues askedValuesOf(const QJsonValue &request)
+QString listedId(const QUuid &id)
 {
-    api::AskedValues values;
-    for (const QJsonValue &value : request[u"asked_values"].toArray())
-        values.push_back(parsed<api::AskedValue>(value.toObject()));
-    return values;
+    return shortenedId(core::toText(id));
 }
 
-/// Prints one line for each value that somebody else enters.
-void sayAskedValues(const Session &session, const QJsonValue &request)
+bool isOpen(const AccessRequest &request)
 {
-    if (isForPrograms(session))
-        return;
-    const bool isPending = request[u"status"].toString() == "pending"_L1;
-    for (const QString &line : api::askedValueLines(askedValuesOf(request), isPending))
-        print(u"%1 %2"_s.arg(u"value:"_s, -18).arg(harmless(line)));
+    return request.isPending() || request.status == RequestStatus::Approved;
 }
 
-/// Prints the link in one line, so that a terminal can open it.
-void sayLink(const Session &session, const QJsonValue &request)
+/// Returns `start` and the server's sentences about the request.
+QString withProgress(const QString &start, const AccessRequest &request)
 {
-    if (const QString url = request[u"url"].toString(); !url.isEmpty() && !isForPrograms(session))
-        print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(harmless(url)));
-}
-
-QString approvalsText(const QJsonValue &request)
-{
-    const int given = request[u"approve_count"].toInt();
-    const int missing = request[u"required_approvals"].toInt() - given;
-    if (missing <= 0)
-        return u"It has all approvals."_s;
-    const QString more = given > 0 ? u" more"_s : QString();
-    const QString open = harmless(request[u"quorum"][u"waits_for"].toString());
-    const QString from = open.isEmpty() ? open : u" from "_s + open;
-    return missing == 1
-               ? u"1%1 approval is needed%2."_s.arg(more, from)
-               : u"%1%2 approvals are needed%3."_s.arg(QString::number(missing), more, from);
-}
-
-/// Returns the time for which the change waits, or nothing.
-QString waitText(const QJsonValue &request)
-{
-    const auto time = core::timestampFromText(request[u"not_before"].toString());
-    return time > core::SystemClock().now() ? api::laterText(*time) : QString();
-}
-
-QString pendingText(const QJsonValue &request)
-{
-    if (const QString who = api::missingSuppliers(askedValuesOf(request)); !who.isEmpty())
-        return harmless(u"It waits for a value from %1."_s.arg(who));
-    const QString time = waitText(request);
-    return approvalsText(request) +
-           (time.isEmpty() ? QString() : u" Nothing is written before %1."_s.arg(time));
-}
-
-QString changeOf(const QJsonValue &request, api::Tense tense)
-{
-    return api::changeText(parsed<api::AccessRequest>(request.toObject()), tense);
-}
-
-/// Says what an agent does after the approval, or why it cannot.
-QString workText(const QJsonValue &request)
-{
-    QString work = changeOf(request, api::Tense::Present);
-    if (work.isEmpty())
-        work = isPatch(request) ? u"writes the new values"_s : u"reads the values"_s;
-    const QJsonArray warnings = request[warningsMember].toArray();
-    if (warnings.contains("no_agent_for_store"_L1))
-        return u"Nothing happens until an agent serves its cluster."_s;
-    if (const QString time = waitText(request); !time.isEmpty())
-        return u"An agent %1 on %2."_s.arg(work, time);
-    if (warnings.contains("earlier_change_waits"_L1))
-        return u"An agent %1 after the earlier change."_s.arg(work);
-    if (const QString note = request[u"note"].toString(); !note.isEmpty())
-        return harmless(note);
-    const bool hasAgent = !warnings.contains("no_live_agent"_L1);
-    return hasAgent ? u"An agent %1 now."_s.arg(work)
-                    : u"The first agent that connects %1."_s.arg(work);
-}
-
-QString doneText(const QJsonValue &request)
-{
-    if (const QString done = changeOf(request, api::Tense::Perfect); !done.isEmpty())
-        return u"Done. An agent has %1."_s.arg(done);
-    if (isPatch(request))
-        return u"Done. The new values are in the secret store."_s;
-    // Servers up to version 0.2.0 do not tell.
-    const auto until = core::timestampFromText(request[u"values_expire_at"].toString());
-    return until ? u"Done. You can reveal the values until %1."_s.arg(localTime(*until))
-                 : u"Done. The values are ready."_s;
+    const bool isDone = request.status == RequestStatus::Executed;
+    QStringList parts{start, api::withLocalTimes(request.progressText),
+                      isDone ? QString() : request.note, request.whatToCheck};
+    parts.removeAll(QString());
+    const QString text = harmless(parts.join(u' '));
+    return isDone && !request.note.isEmpty() ? text + u"\nCheck this: "_s + harmless(request.note)
+                                             : text;
 }
 
 /// Returns `1 of 2`.
@@ -170,6 +84,7 @@ std::vector<Column> requestColumns()
     return {{u"id"_s, u"id"_s},
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
+            {u"next"_s, u"next_text"_s, Shown::AtTerminal},
             {u"emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
             {u"review"_s, u"review_text"_s, Shown::AtTerminal},
             {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
@@ -197,6 +112,7 @@ std::vector<Column> requestColumns()
             {u"approvals"_s, u"approvals_text"_s, Shown::AtTerminal},
             {u"you may decide"_s, u"may_decide"_s, Shown::InPipes},
             {u"you can"_s, u"actions_text"_s, Shown::AtTerminal},
+            {u"if you approve"_s, u"approval_effect"_s, Shown::AtTerminal},
             {u"rejected"_s, u"reject_reason"_s},
             {u"failed"_s, u"failure_reason"_s},
             {u"outcome"_s, u"outcome"_s, Shown::InPipes},
@@ -243,74 +159,79 @@ QString openText(const api::Quorum &quorum)
                             : u"%1 (%2)"_s.arg(quorum.waitsFor, people.join(u", "_s));
 }
 
-/// Uses the words that the other programs use, too.
-void addCommonTexts(QJsonObject &request)
+/// Returns the commands that the reader can run on the request.
+QString actionsText(const AccessRequest &request)
 {
-    const auto read = parsed<api::AccessRequest>(request);
-    const core::Timestamp now = core::SystemClock().now();
-    request.insert(u"history_text"_s, api::historyText(read, [&](core::Timestamp time) {
-                       return relativeTime(time, now);
-                   }));
-    request.insert(u"keys_text"_s,
-                   (read.undoesId ? u"undo: "_s : QString()) + api::markedKeys(read).join(u", "_s));
-    request.insert(u"undo_text"_s, api::undoText(read));
-    request.insert(u"not_before_text"_s, api::notBeforeText(read, now));
-    if (api::waitsUntil(read, now) &&
-        (read.isPending() || read.status == api::RequestStatus::Approved))
-        request.insert(u"due_at"_s, request.value(u"not_before"));
-    request.insert(u"access_text"_s, api::accessText(read, now));
-    if (read.accessSeconds)
-        request.insert(u"type_text"_s, u"read for "_s + api::accessLengthText(*read.accessSeconds));
-    request.insert(u"environment_text"_s,
-                   read.environment.value_or(QString()) +
-                       (read.isProduction() ? u" (production)"_s : QString()));
-    if (read.quorum)
-        request.insert(u"open_text"_s, openText(*read.quorum));
-    // Lists keep this column longer than that of the environment.
-    if (read.isProduction())
-        request.insert(u"production_text"_s, u"production"_s);
-    if (read.emergency) {
-        request.insert(u"emergency_text"_s, api::emergencyText(*read.emergency));
-        request.insert(u"review_text"_s, api::reviewText(*read.emergency));
+    QStringList actions;
+    for (const auto &[may, action] : {std::pair(std::optional(request.mayDecide), u"approve"_s),
+                                      {request.mayReject, u"reject"_s},
+                                      {request.mayCancel, u"cancel"_s},
+                                      {request.mayCorrect, u"correct"_s},
+                                      {request.mayComment, u"comment"_s},
+                                      {request.mayEndAccess, u"end-access"_s},
+                                      {request.mayUndo, u"undo"_s},
+                                      {request.mayUseEmergency, u"emergency"_s},
+                                      {request.mayReview, u"review"_s}}) {
+        if (may.value_or(false))
+            actions.append(action);
     }
-    if (read.isToReview())
-        request.insert(u"to_review_text"_s, u"to review"_s);
-    if (read.accessSeconds && api::hasRunningAccess(read, now))
-        request.insert(u"status"_s, api::accessLeftText(read, now) + u" left"_s);
-    else if (read.isReadyToReveal())
-        request.insert(u"status"_s, u"ready to reveal"_s);
-    if (!api::hasReadableVersions(read)) {
-        request.remove(u"version_before"_s);
-        request.remove(u"version_after"_s);
-    }
+    return actions.join(u", "_s);
 }
 
 } // namespace
 
-QJsonObject requestForPeople(QJsonObject request)
+bool isForPrograms(const Session &session)
 {
-    addCommonTexts(request);
-    QStringList actions;
-    for (const auto &[member, action] :
-         {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
-          std::pair(u"may_cancel"_s, u"cancel"_s), std::pair(u"may_correct"_s, u"correct"_s),
-          std::pair(u"may_comment"_s, u"comment"_s),
-          std::pair(u"may_end_access"_s, u"end-access"_s), std::pair(u"may_undo"_s, u"undo"_s),
-          std::pair(u"may_use_emergency"_s, u"emergency"_s),
-          std::pair(u"may_review"_s, u"review"_s)}) {
-        if (request[member].toBool())
-            actions.append(action);
+    return session.form() == OutputForm::Json || !terminalWidth();
+}
+
+QJsonObject requestForPeople(const AccessRequest &request)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    QJsonObject told = request.source;
+    told[u"history_text"] =
+        api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
+    told[u"keys_text"] = QString((request.undoesId ? u"undo: "_s : QString()) +
+                                 api::markedKeys(request).join(u", "_s));
+    told[u"undo_text"] = api::undoText(request);
+    told[u"not_before_text"] = api::notBeforeText(request, now);
+    told[u"access_text"] = api::accessText(request, now);
+    told[u"environment_text"] = QString(request.environment.value_or(QString()) +
+                                        (request.isProduction() ? u" (production)"_s : QString()));
+    told[u"requester_text"] = core::personText(request.requesterName, request.requesterEmail);
+    told[u"actions_text"] = actionsText(request);
+    told[u"generated_text"] = api::generatedText(request.generatedValues);
+    told[u"approvals_text"] = ofText(request.source, u"approve_count", u"required_approvals");
+    told[u"approval_effect"] = api::withLocalTimes(request.approvalEffect);
+    if (isOpen(request))
+        told[u"next_text"] = api::withLocalTimes(request.progressText);
+    else
+        told.remove(u"expires_at");
+    if (isOpen(request) && api::waitsUntil(request, now))
+        told[u"due_at"] = request.source[u"not_before"];
+    if (request.accessSeconds)
+        told[u"type_text"] =
+            QString(u"read for "_s + api::accessLengthText(*request.accessSeconds));
+    if (request.quorum)
+        told[u"open_text"] = openText(*request.quorum);
+    // Lists keep this column longer than that of the environment.
+    if (request.isProduction())
+        told[u"production_text"] = u"production"_s;
+    if (request.emergency) {
+        told[u"emergency_text"] = api::emergencyText(*request.emergency);
+        told[u"review_text"] = api::reviewText(*request.emergency);
     }
-    request.insert(u"requester_text"_s, core::personText(request[u"requester_name"].toString(),
-                                                         request[u"requester_email"].toString()));
-    request.insert(u"actions_text"_s, actions.join(u", "_s));
-    request.insert(u"generated_text"_s,
-                   api::generatedText(request[u"generated_values"].toObject()));
-    request.insert(u"approvals_text"_s, ofText(request, u"approve_count", u"required_approvals"));
-    const QString status = request[u"status"].toString();
-    if (status != "pending"_L1 && status != "approved"_L1)
-        request.remove(u"expires_at"_s);
-    return request;
+    if (request.isToReview())
+        told[u"to_review_text"] = u"to review"_s;
+    if (request.accessSeconds && api::hasRunningAccess(request, now))
+        told[u"status"] = QString(api::accessLeftText(request, now) + u" left"_s);
+    else if (request.isReadyToReveal())
+        told[u"status"] = u"ready to reveal"_s;
+    if (!api::hasReadableVersions(request)) {
+        told.remove(u"version_before");
+        told.remove(u"version_after");
+    }
+    return told;
 }
 
 std::vector<Column> requestListColumns()
@@ -350,106 +271,91 @@ std::vector<Column> inboxColumns()
     return columns;
 }
 
-QJsonArray withVoters(QJsonArray approvals)
+QString requestTitle(const AccessRequest &request)
 {
-    for (QJsonValueRef each : approvals) {
-        QJsonObject vote = each.toObject();
-        vote.insert(u"approver_text"_s, core::personText(vote[u"approver_name"].toString(),
-                                                         vote[u"approver_email"].toString()));
-        if (vote[u"decision"] == "approve"_L1 && !vote[u"counts"].toBool(true))
-            vote.insert(u"decision_text"_s, u"approve (no longer counts)"_s);
-        each = vote;
-    }
-    return approvals;
+    const QString keys = api::markedKeys(request).join(u", "_s);
+    const QString change = request.undoesId ? u"undo the change of"_s : u"change"_s;
+    return harmless(
+        u"%1: %2 %3 of %4"_s.arg(listedId(request.id), request.isPatch() ? change : u"read"_s,
+                                 keys.isEmpty() ? u"all values"_s : keys, request.effectiveRef));
 }
 
-QString requestTitle(const QJsonValue &request)
+QString stateText(const AccessRequest &request)
 {
-    const auto read = parsed<api::AccessRequest>(request.toObject());
-    const QString keys = api::markedKeys(read).join(u", "_s);
-    const QString change = read.undoesId ? u"undo the change of"_s : u"change"_s;
-    return harmless(u"%1: %2 %3 of %4"_s.arg(shortenedId(request[u"id"].toString()),
-                                             isPatch(request) ? change : u"read"_s,
-                                             keys.isEmpty() ? u"all values"_s : keys,
-                                             request[u"location"][u"effective_ref"].toString()));
+    static const QHash<QString, QString> words{{u"executed"_s, u"done"_s},
+                                               {u"cancelled"_s, u"withdrawn"_s}};
+    const QString word = words.value(request.status.text(), request.status.text());
+    QString start = word.left(1).toUpper() + word.mid(1) + u'.';
+    if (request.correctedById)
+        return u"Withdrawn for the corrected request %1."_s.arg(listedId(*request.correctedById));
+    if (request.progressText.isEmpty())
+        start = QString(start + u' ' + request.rejectReason + request.failureReason).trimmed();
+    else if (!isOpen(request) && request.status != RequestStatus::Executed)
+        start.clear(); // The server's text begins with the status.
+    return withProgress(start, request);
 }
 
-QString stateText(const QJsonValue &request)
+int showRequest(Session &session, const AccessRequest &request)
 {
-    const QString status = request[u"status"].toString();
-    if (status == "pending"_L1)
-        return u"Pending. "_s + pendingText(request);
-    if (status == "approved"_L1)
-        return u"Approved. "_s + workText(request);
-    if (status == "executed"_L1) {
-        const QString note = harmless(request[u"note"].toString());
-        return note.isEmpty() ? doneText(request) : doneText(request) + u"\nCheck this: "_s + note;
-    }
-    if (const QString next = request[u"corrected_by_id"].toString(); !next.isEmpty())
-        return harmless(u"Withdrawn for the corrected request %1."_s.arg(shortenedId(next)));
-    if (status == "cancelled"_L1)
-        return u"Withdrawn by the requester."_s;
-    const QString missing = api::missingSuppliers(askedValuesOf(request));
-    if (status == "expired"_L1 && !missing.isEmpty())
-        return harmless(u"Expired. No value came from %1."_s.arg(missing));
-    if (status == "expired"_L1)
-        return harmless(u"Expired. "_s + request[u"what_to_check"].toString()).trimmed();
-    const bool isRejected = status == "rejected"_L1;
-    QString reason = request[isRejected ? u"reject_reason" : u"failure_reason"].toString();
-    if (const QString check = request[u"what_to_check"].toString(); !check.isEmpty())
-        reason += u' ' + check;
-    return harmless((isRejected ? u"Rejected: "_s : u"Failed: "_s) + reason);
-}
-
-int showRequest(Session &session, const QJsonValue &request)
-{
-    const int shown = session.showObject(
-        isForPrograms(session) ? request : requestForPeople(request.toObject()), requestColumns());
-    sayAskedValues(session, request);
-    sayGroups(session, request);
-    sayLink(session, request);
-    sayWarnings(session, request);
+    if (isForPrograms(session))
+        return session.showObject(request.source, requestColumns());
+    const int shown = session.showObject(requestForPeople(request), requestColumns());
+    sayDetails(request);
     return shown;
 }
 
-int showSubmitted(Session &session, const QJsonValue &request)
+void showVotes(Session &session, const AccessRequest &request)
+{
+    QJsonArray votes = request.source[u"approvals"].toArray();
+    if (session.form() == OutputForm::Json || votes.isEmpty())
+        return;
+    for (QJsonValueRef each : votes) {
+        QJsonObject vote = each.toObject();
+        const auto read = parsed<api::Approval>(vote);
+        vote[u"approver_text"] = core::personText(read.approverName, read.approverEmail);
+        if (read.decision == api::Decision::Approve && !read.counts)
+            vote[u"decision_text"] = u"approve (no longer counts)"_s;
+        each = vote;
+    }
+    if (terminalWidth())
+        print({});
+    (void)session.showList(votes, {{u"VOTE"_s, u"decision"_s, Shown::InPipes},
+                                   {u"VOTE"_s, u"decision_text|decision"_s, Shown::AtTerminal},
+                                   {u"BY"_s, u"approver_id"_s, Shown::InPipes},
+                                   {u"BY"_s, u"approver_text|approver_id"_s, Shown::AtTerminal},
+                                   {u"AT"_s, u"created_at"_s},
+                                   {u"COMMENT"_s, u"comment"_s}});
+}
+
+int showSubmitted(Session &session, const AccessRequest &request)
 {
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Requested "_s + requestTitle(request));
-    if (const QString earlier = request[u"corrects_id"].toString(); !earlier.isEmpty())
-        print(harmless(u"The request %1 is withdrawn."_s.arg(shortenedId(earlier))));
+    if (request.correctsId)
+        print(u"The request %1 is withdrawn."_s.arg(listedId(*request.correctsId)));
     sayAccess(request);
     print(stateText(request));
-    sayAskedValues(session, request);
-    sayGroups(session, request);
-    sayLink(session, request);
-    sayWarnings(session, request);
-    const api::AskedValues asked = askedValuesOf(request);
-    const bool needsLink = std::any_of(asked.begin(), asked.end(), [](const api::AskedValue &one) {
+    sayDetails(request);
+    const bool needsLink = std::ranges::any_of(request.askedValues, [](const api::AskedValue &one) {
         return one.isByLink() && !one.enteredAt;
     });
-    const QString id = shortenedId(request[u"id"].toString());
-    if (request[u"status"] == "pending"_L1 && api::missingSuppliers(asked).isEmpty())
+    const QString id = listedId(request.id);
+    if (request.isPending() && !request.lacksValues())
         print(u"An approver runs: sbctl request approve "_s + id);
     print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s, id));
     return exit_codes::done;
 }
 
-int showDecided(Session &session, const QJsonValue &request, const QString &done)
+int showDecided(Session &session, const QJsonValue &response, const QString &done)
 {
+    const auto request = parsed<AccessRequest>(response.toObject());
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Request "_s + requestTitle(request));
     sayAccess(request);
-    const QString status = request[u"status"].toString();
-    if (status == "pending"_L1)
-        print(done + u' ' + pendingText(request));
-    else if (status == "approved"_L1)
-        print(done + u' ' + workText(request));
-    else
-        print(done);
-    sayWarnings(session, request);
+    print(isOpen(request) ? withProgress(done, request) : done);
+    sayLines(u"warning"_s, api::warningLines(request));
     return exit_codes::done;
 }
 
@@ -490,8 +396,10 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;
-    sayGroups(session, explanation);
-    sayWarnings(session, explanation);
+    if (terminalWidth()) {
+        const auto read = parsed<api::Explanation>(explanation.toObject());
+        sayDetails({.quorum = read.quorum, .warnings = read.warnings});
+    }
     print({});
     (void)session.showList(
         explanation[u"considered"],

@@ -3,28 +3,31 @@
 #pragma once
 
 #include "cli/core/session.h"
+#include "shared/api/access_request.h"
 
 namespace sb::cli {
+
+/// True if the output is JSON, or goes to a pipe or a file.
+[[nodiscard]] bool isForPrograms(const Session &session);
 
 [[nodiscard]] std::vector<Column> requestListColumns();
 /// For requests that wait for the reader's decision.
 [[nodiscard]] std::vector<Column> inboxColumns();
 /// Returns the request as people read it: with more texts, and without what does not matter.
-[[nodiscard]] QJsonObject requestForPeople(QJsonObject request);
-/// Adds the member `approver_text` with the name and the e-mail address of each voter, and
-/// `decision_text` to an approval that does not count.
-[[nodiscard]] QJsonArray withVoters(QJsonArray approvals);
+[[nodiscard]] QJsonObject requestForPeople(const api::AccessRequest &request);
 
 /// Returns `1f0c9a77: change PASSWORD of shop/db`.
-[[nodiscard]] QString requestTitle(const QJsonValue &request);
-/// Returns the state in one or two sentences: `Pending. 1 more approval is needed.`
-[[nodiscard]] QString stateText(const QJsonValue &request);
+[[nodiscard]] QString requestTitle(const api::AccessRequest &request);
+/// Returns the state in the server's words: `Pending. 1 more approval is needed.`
+[[nodiscard]] QString stateText(const api::AccessRequest &request);
 
-[[nodiscard]] int showRequest(Session &session, const QJsonValue &request);
+[[nodiscard]] int showRequest(Session &session, const api::AccessRequest &request);
+/// Shows nothing for a request without votes, or with `-o json`.
+void showVotes(Session &session, const api::AccessRequest &request);
 /// Shows a new request, and the command that waits for it.
-[[nodiscard]] int showSubmitted(Session &session, const QJsonValue &request);
-/// Shows the result of a decision. `done` says what the user did: `Approved.`
-[[nodiscard]] int showDecided(Session &session, const QJsonValue &request, const QString &done);
+[[nodiscard]] int showSubmitted(Session &session, const api::AccessRequest &request);
+/// Shows the response to a decision. `done` says what the user did: `Approved.`
+[[nodiscard]] int showDecided(Session &session, const QJsonValue &response, const QString &done);
 /// `explanation` belongs to a request or to a simulation.
 [[nodiscard]] int showExplanation(Session &session, const QJsonValue &explanation);
 

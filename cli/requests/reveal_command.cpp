@@ -10,17 +10,14 @@
 #include "shared/client/env_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/codec/value_hints.h"
-#include "shared/contract/routes.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/private_file.h"
-#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/process/terminal.h"
 
 #include <algorithm>
 
-#include <QJsonArray>
 #include <QJsonObject>
 #include <QTime>
 #include <QTimer>
@@ -28,11 +25,10 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
+using api::WrapInfo;
 using client::PeopleCallback;
 using client::RevealedValue;
 using codec::JsonWriter;
-namespace routes = contract::routes;
-namespace names = contract::query_names;
 
 namespace {
 
@@ -40,37 +36,13 @@ const QString requestArgument = u"request"_s;
 const QString outputOption = u"-o"_s;
 const QString forShell = u"env"_s;
 
-struct Wrap
-{
-    QUuid id = {};
-    QString keyName = {};
-    bool isConsumed = false;
-    /// By this machine's clock, so the server has the last word.
-    bool isOverdue = false;
-};
-
-std::vector<Wrap> wrapsFrom(const QJsonValue &list)
-{
-    std::vector<Wrap> wraps;
-    for (const QJsonValue &entry : list.toArray()) {
-        const QJsonObject object = entry.toObject();
-        wraps.push_back(
-            {.id = core::uuidFromText(object.value("id"_L1).toString()).value_or(QUuid()),
-             .keyName = object.value("key_name"_L1).toString(),
-             .isConsumed = object.value("consumed"_L1).toBool(),
-             .isOverdue = core::timestampFromText(object.value("expires_at"_L1).toString()) <=
-                          core::SystemClock().now()});
-    }
-    return wraps;
-}
-
 /// With a `key`, returns only its wrap.
-std::vector<Wrap> wrapsOf(Session &session, const QString &requestId, const QString &key)
+std::vector<WrapInfo> wrapsOf(Session &session, const QString &requestId, const QString &key = {})
 {
-    std::vector<Wrap> wraps =
-        wrapsFrom(session.get(contract::pathOf(routes::requestWraps, {requestId})).value);
+    std::vector<WrapInfo> wraps =
+        session.orStop(session.tryCall(session.requests().wraps, QUuid(requestId))).items;
     if (!key.isEmpty())
-        std::erase_if(wraps, [&](const Wrap &wrap) { return wrap.keyName != key; });
+        std::erase_if(wraps, [&](const WrapInfo &wrap) { return wrap.keyName != key; });
     return wraps;
 }
 
@@ -195,11 +167,11 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
     if (wasRevealed)
         stop(u"These values were revealed already. Request them again to see them."_s,
              exit_codes::conflict);
-    const auto request = session.get(contract::pathOf(routes::request, {requestId}));
-    const QString status = request.value[u"status"].toString();
-    if (status == "pending"_L1 || status == "approved"_L1)
-        stop(u"The values are not there yet. "_s + stateText(request.value), exit_codes::conflict);
-    stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(harmless(status)),
+    const auto request = session.orStop(session.tryCall(session.requests().get, QUuid(requestId)));
+    if (request.isPending() || request.status == api::RequestStatus::Approved)
+        stop(u"The values are not there yet. "_s + stateText(request), exit_codes::conflict);
+    stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(
+             harmless(request.status.text())),
          exit_codes::notFound);
 }
 
@@ -211,27 +183,24 @@ QString proposeRequest(Session &session)
     session.requireLogin();
     const auto me = lookUpUser(session, u"me"_s);
     // Older values have expired in almost all cases.
-    const auto finished =
-        session.get(contract::pathOf(routes::requests), {{names::requesterId, me},
-                                                         {names::type, u"read"_s},
-                                                         {names::status, u"executed"_s},
-                                                         {names::limit, u"20"_s}});
-    for (const QJsonValue &request : finished.value.toArray()) {
-        const QString id = request[u"id"].toString();
-        const auto list = session.get(contract::pathOf(routes::requestWraps, {id}));
+    const auto finished = session.orStop(session.tryCall(
+        session.requests().list, {.status = u"executed"_s, .type = u"read"_s, .requesterId = me},
+        {.limit = 20}));
+    for (const api::AccessRequest &request : finished.items) {
+        QString id = core::toText(request.id);
         QStringList keys;
-        for (const Wrap &wrap : wrapsFrom(list.value)) {
-            if (!wrap.isConsumed)
+        for (const WrapInfo &wrap : wrapsOf(session, id)) {
+            if (!wrap.consumed)
                 keys.append(wrap.keyName);
         }
-        if (keys.isEmpty() && request[u"access_is_running"].toBool())
+        if (keys.isEmpty() && request.accessIsRunning.value_or(false))
             keys.append(u"access to the values"_s);
         if (keys.isEmpty())
             continue;
         print(harmless(u"Your newest request with values: %1 of %2, made %3"_s.arg(
-            keys.join(u", "_s), request[u"location"][u"effective_ref"].toString(),
+            keys.join(u", "_s), request.effectiveRef,
             ReadableText(session, ReadableText::Place::Table)
-                .of(u"created_at"_s, request[u"created_at"]))));
+                .of(u"created_at"_s, request.source[u"created_at"]))));
         if (askYesNo(u"Reveal the values now? Each can be revealed only once."_s, Usual::No))
             return id;
         throw Stop{exit_codes::refused};
@@ -260,21 +229,23 @@ int reveal(Session &session, const Invocation &given)
     QString requestId =
         isNamed ? lookUpRequest(session, given.argument(requestArgument)) : proposeRequest(session);
     const QString key = given.value(u"--key"_s);
-    std::vector<Wrap> wraps = wrapsOf(session, requestId, key);
-    const bool isAnyMissing = wraps.empty() || std::ranges::any_of(wraps, [](const Wrap &wrap) {
-                                  return wrap.isConsumed || wrap.isOverdue;
-                              });
+    std::vector<WrapInfo> wraps = wrapsOf(session, requestId, key);
+    // This machine's clock may be wrong, so the server has the last word on a late value.
+    const bool isAnyMissing =
+        wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
+            return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
+        });
     if (const QString look = isAnyMissing ? lookAgain(session, requestId, key) : QString();
         !look.isEmpty()) {
         requestId = look;
         wraps = wrapsOf(session, look, key);
     }
     const bool wasAny = !wraps.empty();
-    std::erase_if(wraps, [](const Wrap &wrap) { return wrap.isConsumed; });
+    std::erase_if(wraps, [](const WrapInfo &wrap) { return wrap.consumed; });
     if (wraps.empty())
         explainNothing(session, requestId, wasAny);
     if (given.value(outputOption) == forShell) {
-        const auto other = std::find_if(wraps.begin(), wraps.end(), [](const Wrap &wrap) {
+        const auto other = std::find_if(wraps.begin(), wraps.end(), [](const WrapInfo &wrap) {
             return !isVariableName(wrap.keyName);
         });
         if (other != wraps.end())
@@ -286,7 +257,7 @@ int reveal(Session &session, const Invocation &given)
         orStop(core::probePrivateFile(given.value(u"--out"_s), roomFor(wraps.size())),
                exit_codes::refused);
     std::vector<RevealedValue> values;
-    for (const Wrap &wrap : wraps) {
+    for (const WrapInfo &wrap : wraps) {
         auto value = session.wait<RevealedValue>(
             [&](QObject *context, PeopleCallback<RevealedValue> callback) {
                 tellIfOverdue(context);

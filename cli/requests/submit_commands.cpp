@@ -23,7 +23,6 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
 using client::ApiResult;
-using client::RequestApi;
 using client::RequestDraft;
 
 namespace {
@@ -234,7 +233,7 @@ int submitEach(Session &session, const Invocation &given, RequestDraft draft,
                const std::function<ApiResult<AccessRequest>(const RequestDraft &)> &send)
 {
     if (!given.has(alsoOption))
-        return showSubmitted(session, session.orStop(send(draft)).source);
+        return showSubmitted(session, session.orStop(send(draft)));
     QStringList secrets = QStringList{draft.targetSecretRef} + given.options.value(alsoOption);
     secrets.removeDuplicates();
     RequestSeries series(session, u"requested"_s);
@@ -344,19 +343,16 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
                const RequestDraft &draft)
 {
     // A workflow without approvers would write before anybody reads the warning.
-    const QStringList warnings =
-        session.call(RequestApi(session.api()).previewUndo, undone).warnings;
+    const QStringList warnings = session.call(session.requests().previewUndo, undone).warnings;
     if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
              u" If that is intended, add %1."_s.arg(anywayOption));
     const client::UndoDraft undo{.justification = draft.justification,
                                  .notBefore = draft.notBefore,
                                  .correctsId = draft.correctsId};
-    const QString key = client::makeIdempotencyKey();
-    const auto made = session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
-        RequestApi(session.api()).undo(undone, undo, key, context, callback);
-    });
-    return showSubmitted(session, session.orStop(made).source);
+    const auto made =
+        session.tryCall(session.requests().undo, undone, undo, client::makeIdempotencyKey());
+    return showSubmitted(session, session.orStop(made));
 }
 
 int requestUndo(Session &session, const Invocation &given)
@@ -401,7 +397,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
 {
     session.requireLogin();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
-    const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
+    const AccessRequest earlier = session.call(session.requests().get, id);
     // Otherwise people type values for nothing.
     if (!earlier.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
@@ -418,7 +414,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
         return submitUndo(session, given, *earlier.undoesId, draft);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
-    return showSubmitted(session, made.source);
+    return showSubmitted(session, made);
 }
 
 Command correctCommand(std::vector<Option> options)
@@ -459,19 +455,15 @@ Command correctCommand(std::vector<Option> options)
 ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
                                    const PatchValues &values)
 {
-    const QString key = client::makeIdempotencyKey();
-    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
-        RequestApi(session.api()).submitPatch(draft, values.all(), key, context, callback);
-    });
+    return session.tryCall(session.requests().submitPatch, draft, values.all(),
+                           client::makeIdempotencyKey());
 }
 
 ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
                                   const QStringList &keys)
 {
-    const QString key = client::makeIdempotencyKey();
-    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
-        RequestApi(session.api()).submitRead(draft, keys, key, context, callback);
-    });
+    return session.tryCall(session.requests().submitRead, draft, keys,
+                           client::makeIdempotencyKey());
 }
 
 std::vector<Command> submitCommands()

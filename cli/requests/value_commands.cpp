@@ -5,7 +5,6 @@
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/client/request_api.h"
 #include "shared/codec/value_hints.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
@@ -16,7 +15,6 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::RequestApi;
 
 namespace {
 
@@ -43,7 +41,7 @@ int listWanted(Session &session, const Invocation &)
 /// A colleague may not see the request, so its ID is looked up among what is asked of them.
 api::WantedValue chosenWanted(Session &session, const Invocation &given)
 {
-    auto wanted = session.call(RequestApi(session.api()).wantedValues);
+    auto wanted = session.call(session.requests().wantedValues);
     std::erase_if(wanted.items, [&](const api::WantedValue &one) {
         return !core::toText(one.requestId).startsWith(given.argument(u"request"_s).toLower()) ||
                (given.has(askedKeyOption) && one.keyName != given.value(askedKeyOption));
@@ -77,11 +75,8 @@ int enterValue(Session &session, const Invocation &given)
                    : promptTwice(harmless(u"Value of "_s + wanted.keyName), enteredFileOption));
     if (const QStringList hints = codec::valueHints(value); !hints.isEmpty() && !value.isEmpty())
         printError(u"Check the value: "_s + hints.join(u", "_s));
-    const QString key = client::makeIdempotencyKey();
-    session.orStop(session.waitWithRetry<void>([&](QObject *context, auto done) {
-        RequestApi(session.api())
-            .enterValue(wanted.requestId, wanted.keyName, value, key, context, done);
-    }));
+    session.orStop(session.tryCall(session.requests().enterValue, wanted.requestId, wanted.keyName,
+                                   value, client::makeIdempotencyKey()));
     const QString id = core::toText(wanted.requestId);
     return reportChange(
         session,
@@ -97,10 +92,8 @@ int declineValue(Session &session, const Invocation &given)
         stop(u"Give the reason with --reason. The requester reads it."_s);
     session.requireLogin();
     const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
-    codec::JsonWriter json;
-    json.beginObject().field(u"reason", reason).endObject();
-    session.send("POST"_ba, contract::pathOf(contract::routes::requestDecline, {id}), json.take(),
-                 client::makeIdempotencyKey());
+    session.orStop(session.tryCall(session.requests().decline, QUuid(id), reason,
+                                   client::makeIdempotencyKey()));
     return reportChange(session,
                         u"Declined. The request is rejected, and the requester sees your reason."_s,
                         id, u"declined"_s);
@@ -109,7 +102,7 @@ int declineValue(Session &session, const Invocation &given)
 int createLink(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    const RequestApi requests(session.api());
+    const client::RequestApi &requests = session.requests();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const api::AccessRequest request = session.call(requests.get, id);
     QStringList keys;

@@ -145,8 +145,10 @@ private Q_SLOTS:
         std::atomic<int> reveals = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (asked.method == "GET")
-                return ScriptedResponse{.body = R"([{"id":")" + requestId.toLatin1() +
-                                                R"(","key_name":"K","consumed":false}])"};
+                return ScriptedResponse{
+                    .body =
+                        R"([{"id":")" + requestId.toLatin1() +
+                        R"(","key_name":"K","consumed":false,"expires_at":"2097-01-10T00:00:00Z"}])"};
             if (isSilent || ++reveals > 4)
                 return ScriptedResponse{.body = R"({"wrap_id":")" + requestId.toLatin1() +
                                                 R"(","key_name":"K","value":"dg=="})",

@@ -98,6 +98,10 @@ private Q_SLOTS:
         QVERIFY2(first.contains("live (production)"), first.constData());
         QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("production"));
+        QVERIFY2(first.contains("1 approval is needed.") &&
+                     first.contains("This is the last approval. An agent writes 1 value"),
+                 first.constData());
+        QVERIFY(!piped(u"approver"_s, show).contains("last approval"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
         QVERIFY(piped(u"approver"_s, show).endsWith(link + '\n'));
@@ -175,7 +179,8 @@ private Q_SLOTS:
         for (const char *text :
              {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
               "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
-              "changes the same key", "In total: 5 writes.", "Approve these 5 requests? [y/N]"})
+              "This is the last approval.", "changes the same key", "In total: 5 writes.",
+              "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);
         const QString late = submit(u"read file test/late"_s);
@@ -204,7 +209,7 @@ private Q_SLOTS:
         QVERIFY2(shown.contains("  | Why?") && shown.contains("not before"), shown.constData());
         QVERIFY(piped(u"developer"_s, u"request comments "_s + first).contains("Why?"));
         QVERIFY(seen(u"approver"_s, u"request approve "_s + first)
-                    .contains("writes the new values on "));
+                    .contains("An agent writes 3 values on "));
         const QString correct = u"request correct %1 "_s.arg(first);
         for (const auto &[options, why] :
              {std::pair(u"--secret mine"_s, "cannot move to another secret"),

@@ -2,6 +2,7 @@
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/terminal.h"
 
 #include <algorithm>
 
@@ -255,6 +256,43 @@ private Q_SLOTS:
         QVERIFY2(granted.exitCode == 0, granted.error.constData());
     }
 
+    void theStateIsInTheWordsOfTheServer_data()
+    {
+        QTest::addColumn<QByteArray>("members");
+        QTest::addColumn<QByteArray>("shown");
+        QTest::newRow("with a time")
+            << R"("executed","progress_text":"Kept {{it} until {time:2097-01-10T21:00:00Z}.")"_ba
+            << "Done. Kept {it} until Thu 2097-01-10 22:00"_ba;
+        QTest::newRow("with the status")
+            << R"("rejected","reject_reason":"No","progress_text":"Rejected by Abe.")"_ba
+            << "\nRejected by Abe.\r\n"_ba;
+        QTest::newRow("without a text") << R"("executed")"_ba
+                                        << "\nDone.\r\n"_ba;
+        QTest::newRow("without a text, with a reason")
+            << R"("failed","failure_reason":"The store is sealed.")"_ba
+            << "\nFailed. The store is sealed.\r\n"_ba;
+        QTest::newRow("a status of a newer server") << R"("paused")"_ba
+                                                    << "\nPaused.\r\n"_ba;
+    }
+
+    void theStateIsInTheWordsOfTheServer()
+    {
+        QFETCH(const QByteArray, members);
+        QFETCH(const QByteArray, shown);
+        const QByteArray request =
+            oldRequest().replace(R"("pending")", members + R"(,"later":[1])");
+        const ScriptedHttpServer server(
+            [&](const ScriptedRequest &) { return ScriptedResponse{.body = request}; });
+        QProcessEnvironment environment = environmentFor(server);
+        environment.insert(u"TZ"_s, u"Europe/Berlin"_s);
+        Terminal terminal(programPath(u"sbctl"_s), wordsOf("request watch ID"), environment);
+        QCOMPARE(terminal.exitCode(), members.contains("executed") ? 0 : 1);
+        QVERIFY2(QByteArray(terminal.shown()).contains(shown), terminal.shown());
+        // Programs get what the server has sent, also the members that this version does not know.
+        QCOMPARE(QJsonDocument::fromJson(run(server, wordsOf("request show ID -o json")).out),
+                 QJsonDocument::fromJson(request));
+    }
+
     void aCorrectedUndoAsksAboutLaterChanges()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
@@ -444,13 +482,18 @@ private:
                 .error = process.readAllStandardError()};
     }
 
-    [[nodiscard]] Run run(const ScriptedHttpServer &server, const QStringList &words,
-                          const QString &assignments = {}) const
+    [[nodiscard]] QProcessEnvironment environmentFor(const ScriptedHttpServer &server) const
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"SB_SERVER"_s, server.url().toString());
         environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
-        return runWith(environment, words, assignments);
+        return environment;
+    }
+
+    [[nodiscard]] Run run(const ScriptedHttpServer &server, const QStringList &words,
+                          const QString &assignments = {}) const
+    {
+        return runWith(environmentFor(server), words, assignments);
     }
 
     QTemporaryDir m_dir;

@@ -278,7 +278,7 @@ private Q_SLOTS:
         };
         const QString read = executed(u"read"_s, {});
         shows(u"show"_s, read, "reveal until");
-        shows(u"watch"_s, read, "You can reveal the values until");
+        shows(u"watch"_s, read, "You can reveal each value once, until");
         shows(u"timeline"_s, read, "REVEAL UNTIL");
         QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, read}).out, "PORT=5432\n"_ba);
         const QString patch = executed(u"patch"_s, "a word\n");
