@@ -4,7 +4,6 @@
 #include "console/style/tr.h"
 #include "shared/api/provider_types.h"
 
-#include <QHash>
 #include <QRegularExpression>
 
 namespace sb::console {
@@ -146,40 +145,6 @@ QString refusalText(const ApiError &error)
 }
 
 } // namespace
-
-QString tooOldText(const ApiError &error)
-{
-    // Users type none of these names, so only an older server can lack one.
-    // The words after the first two are those of version 0.1.0.
-    static const QRegularExpression unknown(
-        u"^(Unknown member |Unknown query parameter |is not known here$|this route does not know the parameter$)"_s);
-    // Users can mistype the other keys of a scope.
-    static const QRegularExpression unknownKey(u"^(Unknown key |is not a known key$)"_s);
-    const QHash<QString, QString> features{
-        {u"ends_at"_s, tr("roles that end")},
-        {u"never_ends"_s, tr("roles that end")},
-        {u"environment_type"_s, tr("policies and roles for a stage")},
-        {u"further_groups"_s, tr("several groups")},
-        {u"remind_after_seconds"_s, tr("reminders")},
-        {u"emergency_role_id"_s, tr("emergencies")},
-        {u"max_access_seconds"_s, tr("access for some hours")},
-        {u"running_access"_s, tr("access for some hours")}};
-    for (const core::ErrorDetail &detail : error.error.details) {
-        const QString name = detail.pointer.section(u'/', -1);
-        if ((name == "environment_type"_L1 && unknownKey.match(detail.detail).hasMatch()) ||
-            unknown.match(detail.detail).hasMatch())
-            return tr("This server is too old for %1. Upgrade it.")
-                .arg(features.value(name, u"“%1”"_s.arg(fieldName(detail.pointer))));
-    }
-    return {};
-}
-
-ApiError withOwnMessage(ApiError error)
-{
-    if (error.error.code == ErrorCode::NotFound)
-        error.error.code = ErrorCode::InvalidValue;
-    return error;
-}
 
 QString problemText(const ApiError &error)
 {

@@ -8,13 +8,6 @@ namespace sb::console {
 /// Returns one or two sentences. Names the field if the server did. Contains no secrets.
 [[nodiscard]] QString problemText(const client::ApiError &error);
 
-/// Names the setting that the server has refused because it does not know it. Empty for other
-/// errors.
-[[nodiscard]] QString tooOldText(const client::ApiError &error);
-
-/// Lets `problemText` show the message of a 404, which it otherwise replaces with a general one.
-[[nodiscard]] client::ApiError withOwnMessage(client::ApiError error);
-
 /// Returns the same text with the id that finds the error in the server's log.
 [[nodiscard]] QString problemDetails(const client::ApiError &error);
 
