@@ -13,6 +13,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -493,8 +494,7 @@ private Q_SLOTS:
         }
         QVERIFY(!open || !open->isVisible());
         QVERIFY(sinceClick.elapsed() >= late.count() * 9 / 10);
-        // A busy machine may delay the test itself, but not for this long.
-        QVERIFY2(maxStandstill < late.count() / 3, qPrintable(QString::number(maxStandstill)));
+        QVERIFY(test::isInTime(maxStandstill, late.count() / 3));
         QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{1});
         QCOMPARE(fixture.broker.count("access_requests"), 1);
     }

@@ -3,6 +3,7 @@
 #include "shared/client/http_client.h"
 #include "shared/client/proxy_lookup.h"
 #include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/time_limit.h"
 
 #include <thread>
 
@@ -150,7 +151,7 @@ private Q_SLOTS:
         const auto answer = exchange(client, request);
         QVERIFY(!answer.has_value());
         QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
-        QVERIFY(clock.elapsed() < 5000);
+        QVERIFY(test::isInTime(clock.elapsed(), 5000));
     }
 
     void aCutConnectionIsNoAnswer()
