@@ -14,7 +14,6 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::DayStats;
-using api::RequestStatus;
 
 namespace {
 
@@ -165,48 +164,6 @@ std::vector<DashboardFigure> figuresOf(const api::Overview &overview)
     if (!times.counts.empty())
         figures.push_back(std::move(times));
     return figures;
-}
-
-api::Overview overviewFrom(const OverviewLists &lists, int days, const QTimeZone &zone,
-                           core::Timestamp now)
-{
-    const auto dateOf = [&zone](core::Timestamp time) {
-        return QDateTime::fromSecsSinceEpoch(time.seconds(), zone).date();
-    };
-    api::Overview overview;
-    const QDate first = dateOf(now).addDays(1 - days);
-    for (int each = 0; each < days; ++each)
-        overview.days.push_back({.day = first.addDays(each).toString(Qt::ISODate)});
-    overview.durations = {{300}, {3'600}, {28'800}, {86'400}, {}};
-    for (const api::AccessRequest &request : lists.pending) {
-        ++overview.pending.count;
-        overview.pending.oldestAt =
-            std::min(overview.pending.oldestAt.value_or(request.createdAt), request.createdAt);
-    }
-    for (const api::AccessRequest &request : lists.recent) {
-        const auto day = first.daysTo(dateOf(request.createdAt));
-        if (day < 0 || day >= days || !request.status.isKnown())
-            continue;
-        ++overview.days[static_cast<std::size_t>(day)][request.status];
-        if (request.status != RequestStatus::Executed && request.status != RequestStatus::Failed &&
-            request.status != RequestStatus::Rejected)
-            continue;
-        const std::int64_t took = request.updatedAt.seconds() - request.createdAt.seconds();
-        for (api::DurationStats &each : overview.durations) {
-            if (!each.belowSeconds || took < *each.belowSeconds) {
-                ++each.count;
-                break;
-            }
-        }
-    }
-    if (lists.agents) {
-        overview.agents.emplace();
-        for (const api::Agent &agent : *lists.agents)
-            ++(agent.status == api::AgentStatus::Active  ? overview.agents->active
-               : agent.status == api::AgentStatus::Stale ? overview.agents->stale
-                                                         : overview.agents->revoked);
-    }
-    return overview;
 }
 
 } // namespace sb::console

@@ -2,15 +2,12 @@
 #pragma once
 
 #include "console/style/colours.h"
-#include "shared/api/access_request.h"
-#include "shared/api/agent.h"
 #include "shared/api/overview.h"
 
 #include <utility>
 #include <vector>
 
 #include <QString>
-#include <QTimeZone>
 
 namespace sb::console {
 
@@ -53,19 +50,5 @@ struct DashboardFigure
 [[nodiscard]] std::vector<DashboardTask> tasksOf(const api::Overview &overview,
                                                  core::Timestamp now);
 [[nodiscard]] std::vector<DashboardFigure> figuresOf(const api::Overview &overview);
-
-/// Lists from a server without an overview. They may be incomplete.
-struct OverviewLists
-{
-    std::vector<api::AccessRequest> pending = {};
-    /// All requests since the first day.
-    std::vector<api::AccessRequest> recent = {};
-    /// Absent for users who may not list agents.
-    std::optional<std::vector<api::Agent>> agents = {};
-};
-
-/// Counts the lists as the server would, for the last `days` days of the zone.
-[[nodiscard]] api::Overview overviewFrom(const OverviewLists &lists, int days,
-                                         const QTimeZone &zone, core::Timestamp now);
 
 } // namespace sb::console

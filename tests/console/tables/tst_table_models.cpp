@@ -535,36 +535,6 @@ private Q_SLOTS:
         QCOMPARE(read, count);
     }
 
-    void anOverviewIsCountedFromLists()
-    {
-        const auto now = core::Timestamp::fromSeconds(1'780'000'000);
-        const auto made = [&](const QString &status, std::int64_t age, std::int64_t took) {
-            api::AccessRequest request = aRequest(u"r"_s, status);
-            request.createdAt = now.plusSeconds(-age);
-            request.updatedAt = request.createdAt.plusSeconds(took);
-            return request;
-        };
-        api::Agent stale = anAgent(u"b"_s);
-        stale.status = api::AgentStatus::Stale;
-        const api::Overview overview =
-            overviewFrom({.pending = {made(u"pending"_s, 60, 0), made(u"pending"_s, 900'000, 0)},
-                          .recent = {made(u"pending"_s, 60, 0), made(u"executed"_s, 60, 299),
-                                     made(u"failed"_s, 86'400, 300), made(u"expired"_s, 86'400, 50),
-                                     made(u"executed"_s, 3 * 86'400, 1)},
-                          .agents = {{anAgent(u"a"_s), stale}}},
-                         2, QTimeZone::utc(), now);
-        QCOMPARE(overview.pending.count, 2);
-        QCOMPARE(overview.pending.oldestAt, now.plusSeconds(-900'000));
-        QCOMPARE(overview.days.size(), std::size_t(2));
-        QCOMPARE(overview.days[0].failed, 1);
-        QCOMPARE(overview.days[0].expired, 1);
-        QCOMPARE(overview.days[1].pending, 1);
-        QCOMPARE(overview.days[1].executed, 1);
-        QCOMPARE(overview.durations[0].count, 1);
-        QCOMPARE(overview.durations[1].count, 1);
-        QCOMPARE(overview.agents, (api::AgentStats{.active = 1, .stale = 1}));
-    }
-
     void theDashboardNamesWhatNeedsAction()
     {
         const auto now = core::Timestamp::fromSeconds(1'780'000'000);
