@@ -213,17 +213,6 @@ AgentMatches agents::countMatching(Transaction &tx, const QString &provider,
             .live = static_cast<int>(row.integer("live"_L1))};
 }
 
-QStringList agents::storeNames(Transaction &tx, const QString &provider)
-{
-    static const QString listNames =
-        u"SELECT DISTINCT name FROM known_stores WHERE provider_type = ? ORDER BY name"_s;
-
-    QStringList names;
-    for (const Row &row : tx.query(listNames, {provider}))
-        names.append(row.text("name"_L1));
-    return names;
-}
-
 api::AgentStats agents::countByStatus(Transaction &tx)
 {
     static const QString countAgents = uR"(

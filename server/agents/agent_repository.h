@@ -47,14 +47,6 @@ inline const QString fromLiveAgents =
     QStringLiteral(" FROM agents a WHERE a.last_seen_at > now() - interval '5 minutes' AND ") +
     agentServes.arg(QStringLiteral("r.target_provider_type"), QStringLiteral("r.cluster_name"));
 
-/// SQL columns: whether an agent that may run the job of request `r` is online, and whether there
-/// are agents of which none may run it.
-inline const QString agentColumns =
-    QStringLiteral("EXISTS (SELECT") + fromLiveAgents +
-    QStringLiteral(") AS has_live_agent, NOT EXISTS (SELECT FROM agents a WHERE ") +
-    agentServes.arg(QStringLiteral("r.target_provider_type"), QStringLiteral("r.cluster_name")) +
-    QStringLiteral(") AND EXISTS (SELECT FROM agents WHERE status <> 'revoked') AS is_unserved");
-
 struct EnrolledAgent
 {
     QUuid id = {};
@@ -137,8 +129,6 @@ rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int
 /// Counts the agents whose scope admits jobs for the provider and cluster.
 [[nodiscard]] AgentMatches countMatching(Transaction &tx, const QString &provider,
                                          const std::optional<QString> &cluster);
-/// Returns the names of the stores of this type, sorted. The empty name is a store without one.
-[[nodiscard]] QStringList storeNames(Transaction &tx, const QString &provider);
 [[nodiscard]] api::AgentStats countByStatus(Transaction &tx);
 /// Marks active agents as stale that were last seen, or created and never seen, more than
 /// `seconds` ago. Returns their ids.

@@ -4,9 +4,7 @@
 #include "server/platform/database/transaction.h"
 #include "server/requests/access_request.h"
 
-#include <vector>
-
-#include <QUuid>
+#include <QString>
 
 namespace sb::storage {
 
@@ -20,8 +18,6 @@ namespace approvals {
 /// A rejection replaces an approval by the same user. Returns false and writes nothing for any
 /// other second vote.
 [[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote);
-/// Oldest vote first.
-[[nodiscard]] std::vector<domain::Approval> listByRequest(Transaction &tx, const QUuid &requestId);
 
 } // namespace approvals
 

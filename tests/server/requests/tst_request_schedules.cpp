@@ -110,8 +110,8 @@ private:
                               .grants = call.actor.grants});
         }
         storage::Transaction tx(m_fixture.db.database.connection());
-        const auto request = storage::requests::find(tx, m_request).value();
-        return test::tallyVotes(request, storage::approvals::listByRequest(tx, m_request), voters);
+        const auto request = storage::requests::open(tx, m_request).value().request;
+        return test::tallyVotes(request, request.approvals.value(), voters);
     }
 
     QString fault()

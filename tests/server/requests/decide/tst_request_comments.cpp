@@ -122,17 +122,19 @@ private Q_SLOTS:
     void aValueInTheJustificationIsWarnedAbout()
     {
         const auto warns = [&](const QByteArray &value) {
-            return m_fixture
-                ->post(u"/api/v1/requests"_s, u"developer"_s,
-                       R"({"target_provider_type":"file","target_secret_ref":"app/db",
+            const Reply made =
+                m_fixture->post(u"/api/v1/requests"_s, u"developer"_s,
+                                R"({"target_provider_type":"file","target_secret_ref":"app/db",
                            "justification":"set it to tulip-4711 in prod","key_values":{"K":")" +
-                           value + "\"}}")
-                .body.contains("value_in_justification");
+                                    value + "\"}}");
+            return std::pair(
+                made.body.contains("value_in_justification"),
+                made.body.contains("The justification contains one of the new values"));
         };
-        QVERIFY(warns("tulip-4711"));
-        QVERIFY(warns("tulip-4711\\n"));
-        QVERIFY(!warns("tulip-4712"));
-        QVERIFY(!warns("prod"));
+        QCOMPARE(warns("tulip-4711"), std::pair(true, true));
+        QCOMPARE(warns("tulip-4711\\n"), std::pair(true, true));
+        QCOMPARE(warns("tulip-4712"), std::pair(false, false));
+        QCOMPARE(warns("prod"), std::pair(false, false));
     }
 
     void anAdministratorRemovesTexts()
