@@ -60,7 +60,8 @@ ArchiveSql sqlOfRequests()
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
         'emergency', (SELECT to_jsonb(m) FROM emergencies m WHERE m.request_id = x.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
-        'rollouts', ARRAY(SELECT to_jsonb(o) FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
+        'rollouts', ARRAY(SELECT to_jsonb(o) - 'lease_ends_at' || jsonb_build_object('claim_expires_at', o.lease_ends_at)
+                          FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
             SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
             FROM secret_wraps WHERE request_id = x.id) w ORDER BY w.created_at, w.id)))"_s;
