@@ -6,7 +6,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent event,
                  const QStringList &channels, const std::optional<QUuid> &actorId)
 {
     static const QString addMessages = uR"(
@@ -14,7 +14,7 @@ void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEv
         SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
 
     if (!channels.isEmpty())
-        tx.execute(addMessages, {requestId, domain::toWord(topic), actorId, jsonText(channels)});
+        tx.execute(addMessages, {requestId, domain::toWord(event), actorId, jsonText(channels)});
 }
 
 } // namespace sb::storage

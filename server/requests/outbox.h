@@ -10,7 +10,7 @@ namespace outbox {
 
 /// Adds a message that is no change of the request's status, for each channel. It may repeat an
 /// earlier one.
-void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent event,
          const QStringList &channels, const std::optional<QUuid> &actorId = {});
 
 } // namespace outbox

@@ -1,5 +1,5 @@
-// Roles of users, each with a scope. Table user_roles has the grants without an end, and
-// ending_roles the others. The view held_roles has all that hold now.
+// Roles of users, each with a scope. Table user_roles has the grants. The view held_roles leaves
+// out those whose end has passed.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -26,7 +26,7 @@ namespace user_roles {
 /// scope.
 void putEnding(Transaction &tx, const api::UserRole &grant);
 
-/// A user can have both if a group or an older server has added the one without an end.
+/// A user can have both if a group has added the one without an end.
 struct Same
 {
     std::optional<api::UserRole> lasting = {};

@@ -35,13 +35,10 @@ std::vector<Migration> embeddedMigrations()
     std::vector<Migration> migrations;
     const QStringList names =
         QDir(u":/sql"_s).entryList({u"[0-9][0-9][0-9][0-9]_*.sql"_s}, QDir::Files, QDir::Name);
-    for (const QString &name : names) {
-        Migration migration{.number = name.first(4).toInt(), .name = name, .sql = contentOf(name)};
-        if (const QString gentle = u"without_rewrite/"_s + name;
-            QFile::exists(u":/sql/"_s + gentle))
-            migration.gentleSql = contentOf(gentle);
-        migrations.push_back(std::move(migration));
-    }
+    migrations.reserve(static_cast<std::size_t>(names.size()));
+    for (const QString &name : names)
+        migrations.push_back(
+            {.number = name.first(4).toInt(), .name = name, .sql = contentOf(name)});
     return migrations;
 }
 

@@ -275,8 +275,7 @@ void Migrator::applyOne(Transaction &tx, const Migration &migration) const
     tx.execute(hasTable(tx, u"schema_additions"_s) ? rememberAddition : rememberForAll,
                {migration.number, migration.name, checksumOf(migration)});
     try {
-        const QByteArray &sql = migration.gentleSql.isEmpty() ? migration.sql : migration.gentleSql;
-        connection.run(QString::fromUtf8(sql));
+        connection.run(QString::fromUtf8(migration.sql));
     } catch (const StorageError &error) {
         throw StorageError(error.sqlState(), migration.name + u": "_s + error.text());
     }

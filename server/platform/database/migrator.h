@@ -25,8 +25,6 @@ struct Migration
     /// Name of the file, for example `0001_foundation.sql`.
     QString name = {};
     QByteArray sql = {};
-    /// Runs instead of `sql`, if not empty. It has the same result but rewrites no table.
-    QByteArray gentleSql = {};
 };
 
 enum class SchemaFit {

@@ -5,6 +5,7 @@
 #include "tests/support/fakes/soft_security_key.h"
 #include "tests/support/programs/chromium.h"
 #include "tests/support/programs/serve_process.h"
+#include "tests/support/services/own_cluster.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
