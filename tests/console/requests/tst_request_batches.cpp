@@ -414,13 +414,15 @@ private Q_SLOTS:
         dialog = form();
         // The empty row that the draft has replaced is not deleted yet.
         dialog->findChildren<QLineEdit *>(u"value"_s).last()->setText(u"hidden"_s);
-        // As a server of version 0.2.0 answers.
+        // As an old server responds.
+        fixture.proxy.spoil("GET /api/v1/openapi.json",
+                            {.body = R"({"info":{"version":"0.1.0"}})"});
         fixture.proxy.spoil("POST /api/v1/requests",
                             {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
                               "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
         pressSend(dialog.get(), u"&Create 2 requests"_s);
-        QVERIFY(
-            comesToTell(dialog.get(), u"result-shop/b"_s, u"too old to write a change later"_s));
+        QVERIFY(comesToTell(dialog.get(), u"result-shop/b"_s,
+                            u"too old for changes at a later time"_s));
         const QJsonDocument first =
             QJsonDocument::fromJson(fixture.proxy.requests("POST /api/v1/requests").front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);
