@@ -2,6 +2,7 @@
 // includes what it uses, and the tidy build has no precompiled header.
 #pragma once
 
+#ifndef SB_NO_PRECOMPILED_API
 #include "shared/api/access_request.h"
 #include "shared/api/agent.h"
 #include "shared/api/argocd.h"
@@ -21,6 +22,7 @@
 #include "shared/api/user.h"
 #include "shared/api/user_session.h"
 #include "shared/api/workflow.h"
+#endif
 
 #include <algorithm>
 #include <atomic>

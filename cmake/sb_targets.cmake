@@ -42,6 +42,10 @@ endif()
 # The precompiled header halves the time of a build. The compiler accepts it only if a target defines the same macros. Therefore all
 # targets define the macros of the Qt modules that the shared code uses.
 target_compile_definitions(sb_options INTERFACE QT_CORE_LIB QT_NETWORK_LIB QT_SQL_LIB QT_HTTPSERVER_LIB QT_WEBSOCKETS_LIB)
+option(SB_PRECOMPILE_API "Precompile shared/api. A whole build is faster, but a change there compiles every file again" ON)
+if(NOT SB_PRECOMPILE_API)
+    target_compile_definitions(sb_options INTERFACE SB_NO_PRECOMPILED_API)
+endif()
 add_library(sb_precompiled STATIC cmake/precompiled.cpp)
 target_link_libraries(sb_precompiled PRIVATE sb_options Qt6::Core tl::expected)
 target_precompile_headers(sb_precompiled PRIVATE cmake/precompiled.h)
