@@ -119,8 +119,8 @@ std::optional<TimeSlice> audit_stream::sliceOfTime(Transaction &tx, const AuditF
     static const QString measureSlice = uR"(
         WITH slice AS MATERIALIZED (
             SELECT xid, occurred_at, id FROM audit_events
-            WHERE (?::bigint IS NULL OR occurred_at >= sb_ts(?)) AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
-              AND (?::bigint IS NULL OR (occurred_at, id) > (sb_ts(?), ?::uuid))
+            WHERE (:since::bigint IS NULL OR occurred_at >= sb_ts(:since)) AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
+              AND (:after_time::bigint IS NULL OR (occurred_at, id) > (sb_ts(:after_time), ?::uuid))
             ORDER BY occurred_at, id
             LIMIT ?)
         SELECT (SELECT count(*) FROM slice) AS how_many, (SELECT min(xid) FROM slice)::text AS first_xid,
@@ -130,8 +130,11 @@ std::optional<TimeSlice> audit_stream::sliceOfTime(Transaction &tx, const AuditF
     tx.planForTheseValues();
     const auto afterTime = after ? std::optional(after->time) : std::nullopt;
     const auto afterId = after ? std::optional(after->id) : std::nullopt;
-    const auto row = tx.queryRow(measureSlice, {filter.since, filter.since, filter.until,
-                                                filter.until, afterTime, afterTime, afterId, rows});
+    const auto row = tx.queryRow(measureSlice, {{"since", filter.since},
+                                                {"until", filter.until},
+                                                {"after_time", afterTime},
+                                                afterId,
+                                                rows});
     if (!row)
         return std::nullopt;
     // `seq` starts at 1, so 0 is before every row of a transaction.
@@ -151,21 +154,27 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
         FROM (SELECT *, call_id AS request_id FROM audit_events
               WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) <= (?::xid8, ?::bigint)
-                AND (?::text IS NULL OR actor = ?) AND (?::text IS NULL OR action = ?)
-                AND (?::text IS NULL OR resource = ?) AND (?::uuid IS NULL OR correlation_id = ?)
-                AND (?::bigint IS NULL OR occurred_at >= sb_ts(?))
-                AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
+                AND (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
+                AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)
+                AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
+                AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
               ORDER BY xid, seq
               LIMIT ?) e)"_s + joinActors +
                                       uR"(
         ORDER BY e.xid, e.seq)"_s;
 
     std::vector<domain::ChangeEvent> events;
-    const auto rows =
-        tx.query(listEvents, {xidText(after), after.seq, xidText(last), last.seq, filter.actor,
-                              filter.actor, filter.action, filter.action, filter.resource,
-                              filter.resource, filter.correlationId, filter.correlationId,
-                              filter.since, filter.since, filter.until, filter.until, limit});
+    const auto rows = tx.query(listEvents, {xidText(after),
+                                            after.seq,
+                                            xidText(last),
+                                            last.seq,
+                                            {"actor", filter.actor},
+                                            {"action", filter.action},
+                                            {"resource", filter.resource},
+                                            {"correlation_id", filter.correlationId},
+                                            {"since", filter.since},
+                                            {"until", filter.until},
+                                            limit});
     events.reserve(rows.size());
     for (const Row &row : rows)
         events.push_back(eventFrom(row));

@@ -54,12 +54,12 @@ domain::Page<api::ArgocdEndpoint> argocd_endpoints::list(Transaction &tx,
     // The cursor's row remains after a deletion, so its name can still be read.
     static const QString listEndpoints = selectEndpoint + uR"(
         WHERE e.deleted_at IS NULL
-          AND (?::uuid IS NULL OR (e.name, e.id) > (SELECT l.name, l.id FROM argocd_endpoints l WHERE l.id = ?::uuid))
+          AND (:after::uuid IS NULL OR (e.name, e.id) > (SELECT l.name, l.id FROM argocd_endpoints l WHERE l.id = :after))
         ORDER BY e.name, e.id
         LIMIT ?)"_s;
 
     const auto after = page.after ? std::optional(page.after->id) : std::nullopt;
-    return pageOf<api::ArgocdEndpoint>(tx.query(listEndpoints, {after, after, page.limit + 1}),
+    return pageOf<api::ArgocdEndpoint>(tx.query(listEndpoints, {{"after", after}, page.limit + 1}),
                                        page.limit, &api::ArgocdEndpoint::createdAt);
 }
 

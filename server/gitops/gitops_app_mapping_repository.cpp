@@ -26,13 +26,13 @@ domain::Page<api::GitopsAppMapping> app_mappings::list(Transaction &tx,
     static const QString listMappings = u"SELECT "_s + mappingColumns + uR"(
         FROM gitops_app_mappings m
         WHERE m.deleted_at IS NULL
-          AND (?::uuid IS NULL
-               OR (m.application_name, m.id) > (SELECT l.application_name, l.id FROM gitops_app_mappings l WHERE l.id = ?::uuid))
+          AND (:after::uuid IS NULL
+               OR (m.application_name, m.id) > (SELECT l.application_name, l.id FROM gitops_app_mappings l WHERE l.id = :after))
         ORDER BY m.application_name, m.id
         LIMIT ?)"_s;
 
     const auto after = page.after ? std::optional(page.after->id) : std::nullopt;
-    return pageOf<api::GitopsAppMapping>(tx.query(listMappings, {after, after, page.limit + 1}),
+    return pageOf<api::GitopsAppMapping>(tx.query(listMappings, {{"after", after}, page.limit + 1}),
                                          page.limit, &api::GitopsAppMapping::createdAt);
 }
 

@@ -48,10 +48,10 @@ domain::Reminder reminders::takeList(Transaction &tx, const QUuid &userId)
     static const QString awaitTurn = u"SELECT 1 FROM pg_advisory_xact_lock"_s + remindersLock;
     static const QString listWaiting = uR"(
         WITH waiting AS (
-            SELECT r.id FROM access_requests r WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, ?::uuid)),
+            SELECT r.id FROM access_requests r WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, :user_id::uuid)),
         noted AS (
-            UPDATE request_reminders SET reminded = reminded || ?::uuid
-            WHERE request_id IN (SELECT id FROM waiting) AND ?::uuid <> ALL (reminded))
+            UPDATE request_reminders SET reminded = reminded || :user_id
+            WHERE request_id IN (SELECT id FROM waiting) AND :user_id <> ALL (reminded))
         SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many,
                coalesce(r.access_seconds, 0) AS access_seconds, r.target_provider_config @> '{"wholeValue": true}' AS is_whole_value,
                r.removed_keys <> '[]' AS removes_keys, r.undoes_id IS NOT NULL AS is_undo, r.not_before,
@@ -64,7 +64,7 @@ domain::Reminder reminders::takeList(Transaction &tx, const QUuid &userId)
 
     tx.query(awaitTurn);
     domain::Reminder reminder;
-    for (const Row &row : tx.query(listWaiting, {userId, userId, userId})) {
+    for (const Row &row : tx.query(listWaiting, {{"user_id", userId}})) {
         reminder.count = static_cast<int>(row.integer("how_many"_L1));
         reminder.requests.push_back(
             {.id = row.uuid("id"_L1),

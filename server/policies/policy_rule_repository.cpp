@@ -27,7 +27,7 @@ domain::KeyPage<Policy> policies::page(Transaction &tx, const domain::KeyPageReq
 {
     // Reads one row more than requested, to detect a next page.
     static const QString pageOfPolicies = selectPolicy + uR"(
-        WHERE ?::bigint IS NULL OR (-priority::bigint, created_at, id) > (-(?::bigint), sb_ts(?::bigint), ?::uuid)
+        WHERE :after::bigint IS NULL OR (-priority::bigint, created_at, id) > (-(:after), sb_ts(?::bigint), ?::uuid)
         ORDER BY priority DESC, policy_rules.created_at, policy_rules.id
         LIMIT ?)"_s;
 
@@ -35,7 +35,7 @@ domain::KeyPage<Policy> policies::page(Transaction &tx, const domain::KeyPageReq
         return page.after ? std::optional(page.after->at(at)) : std::nullopt;
     };
     const auto rows =
-        tx.query(pageOfPolicies, {keyAt(0), keyAt(0), keyAt(1), keyAt(2), page.limit + 1});
+        tx.query(pageOfPolicies, {{"after", keyAt(0)}, keyAt(1), keyAt(2), page.limit + 1});
     return keyPageOf(objectsFrom<Policy>(rows), page.limit, [](const Policy &last) {
         return QStringList{QString::number(last.priority), QString::number(last.createdAt.micros),
                            core::toText(last.id)};
@@ -72,10 +72,12 @@ bool policies::isNameTaken(Transaction &tx, const QString &name, const QUuid &ex
 {
     // A policy may keep its name, even if an older version of the server accepted a similar one.
     static const QString findName = uR"(
-        SELECT EXISTS (SELECT FROM policy_rules WHERE sb_name_key(name) = sb_name_key(?) AND id <> ?)
-               AND NOT EXISTS (SELECT FROM policy_rules WHERE name = ? AND id = ?) AS taken)"_s;
+        SELECT EXISTS (SELECT FROM policy_rules WHERE sb_name_key(name) = sb_name_key(:name) AND id <> :except_by)
+               AND NOT EXISTS (SELECT FROM policy_rules WHERE name = :name AND id = :except_by) AS taken)"_s;
 
-    return tx.queryRow(findName, {name, exceptBy, name, exceptBy}).value().flag("taken"_L1);
+    return tx.queryRow(findName, {{"name", name}, {"except_by", exceptBy}})
+        .value()
+        .flag("taken"_L1);
 }
 
 void policies::insert(Transaction &tx, const Policy &policy)

@@ -78,13 +78,13 @@ domain::KeyPage<Workflow> workflows::page(Transaction &tx, const domain::KeyPage
 {
     // Reads one row more than requested, to detect a next page.
     static const QString pageOfWorkflows = selectWorkflow + uR"(
-        WHERE ?::text IS NULL OR (w.name, w.id) > (?::text, ?::uuid)
+        WHERE :name::text IS NULL OR (w.name, w.id) > (:name, ?::uuid)
         ORDER BY w.name, w.id
         LIMIT ?)"_s;
 
     const auto name = page.after ? std::optional(page.after->at(0)) : std::nullopt;
     const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
-    return keyPageOf(workflowsFrom(tx.query(pageOfWorkflows, {name, name, id, page.limit + 1})),
+    return keyPageOf(workflowsFrom(tx.query(pageOfWorkflows, {{"name", name}, id, page.limit + 1})),
                      page.limit, [](const Workflow &last) {
                          return QStringList{last.name, core::toText(last.id)};
                      });

@@ -144,16 +144,19 @@ domain::KeyPage<Environment> environments::page(Transaction &tx,
         WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                       WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
                         AND coalesce(held.scope ->> 'environment', e.name) = e.name)
-          AND (?::uuid IS NULL OR e.project_id = ?::uuid)
-          AND (?::uuid IS NULL OR (e.project_id, e.name) > (?::uuid, ?::text))
+          AND (:project_id::uuid IS NULL OR e.project_id = :project_id)
+          AND (:after::uuid IS NULL OR (e.project_id, e.name) > (:after, ?::text))
         ORDER BY e.project_id, e.name
         LIMIT ?)"_s;
 
     const auto keyAt = [&](qsizetype at) {
         return page.after ? std::optional(page.after->at(at)) : std::nullopt;
     };
-    const auto rows = tx.query(pageOfEnvironments, {scopesText(scopes), projectId, projectId,
-                                                    keyAt(0), keyAt(0), keyAt(1), page.limit + 1});
+    const auto rows = tx.query(pageOfEnvironments, {scopesText(scopes),
+                                                    {"project_id", projectId},
+                                                    {"after", keyAt(0)},
+                                                    keyAt(1),
+                                                    page.limit + 1});
     return keyPageOf(environmentsFrom(rows), page.limit, [](const Environment &last) {
         return QStringList{core::toText(last.projectId), last.name};
     });

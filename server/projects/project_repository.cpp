@@ -50,15 +50,16 @@ domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::
     static const QString pageOfProjects = selectProject + uR"(
         WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                       WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text)
-          AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+          AND (:after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid))
         ORDER BY created_at, id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    return pageOf<Project>(tx.query(pageOfProjects, {scopesText(scopes), afterTime, afterTime,
-                                                     afterId, page.limit + 1}),
-                           page.limit, &Project::createdAt);
+    return pageOf<Project>(
+        tx.query(pageOfProjects,
+                 {scopesText(scopes), {"after_time", afterTime}, afterId, page.limit + 1}),
+        page.limit, &Project::createdAt);
 }
 
 bool projects::insert(Transaction &tx, const Project &project)

@@ -36,15 +36,15 @@ domain::Page<api::ApiToken> api_tokens::listOf(Transaction &tx, const QUuid &use
                                                const domain::PageRequest &page)
 {
     static const QString listTokens = selectToken + uR"(
-        WHERE user_id = ? AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+        WHERE user_id = ? AND (:after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid))
         ORDER BY created_at, id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     return pageOf<api::ApiToken>(
-        tx.query(listTokens, {userId, afterTime, afterTime, afterId, page.limit + 1}), page.limit,
-        &api::ApiToken::createdAt);
+        tx.query(listTokens, {userId, {"after_time", afterTime}, afterId, page.limit + 1}),
+        page.limit, &api::ApiToken::createdAt);
 }
 
 std::vector<api::ApiToken> api_tokens::listLive(Transaction &tx, const QUuid &userId, int limit)

@@ -19,17 +19,17 @@ qint64 microsPerCall(int perMinute)
 std::optional<int> call_rates::take(Transaction &tx, const QString &subject, int perMinute)
 {
     static const QString takeCall = uR"(
-        INSERT INTO call_rates AS r (subject, refilled_at) VALUES (?, now() + ? * interval '1 microsecond')
+        INSERT INTO call_rates AS r (subject, refilled_at) VALUES (?, now() + :each * interval '1 microsecond')
         ON CONFLICT (subject) DO UPDATE SET
-            refilled_at = greatest(r.refilled_at, now()) + ? * interval '1 microsecond'
-        WHERE greatest(r.refilled_at, now()) + ? * interval '1 microsecond' <= now() + interval '1 minute')"_s;
+            refilled_at = greatest(r.refilled_at, now()) + :each * interval '1 microsecond'
+        WHERE greatest(r.refilled_at, now()) + :each * interval '1 microsecond' <= now() + interval '1 minute')"_s;
     static const QString findWait = uR"(
         SELECT ceil(extract(epoch FROM refilled_at + ? * interval '1 microsecond'
                                        - interval '1 minute' - now()))::bigint AS seconds
         FROM call_rates WHERE subject = ?)"_s;
 
     const qint64 each = microsPerCall(perMinute);
-    if (tx.execute(takeCall, {subject, each, each, each}) == 1)
+    if (tx.execute(takeCall, {subject, {"each", each}}) == 1)
         return std::nullopt;
     const auto row = tx.queryRow(findWait, {each, subject});
     return std::max(1, row ? static_cast<int>(row->integer("seconds"_L1)) : 1);
@@ -47,14 +47,14 @@ std::chrono::microseconds call_rates::spend(Transaction &tx, const QString &subj
                                             int calls)
 {
     static const QString spendCalls = uR"(
-        INSERT INTO call_rates AS r (subject, refilled_at) VALUES (?, now() + ? * interval '1 microsecond')
+        INSERT INTO call_rates AS r (subject, refilled_at) VALUES (?, now() + :all * interval '1 microsecond')
         ON CONFLICT (subject) DO UPDATE SET
-            refilled_at = greatest(r.refilled_at, now()) + ? * interval '1 microsecond'
+            refilled_at = greatest(r.refilled_at, now()) + :all * interval '1 microsecond'
         RETURNING (extract(epoch FROM refilled_at - now()) * 1000000)::bigint AS micros)"_s;
 
     const qint64 all = microsPerCall(perMinute) * calls;
     return std::chrono::microseconds(
-        tx.queryRow(spendCalls, {subject, all, all}).value().integer("micros"_L1));
+        tx.queryRow(spendCalls, {subject, {"all", all}}).value().integer("micros"_L1));
 }
 
 } // namespace sb::storage

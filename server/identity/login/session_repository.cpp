@@ -28,15 +28,15 @@ domain::Page<api::UserSession> sessions::listOf(Transaction &tx, const QUuid &us
     static const QString listSessions = u"SELECT "_s + columnsOf<api::UserSession>() + uR"(
         FROM sessions
         WHERE user_id = ? AND revoked_at IS NULL AND expires_at > now()
-          AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+          AND (:after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid))
         ORDER BY sessions.created_at, sessions.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     return pageOf<api::UserSession>(
-        tx.query(listSessions, {userId, afterTime, afterTime, afterId, page.limit + 1}), page.limit,
-        &api::UserSession::createdAt);
+        tx.query(listSessions, {userId, {"after_time", afterTime}, afterId, page.limit + 1}),
+        page.limit, &api::UserSession::createdAt);
 }
 
 bool sessions::renewProof(Transaction &tx, const QUuid &id,

@@ -32,12 +32,15 @@ bool group_roles::insert(Transaction &tx, const api::GroupRole &role)
 {
     static const QString insertGroupRole = uR"(
         INSERT INTO group_roles (id, group_name, role_id, scope, created_by, scim_group_id)
-        VALUES (?, ?, ?, ?::jsonb, ?,
-                (SELECT id FROM scim_groups WHERE display_name = ? AND external_id IS NULL))
+        VALUES (?, :group, ?, ?::jsonb, ?,
+                (SELECT id FROM scim_groups WHERE display_name = :group AND external_id IS NULL))
         ON CONFLICT DO NOTHING)"_s;
 
-    return tx.execute(insertGroupRole, {role.id, role.group, role.roleId, jsonText(role.scope),
-                                        role.createdBy, role.group}) == 1;
+    return tx.execute(insertGroupRole, {role.id,
+                                        {"group", role.group},
+                                        role.roleId,
+                                        jsonText(role.scope),
+                                        role.createdBy}) == 1;
 }
 
 std::optional<api::GroupRole> group_roles::find(Transaction &tx, const QUuid &id)
@@ -59,14 +62,14 @@ std::optional<api::GroupRole> group_roles::findSame(Transaction &tx, const api::
 domain::Page<api::GroupRole> group_roles::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listGroupRoles = selectGroupRole + uR"(
-        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        WHERE :after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid)
         ORDER BY group_roles.created_at, group_roles.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     return pageOf<api::GroupRole>(
-        tx.query(listGroupRoles, {afterTime, afterTime, afterId, page.limit + 1}), page.limit,
+        tx.query(listGroupRoles, {{"after_time", afterTime}, afterId, page.limit + 1}), page.limit,
         &api::GroupRole::createdAt);
 }
 
@@ -103,13 +106,13 @@ void group_roles::rename(Transaction &tx, const domain::ScimGroup &group, const 
     static const QString removeOldName =
         u"DELETE FROM group_roles WHERE scim_group_id = ? AND group_name = ?"_s;
     static const QString renameGroupRoles = uR"(
-        UPDATE group_roles r SET group_name = ?
+        UPDATE group_roles r SET group_name = :display_name
         WHERE r.scim_group_id = ? AND r.group_name = ?
           AND NOT EXISTS (SELECT FROM group_roles o
-                          WHERE o.group_name = ? AND o.role_id = r.role_id
+                          WHERE o.group_name = :display_name AND o.role_id = r.role_id
                             AND sb_scope_key(o.scope) = sb_scope_key(r.scope)))"_s;
 
-    tx.execute(renameGroupRoles, {group.displayName, group.id, before, group.displayName});
+    tx.execute(renameGroupRoles, {{"display_name", group.displayName}, group.id, before});
     tx.execute(removeOldName, {group.id, before});
 }
 
@@ -139,7 +142,7 @@ std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
     static const QString removeLapsedGrants = uR"(
         WITH lapsed AS (
             DELETE FROM user_roles g
-            WHERE g.from_group AND (?::uuid IS NULL OR g.user_id = ?::uuid)
+            WHERE g.from_group AND (:user_id::uuid IS NULL OR g.user_id = :user_id)
               AND NOT EXISTS (SELECT FROM user_groups i
                               JOIN group_roles r ON r.group_name = i.group_name
                               WHERE i.user_id = g.user_id AND r.role_id = g.role_id AND r.scope = g.scope)
@@ -149,7 +152,7 @@ std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
                (SELECT name FROM roles WHERE roles.id = lapsed.role_id) AS role_name
         FROM lapsed ORDER BY lapsed.user_id, lapsed.id)"_s;
 
-    return namedGrantsFrom(tx.query(removeLapsedGrants, {userId, userId}));
+    return namedGrantsFrom(tx.query(removeLapsedGrants, {{"user_id", userId}}));
 }
 
 std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::optional<QUuid> &userId)
@@ -160,7 +163,7 @@ std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::opti
             SELECT DISTINCT i.user_id, r.role_id, r.scope, 'system', true
             FROM user_groups i
             JOIN group_roles r ON r.group_name = i.group_name
-            WHERE ?::uuid IS NULL OR i.user_id = ?::uuid
+            WHERE :user_id::uuid IS NULL OR i.user_id = :user_id
             ON CONFLICT DO NOTHING
             RETURNING *)
         SELECT )"_s + columnsOf<api::UserRole>() +
@@ -168,7 +171,7 @@ std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::opti
                (SELECT name FROM roles WHERE roles.id = missing.role_id) AS role_name
         FROM missing ORDER BY missing.user_id, missing.id)"_s;
 
-    return namedGrantsFrom(tx.query(addMissingGrants, {userId, userId}));
+    return namedGrantsFrom(tx.query(addMissingGrants, {{"user_id", userId}}));
 }
 
 void group_roles::restore(Transaction &tx, const api::UserRole &grant)

@@ -50,11 +50,11 @@ void user_identities::setExternalId(Transaction &tx, const QString &issuer, cons
                                     const QString &externalId)
 {
     static const QString storeExternalId = uR"(
-        UPDATE user_identities SET external_id = nullif(?, subject)
-        WHERE issuer = ? AND user_id = ? AND external_id IS DISTINCT FROM nullif(?, subject))"_s;
+        UPDATE user_identities SET external_id = nullif(:external_id, subject)
+        WHERE issuer = ? AND user_id = ? AND external_id IS DISTINCT FROM nullif(:external_id, subject))"_s;
 
     if (!externalId.isEmpty())
-        tx.execute(storeExternalId, {externalId, issuer, userId, externalId});
+        tx.execute(storeExternalId, {{"external_id", externalId}, issuer, userId});
 }
 
 bool user_identities::insert(Transaction &tx, const QString &issuer, const QString &subject,
@@ -93,13 +93,13 @@ std::vector<std::pair<QUuid, QString>>
 user_identities::moveAll(Transaction &tx, const QString &from, const QString &to)
 {
     static const QString moveIdentities = uR"(
-        UPDATE user_identities i SET issuer = ?
-        WHERE issuer = ? AND NOT EXISTS (SELECT FROM user_identities o WHERE o.issuer = ?
+        UPDATE user_identities i SET issuer = :to
+        WHERE issuer = ? AND NOT EXISTS (SELECT FROM user_identities o WHERE o.issuer = :to
                                          AND (o.subject = i.subject OR o.user_id = i.user_id))
         RETURNING user_id, subject)"_s;
 
     std::vector<std::pair<QUuid, QString>> moved;
-    for (const Row &row : tx.query(moveIdentities, {to, from, to}))
+    for (const Row &row : tx.query(moveIdentities, {{"to", to}, from}))
         moved.emplace_back(row.uuid("user_id"_L1), row.text("subject"_L1));
     return moved;
 }
@@ -131,11 +131,11 @@ void user_identities::follow(Transaction &tx, const QUuid &userId, const QString
 {
     static const QString followProvider = uR"(
         UPDATE users SET display_name = ?,
-            email = CASE WHEN EXISTS (SELECT FROM users o WHERE o.email = ? AND o.id <> users.id)
-                         THEN email ELSE ? END
+            email = CASE WHEN EXISTS (SELECT FROM users o WHERE o.email = :email AND o.id <> users.id)
+                         THEN email ELSE :email END
         WHERE id = ?)"_s;
 
-    tx.execute(followProvider, {displayName, email, email, userId});
+    tx.execute(followProvider, {displayName, {"email", email}, userId});
 }
 
 bool user_identities::removeInitialPassword(Transaction &tx, const QUuid &userId)

@@ -46,14 +46,15 @@ bool roles::lockForUse(Transaction &tx, const QUuid &id)
 domain::Page<api::Role> roles::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listRoles = selectRole + uR"(
-        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        WHERE :after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid)
         ORDER BY created_at, id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    return pageOf<api::Role>(tx.query(listRoles, {afterTime, afterTime, afterId, page.limit + 1}),
-                             page.limit, &api::Role::createdAt);
+    return pageOf<api::Role>(
+        tx.query(listRoles, {{"after_time", afterTime}, afterId, page.limit + 1}), page.limit,
+        &api::Role::createdAt);
 }
 
 QStringList roles::withoutRole(Transaction &tx, const QStringList &permissions)
@@ -79,16 +80,16 @@ void roles::setPermissions(Transaction &tx, const QUuid &id, const QStringList &
 RoleUse roles::useOf(Transaction &tx, const QUuid &id)
 {
     static const QString findUse = uR"(
-        SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = ? OR further_groups @> ?::jsonb
+        SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = :id OR further_groups @> :group::jsonb
                 ORDER BY name LIMIT 1) AS workflow,
                EXISTS (SELECT FROM access_requests
-                       WHERE (approver_role_id = ? OR further_groups @> ?::jsonb)
+                       WHERE (approver_role_id = :id OR further_groups @> :group)
                          AND (status IN ('pending', 'approved') OR id = ANY (ARRAY(SELECT request_id FROM running_accesses)))) AS is_open,
-               (SELECT name FROM workflow_definitions WHERE emergency_role_id = ? ORDER BY name LIMIT 1) AS emergency_workflow,
-               sb_is_emergency_role(?::uuid) AS for_emergencies, sb_is_reviewer_role(?::uuid) AS for_reviews)"_s;
+               (SELECT name FROM workflow_definitions WHERE emergency_role_id = :id ORDER BY name LIMIT 1) AS emergency_workflow,
+               sb_is_emergency_role(:id::uuid) AS for_emergencies, sb_is_reviewer_role(:id::uuid) AS for_reviews)"_s;
 
     const QString group = uR"([{"role_id": "%1"}])"_s.arg(id.toString(QUuid::WithoutBraces));
-    const Row row = tx.queryRow(findUse, {id, group, id, group, id, id, id}).value();
+    const Row row = tx.queryRow(findUse, {{"id", id}, {"group", group}}).value();
     return {.workflow = row.text("workflow"_L1),
             .byOpenRequest = row.flag("is_open"_L1),
             .emergencyWorkflow = row.text("emergency_workflow"_L1),

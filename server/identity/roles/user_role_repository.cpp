@@ -98,8 +98,8 @@ domain::Page<api::UserRole> user_roles::list(Transaction &tx, const std::optiona
                                              const domain::PageRequest &page)
 {
     static const QString listGrants = selectGrant + uR"(
-        WHERE (?::uuid IS NULL OR user_id = ?::uuid)
-          AND (?::bigint IS NULL OR (granted_at, id) > (sb_ts(?::bigint), ?::uuid))
+        WHERE (:user_id::uuid IS NULL OR user_id = :user_id)
+          AND (:after_time::bigint IS NULL OR (granted_at, id) > (sb_ts(:after_time), ?::uuid))
         ORDER BY held_roles.granted_at, held_roles.id
         LIMIT ?)"_s;
 
@@ -107,7 +107,8 @@ domain::Page<api::UserRole> user_roles::list(Transaction &tx, const std::optiona
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     tx.planForTheseValues();
     return pageOf<api::UserRole>(
-        tx.query(listGrants, {userId, userId, afterTime, afterTime, afterId, page.limit + 1}),
+        tx.query(listGrants,
+                 {{"user_id", userId}, {"after_time", afterTime}, afterId, page.limit + 1}),
         page.limit, &api::UserRole::grantedAt);
 }
 

@@ -169,11 +169,11 @@ int scim_groups::removeOtherMembers(Transaction &tx, const QUuid &groupId, const
 void scim_groups::removeFromAll(Transaction &tx, const QUuid &userId)
 {
     static const QString removeMembership = uR"(
-        WITH gone AS (DELETE FROM scim_members WHERE scim_user_id = ?)
+        WITH gone AS (DELETE FROM scim_members WHERE scim_user_id = :user_id)
         UPDATE user_identities i SET groups = NULL
-        FROM scim_users u WHERE u.id = ? AND i.user_id = u.user_id AND i.groups IS NOT NULL)"_s;
+        FROM scim_users u WHERE u.id = :user_id AND i.user_id = u.user_id AND i.groups IS NOT NULL)"_s;
 
-    tx.execute(removeMembership, {userId, userId});
+    tx.execute(removeMembership, {{"user_id", userId}});
 }
 
 } // namespace sb::storage

@@ -44,14 +44,14 @@ std::optional<UsedScimToken> scim_tokens::findByHash(Transaction &tx, const QByt
 domain::Page<api::ScimToken> scim_tokens::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listScimTokens = selectScimToken + fromLiveScimTokens + uR"(
-        AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+        AND (:after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid))
         ORDER BY scim_tokens.created_at, scim_tokens.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     return pageOf<api::ScimToken>(
-        tx.query(listScimTokens, {afterTime, afterTime, afterId, page.limit + 1}), page.limit,
+        tx.query(listScimTokens, {{"after_time", afterTime}, afterId, page.limit + 1}), page.limit,
         &api::ScimToken::createdAt);
 }
 

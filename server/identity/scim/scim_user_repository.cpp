@@ -146,9 +146,9 @@ bool scim_users::isUsed(Transaction &tx)
 bool scim_users::setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled)
 {
     static const QString setScimDisabling = uR"(
-        UPDATE scim_users SET has_disabled = ? WHERE user_id = ? AND has_disabled <> ?)"_s;
+        UPDATE scim_users SET has_disabled = :has_disabled WHERE user_id = ? AND has_disabled <> :has_disabled)"_s;
 
-    return tx.execute(setScimDisabling, {hasDisabled, userId, hasDisabled}) == 1;
+    return tx.execute(setScimDisabling, {{"has_disabled", hasDisabled}, userId}) == 1;
 }
 
 } // namespace sb::storage

@@ -75,10 +75,10 @@ bool second_factors::useStep(Transaction &tx, const QUuid &secretId, std::int64_
 {
     // Three codes are valid at a time. More are kept in case the clock jumps back.
     static const QString useTimeStep = uR"(
-        UPDATE totp_secrets SET used_steps = (ARRAY[?::bigint] || used_steps)[1 : 20]
-        WHERE id = ? AND confirmed_at IS NOT NULL AND NOT ?::bigint = ANY (used_steps))"_s;
+        UPDATE totp_secrets SET used_steps = (ARRAY[:step::bigint] || used_steps)[1 : 20]
+        WHERE id = ? AND confirmed_at IS NOT NULL AND NOT :step = ANY (used_steps))"_s;
 
-    return tx.execute(useTimeStep, {step, secretId, step}) == 1;
+    return tx.execute(useTimeStep, {{"step", step}, secretId}) == 1;
 }
 
 std::optional<CodeSource> second_factors::findRecoveryCode(Transaction &tx, const QUuid &userId,

@@ -42,10 +42,11 @@ bool security_keys::useChallenge(Transaction &tx, const QByteArray &id, const QB
     // Challenges expire long before a person has signed so many.
     static const QString useKey = uR"(
         UPDATE security_keys
-        SET used_challenges = (ARRAY[?::bytea] || used_challenges)[1 : 100], signature_count = ?
-        WHERE id = ? AND NOT ?::bytea = ANY (used_challenges) AND (signature_count = 0 OR signature_count < ?))"_s;
+        SET used_challenges = (ARRAY[:challenge::bytea] || used_challenges)[1 : 100], signature_count = :signature_count
+        WHERE id = ? AND NOT :challenge = ANY (used_challenges) AND (signature_count = 0 OR signature_count < :signature_count))"_s;
 
-    return tx.execute(useKey, {challenge, signatureCount, id, challenge, signatureCount}) == 1;
+    return tx.execute(useKey,
+                      {{"challenge", challenge}, {"signature_count", signatureCount}, id}) == 1;
 }
 
 } // namespace sb::storage

@@ -65,15 +65,16 @@ void users::holdUnchanged(Transaction &tx, const QUuid &id)
 domain::Page<api::User> users::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listUsers = selectUser + uR"(
-        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        WHERE :after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid)
         ORDER BY users.created_at, users.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     tx.planForTheseValues();
-    return pageOf<api::User>(tx.query(listUsers, {afterTime, afterTime, afterId, page.limit + 1}),
-                             page.limit, &api::User::createdAt);
+    return pageOf<api::User>(
+        tx.query(listUsers, {{"after_time", afterTime}, afterId, page.limit + 1}), page.limit,
+        &api::User::createdAt);
 }
 
 void users::setEnabled(Transaction &tx, const QUuid &id, bool enabled)

@@ -23,10 +23,10 @@ bool signing_secrets::isAnotherInUse(Transaction &tx, const SigningSecrets &know
     static const QString find = uR"(
         SELECT EXISTS (
             SELECT FROM signing_secrets
-            WHERE fingerprint NOT IN (?, ?) AND used_at > now() - interval '90 seconds'
-              AND used_at > coalesce((SELECT started_at FROM signing_secrets WHERE fingerprint = ?), '-infinity')) AS another)"_s;
+            WHERE fingerprint NOT IN (:current, ?) AND used_at > now() - interval '90 seconds'
+              AND used_at > coalesce((SELECT started_at FROM signing_secrets WHERE fingerprint = :current), '-infinity')) AS another)"_s;
 
-    return tx.queryRow(find, {known.current, known.previous, known.current})
+    return tx.queryRow(find, {{"current", known.current}, known.previous})
         .value()
         .flag("another"_L1);
 }

@@ -17,11 +17,11 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
                coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display
         FROM (SELECT *, call_id AS request_id FROM audit_events) e)"_s +
                                       joinActors + uR"(
-        WHERE e.correlation_id = ? AND e.status <> 'denied'
-          AND (e.resource = 'request:' || ?::text
-               OR e.resource IN (SELECT 'wrap:' || w.id FROM secret_wraps w WHERE w.request_id = ?)
-               OR e.resource IN (SELECT 'job:' || j.id FROM sync_jobs j WHERE j.request_id = ?))
-          AND (?::bigint IS NULL OR (e.occurred_at, e.seq) > (sb_ts(?::bigint), ?::bigint))
+        WHERE e.correlation_id = :request_id AND e.status <> 'denied'
+          AND (e.resource = 'request:' || :request_id::text
+               OR e.resource IN (SELECT 'wrap:' || w.id FROM secret_wraps w WHERE w.request_id = :request_id)
+               OR e.resource IN (SELECT 'job:' || j.id FROM sync_jobs j WHERE j.request_id = :request_id))
+          AND (:after::bigint IS NULL OR (e.occurred_at, e.seq) > (sb_ts(:after), ?::bigint))
         ORDER BY e.occurred_at, e.seq
         LIMIT ?)"_s;
 
@@ -30,8 +30,9 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
     };
     domain::KeyPage<api::AuditEvent> events;
     QStringList last;
-    for (const Row &row : tx.query(listEvents, {requestId, requestId, requestId, requestId,
-                                                keyAt(0), keyAt(0), keyAt(1), page.limit + 1})) {
+    for (const Row &row :
+         tx.query(listEvents,
+                  {{"request_id", requestId}, {"after", keyAt(0)}, keyAt(1), page.limit + 1})) {
         if (events.items.size() == static_cast<std::size_t>(page.limit)) {
             events.next = last;
             break;
