@@ -7,12 +7,12 @@ namespace sb::handlers {
 
 /// A call that belongs to running work. It has a reserved share of the queue and no rate limit.
 inline const http::Route agentWork{.auth = http::AuthClass::Agent,
-                                   .lane = http::WorkerPool::Reserved,
+                                   .workerPool = http::WorkerPool::Reserved,
                                    .overRate = http::OverRate::Serve};
 
 /// A heartbeat or claim. Above its rate limit an agent gets 204, which it treats as no work.
 inline const http::Route agentPoll{.auth = http::AuthClass::Agent,
-                                   .lane = http::WorkerPool::Asking,
+                                   .workerPool = http::WorkerPool::Asking,
                                    .overRate = http::OverRate::NoContent};
 
 } // namespace sb::handlers

@@ -88,7 +88,7 @@ void addPages(handlers::Routes &routes)
     static const QByteArray document = webDocument();
     static const QHash<QString, http::Response> files = webFiles();
     const http::Route anyone{.auth = http::AuthClass::Public,
-                             .lane = http::WorkerPool::Loop,
+                             .workerPool = http::WorkerPool::Loop,
                              .bodyLimit = 0,
                              // Mail programs add parameters of their own to links.
                              .anyQuery = true,

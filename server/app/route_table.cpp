@@ -41,7 +41,7 @@ void addOpenApiRoute(handlers::Routes &routes)
         });
     routes.get(contract::routes::openApi,
                {.auth = http::AuthClass::Public,
-                .lane = http::WorkerPool::Loop,
+                .workerPool = http::WorkerPool::Loop,
                 .bodyLimit = 0,
                 // Clients may cache the document but must revalidate it with its ETag.
                 .cacheControl = "no-cache"},

@@ -25,7 +25,7 @@ Response readinessAnswer(const services::Readiness::Failures &failures)
 
 Route probe(WorkerPool pool)
 {
-    return {.auth = AuthClass::Public, .lane = pool, .bodyLimit = 0, .anyQuery = true};
+    return {.auth = AuthClass::Public, .workerPool = pool, .bodyLimit = 0, .anyQuery = true};
 }
 
 } // namespace

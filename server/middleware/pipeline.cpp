@@ -113,10 +113,10 @@ Response Pipeline::answer(http::Request &request) const
         error = m_parts.errorOf(exception, request.call);
     }
     Response response = http::problem(error, request);
-    // This lane is short. Clients that repeat their calls at once would fill it for everybody.
+    // This pool is short. Clients that repeat their calls at once would fill it for everybody.
     const bool isBusy =
         error.code == ErrorCode::Unavailable || error.code == ErrorCode::RateLimited;
-    if (request.route->lane == http::WorkerPool::Password && isBusy)
+    if (request.route->workerPool == http::WorkerPool::Password && isBusy)
         response.pause = pauseOfPasswords;
     return response;
 }

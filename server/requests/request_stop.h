@@ -35,8 +35,8 @@ public:
                                                 domain::RequestStatus to,
                                                 const QString &rejectReason = {}) const;
 
-    /// Ends the access of this first request, stops its further looks and shreds the values of all.
-    /// Returns the audit events, or none if the access does not run.
+    /// Ends the access of this first request, stops its repeat reveals and shreds the values of
+    /// all. Returns the audit events, or none if the access does not run.
     [[nodiscard]] std::vector<AuditEvent>
     endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
 };

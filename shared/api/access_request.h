@@ -189,7 +189,7 @@ struct AccessRequest
     int commentCount = 0;
     /// For a read: for how long after the first reveal the requester may look again.
     std::optional<std::int64_t> accessSeconds = {};
-    /// For a further look: the request whose access it uses.
+    /// For a repeat reveal: the request whose access it uses.
     std::optional<QUuid> accessRequestId = {};
     /// The next two are set once that access has started.
     std::optional<core::Timestamp> accessEndsAt = {};

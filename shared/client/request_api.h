@@ -77,7 +77,7 @@ public:
     /// The text is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
     const Method<api::AccessRequest, QUuid, KeyText> cancel;
-    /// Returns the further look. Without keys, it has those of the named request.
+    /// Returns the repeat reveal. Without keys, it has those of the named request.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
     const Method<api::AccessRequest, QUuid, KeyText> endAccess;
     /// Oldest first.

@@ -35,7 +35,7 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
                     const services::SessionService &sessions, const http::SessionCookie &cookie)
 {
     const Route login{
-        .auth = AuthClass::Public, .lane = WorkerPool::Password, .bodyLimit = smallBodyLimit};
+        .auth = AuthClass::Public, .workerPool = WorkerPool::Password, .bodyLimit = smallBodyLimit};
 
     routes.post(paths::login, login, [&](const Request &request) {
         return loginAnswer(openPasswordSession(passwords, sessions, request));
@@ -47,16 +47,17 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
         return cookieAnswer(cookie, request, openPasswordSession(passwords, sessions, request));
     });
 
-    routes.post(
-        paths::freshLogin,
-        {.auth = AuthClass::Session, .lane = WorkerPool::Password, .bodyLimit = smallBodyLimit},
-        [&](const Request &request) {
-            const PasswordProof proof = passwordProofFrom(request, CodeIs::Optional);
-            const auto user =
-                orRefuse(passwords.proveAgain(request.call, proof.password, proof.code));
-            orRefuse(sessions.renew(request.call, user));
-            return Response::noContent();
-        });
+    routes.post(paths::freshLogin,
+                {.auth = AuthClass::Session,
+                 .workerPool = WorkerPool::Password,
+                 .bodyLimit = smallBodyLimit},
+                [&](const Request &request) {
+                    const PasswordProof proof = passwordProofFrom(request, CodeIs::Optional);
+                    const auto user =
+                        orRefuse(passwords.proveAgain(request.call, proof.password, proof.code));
+                    orRefuse(sessions.renew(request.call, user));
+                    return Response::noContent();
+                });
 
     routes.post(
         paths::logout,
@@ -71,7 +72,7 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
 
     routes.post(paths::password,
                 {.auth = AuthClass::Session,
-                 .lane = WorkerPool::Password,
+                 .workerPool = WorkerPool::Password,
                  .bodyLimit = smallBodyLimit,
                  .duringPasswordChange = true,
                  .duringSecondFactorSetup = true},

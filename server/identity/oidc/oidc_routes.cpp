@@ -284,7 +284,7 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
                         const services::SessionService &sessions, const LoginOffer &offer)
 {
     const Route login{
-        .auth = AuthClass::Public, .lane = WorkerPool::Password, .bodyLimit = smallBodyLimit};
+        .auth = AuthClass::Public, .workerPool = WorkerPool::Password, .bodyLimit = smallBodyLimit};
 
     routes.get(paths::authMethods, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
                [&](const Request &) {

@@ -26,7 +26,7 @@ void addSetup(Routes &routes, const services::SecondFactorAdmin &factors)
 {
     routes.post(paths::secondFactor,
                 {.auth = AuthClass::Session,
-                 .lane = WorkerPool::Password,
+                 .workerPool = WorkerPool::Password,
                  .bodyLimit = smallBodyLimit,
                  .duringSecondFactorSetup = true},
                 [&](const Request &request) {
@@ -85,7 +85,7 @@ void addSecondFactorRoutes(Routes &routes, const services::SecondFactorAdmin &fa
 
     routes.post(paths::secondFactorDisable,
                 {.auth = AuthClass::Session,
-                 .lane = WorkerPool::Password,
+                 .workerPool = WorkerPool::Password,
                  .bodyLimit = smallBodyLimit,
                  .duringSecondFactorSetup = true},
                 [&](const Request &request) {

@@ -49,14 +49,15 @@ void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys)
                    return securityKeyPage(keys.challenge());
                });
 
-    routes.post(
-        paths::securityKeys,
-        {.auth = AuthClass::Session, .lane = WorkerPool::Password, .bodyLimit = smallBodyLimit},
-        [&](const Request &request) {
-            const PasswordProof proof = passwordProofFrom(request, CodeIs::Optional);
-            return secretTextAnswer(u"url",
-                                    orRefuse(keys.begin(request.call, proof.password, proof.code)));
-        });
+    routes.post(paths::securityKeys,
+                {.auth = AuthClass::Session,
+                 .workerPool = WorkerPool::Password,
+                 .bodyLimit = smallBodyLimit},
+                [&](const Request &request) {
+                    const PasswordProof proof = passwordProofFrom(request, CodeIs::Optional);
+                    return secretTextAnswer(
+                        u"url", orRefuse(keys.begin(request.call, proof.password, proof.code)));
+                });
 
     // The challenge from the call above stands for the person.
     routes.post(paths::securityKeyConfirm, anyone, [&](const Request &request) {

@@ -65,7 +65,7 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
 
     routes.post(paths::users,
                 {.permission = permissions::userEdit,
-                 .lane = WorkerPool::Password,
+                 .workerPool = WorkerPool::Password,
                  .idempotency = Idempotency::Secret},
                 [&](const Request &request) {
                     const auto body = orRefuse(request.jsonObject());
@@ -95,7 +95,7 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
     routes.put(paths::userPassword,
                {.auth = AuthClass::Session,
                 .permission = permissions::userEdit,
-                .lane = WorkerPool::Password,
+                .workerPool = WorkerPool::Password,
                 .bodyLimit = smallBodyLimit},
                [&](const Request &request) {
                    const QUuid id = idOf(request);

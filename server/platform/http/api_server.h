@@ -1,5 +1,5 @@
-// Qt's HTTP server. It reads every request that its door let through, and writes the response. No
-// other code depends on the version of Qt.
+// Qt's HTTP server. It reads every request that its ClientConnection let through, and writes the
+// response. No other code depends on the version of Qt.
 #pragma once
 
 #include <utility>

@@ -27,7 +27,7 @@ BodyBudget::BodyBudget(const Limits &limits)
 
 std::size_t BodyBudget::shareOf(const Route &route, qint64 bytes) const
 {
-    if (route.lane != WorkerPool::Reserved)
+    if (route.workerPool != WorkerPool::Reserved)
         return users;
     if (route.bodyLimit <= m_limits[agents])
         return agents;

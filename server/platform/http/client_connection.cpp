@@ -22,7 +22,7 @@ using core::ErrorCode;
 
 namespace {
 
-/// Doors exist only in the thread of the event loop.
+/// ClientConnections exist only in the thread of the event loop.
 ClientConnection *latestConnection = nullptr;
 
 constexpr qsizetype maxIdLength = 128;
@@ -332,7 +332,7 @@ void ClientConnection::checkCredential()
     enter(State::Checking);
     const auto identity = std::make_shared<QString>();
     dispatch(
-        m_call.request->route->lane,
+        m_call.request->route->workerPool,
         // A copy, because a small body can arrive meanwhile.
         [request = *m_call.request, identity, &check = m_server.m_options.headCheck] {
             const auto passed = check(request);
@@ -418,19 +418,19 @@ void ClientConnection::handle()
         m_server.m_bodies.keep(this,
                                size > m_server.m_options.limits.uncheckedBodyBytes ? size : 0);
     const Pipeline &pipeline = m_server.m_options.pipeline;
-    if (m_call.request->route->lane == WorkerPool::Loop)
+    if (m_call.request->route->workerPool == WorkerPool::Loop)
         respond(pipeline(*m_call.request));
     else
         dispatch(
-            m_call.request->route->lane,
+            m_call.request->route->workerPool,
             [request = m_call.request, &pipeline] { return pipeline(*request); },
             [this](Response response) { respond(std::move(response)); });
 }
 
-void ClientConnection::dispatch(WorkerPool lane, Dispatcher::Work work, Dispatcher::Done done)
+void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done)
 {
     m_server.m_dispatcher.run(
-        {.lane = lane,
+        {.workerPool = workerPool,
          .work = std::move(work),
          .done =
              [self = QPointer<ClientConnection>(this), done = std::move(done)](Response response) {

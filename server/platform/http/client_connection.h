@@ -1,6 +1,7 @@
 // One client connection, as seen before Qt's HTTP server sees it. Qt calls slots in the order of
-// their connection, and the door connects first. So it checks the bytes before Qt reads them. It
-// lets them through unchanged, makes the client wait, or refuses the request and keeps Qt out.
+// their connection, and ClientConnection connects first. So it checks the bytes before Qt reads
+// them. It lets them through unchanged, makes the client wait, or refuses the request and keeps Qt
+// out.
 #pragma once
 
 #include "server/platform/http/chunk_check.h"
@@ -33,8 +34,8 @@ public:
     ClientConnection(Server &server, QTcpSocket &socket);
     ~ClientConnection() override;
 
-    /// Returns the door of the connection that Qt's server is reading. Qt does so within the signal
-    /// that the door got just before.
+    /// Returns ClientConnection of the connection that Qt's server is reading. Qt does so within
+    /// the signal that ClientConnection got just before.
     [[nodiscard]] static ClientConnection *latest();
 
     /// Reads requests from now on. Must be called before Qt's server gets the socket.
@@ -101,7 +102,7 @@ private:
     void makeRoom(const QString &identity);
     void letBodyIn();
     void handle();
-    void dispatch(WorkerPool lane, Dispatcher::Work work, Dispatcher::Done done);
+    void dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done);
     void refuse(const core::Error &error);
     void refuse(const Response &response);
     void respond(Response response);

@@ -57,11 +57,11 @@ Dispatcher::~Dispatcher()
     stop(m_streamPool);
 }
 
-Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool lane)
+Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool workerPool)
 {
-    if (lane == WorkerPool::Reserved)
+    if (workerPool == WorkerPool::Reserved)
         return reserved;
-    return lane == WorkerPool::Asking ? asking : normal;
+    return workerPool == WorkerPool::Asking ? asking : normal;
 }
 
 Dispatcher::Calls &Dispatcher::Pool::next()
@@ -90,30 +90,31 @@ void Dispatcher::stop(Pool &pool)
         thread.join();
 }
 
-Dispatcher::Pool &Dispatcher::poolOf(WorkerPool lane) const
+Dispatcher::Pool &Dispatcher::poolOf(WorkerPool workerPool) const
 {
-    if (lane == WorkerPool::Password)
+    if (workerPool == WorkerPool::Password)
         return m_passwordPool;
-    return lane == WorkerPool::Stream ? m_streamPool : m_pool;
+    return workerPool == WorkerPool::Stream ? m_streamPool : m_pool;
 }
 
-qsizetype Dispatcher::queued(WorkerPool lane) const
+qsizetype Dispatcher::queued(WorkerPool workerPool) const
 {
-    Pool &pool = poolOf(lane);
+    Pool &pool = poolOf(workerPool);
     const std::lock_guard lock(pool.mutex);
-    return static_cast<qsizetype>(pool.queueOf(lane).size());
+    return static_cast<qsizetype>(pool.queueOf(workerPool).size());
 }
 
 bool Dispatcher::enqueue(const std::shared_ptr<Call> &call)
 {
-    const WorkerPool lane = call->task.lane;
-    // Each connection has at most one call in the other lanes, so the connection limit bounds them.
-    const qsizetype room = lane == WorkerPool::Password ? m_settings.passwordQueue
-                           : lane == WorkerPool::Normal ? m_settings.normalQueue
-                                                        : std::numeric_limits<qsizetype>::max();
-    Pool &pool = poolOf(lane);
+    const WorkerPool workerPool = call->task.workerPool;
+    // Each connection has at most one call in the other pools, so the connection limit bounds them.
+    const qsizetype room = workerPool == WorkerPool::Password ? m_settings.passwordQueue
+                           : workerPool == WorkerPool::Normal
+                               ? m_settings.normalQueue
+                               : std::numeric_limits<qsizetype>::max();
+    Pool &pool = poolOf(workerPool);
     const std::lock_guard lock(pool.mutex);
-    Calls &queue = pool.queueOf(lane);
+    Calls &queue = pool.queueOf(workerPool);
     if (static_cast<qsizetype>(queue.size()) >= room)
         return false;
     call->queuedSince.start();
@@ -177,7 +178,7 @@ void Dispatcher::takeFinished()
 /// A stream's call is never overdue. A long wait only slows the stream down.
 bool Dispatcher::isOverdue(const Call &call) const
 {
-    return call.task.lane != WorkerPool::Stream &&
+    return call.task.workerPool != WorkerPool::Stream &&
            Milliseconds(call.queuedSince.elapsed()) > m_settings.maxWait;
 }
 
@@ -230,7 +231,7 @@ void Dispatcher::shedOverdue()
 void Dispatcher::finish(const std::shared_ptr<Call> &call)
 {
     const auto now = std::chrono::steady_clock::now();
-    const bool isStream = call->task.lane == WorkerPool::Stream;
+    const bool isStream = call->task.workerPool == WorkerPool::Stream;
     const auto [wait, pause] = std::pair(call->response.wait.timeout, call->response.pause);
     if (wait > Milliseconds(0) && (isStream || !m_parksNoMore) && !call->task.isGone()) {
         if (!call->deadline)

@@ -51,7 +51,7 @@ public:
 
     struct Task
     {
-        WorkerPool lane = WorkerPool::Normal;
+        WorkerPool workerPool = WorkerPool::Normal;
         Work work = {};
         Done done = {};
         /// Returns whether the client has disconnected. Callable from any thread.
@@ -64,7 +64,7 @@ public:
                std::function<void()> onThreadEnd);
     ~Dispatcher() override;
 
-    /// Runs the task's work in its lane and calls `done` in the dispatcher's thread. A response
+    /// Runs the task's work in its pool and calls `done` in the dispatcher's thread. A response
     /// with a Wait parks the call, which runs again later. Once `isGone` returns true, the call is
     /// answered without being run. It gets a 503 if the queue is full or no worker is free in time.
     void run(Task task);
@@ -76,7 +76,7 @@ public:
     /// parked.
     void releaseParked();
 
-    [[nodiscard]] qsizetype queued(WorkerPool lane) const;
+    [[nodiscard]] qsizetype queued(WorkerPool workerPool) const;
 
     [[nodiscard]] qsizetype parked() const
     {
@@ -116,7 +116,7 @@ private:
         bool stopping = false;
         std::vector<std::thread> threads;
 
-        [[nodiscard]] Calls &queueOf(WorkerPool lane);
+        [[nodiscard]] Calls &queueOf(WorkerPool workerPool);
         /// Returns the queue with the next call. It is empty if no call waits.
         [[nodiscard]] Calls &next();
     };
@@ -128,7 +128,7 @@ private:
     [[nodiscard]] bool isOverdue(const Call &call) const;
     void shed(Call &call) const;
     void shedOverdue();
-    [[nodiscard]] Pool &poolOf(WorkerPool lane) const;
+    [[nodiscard]] Pool &poolOf(WorkerPool workerPool) const;
     [[nodiscard]] bool enqueue(const std::shared_ptr<Call> &call);
     void takeFinished();
     void gatherWakes();

@@ -94,7 +94,7 @@ struct Route
     Handler handler = {};
     /// Empty: errors are problem documents (RFC 9457).
     ErrorFormat errorFormat = {};
-    WorkerPool lane = WorkerPool::Normal;
+    WorkerPool workerPool = WorkerPool::Normal;
     OverRate overRate = OverRate::Refuse;
     Idempotency idempotency = Idempotency::None;
     /// Must still succeed before a stored response is replayed. Absent where `permission` decides
@@ -130,7 +130,7 @@ using RouteTable = std::vector<Route>;
 void findItems(RouteTable &table);
 
 /// Processes a request from the parsed head to the handler (server/middleware/pipeline). Runs in
-/// the route's lane, never throws and always returns a response. `request.route` and
+/// the route's pool, never throws and always returns a response. `request.route` and
 /// `pathArguments` are set. `request.call` has no authenticated actor yet.
 using Pipeline = std::function<Response(Request &)>;
 /// Checks the credential from the head alone, before more than 64 KiB of the body is read. Returns

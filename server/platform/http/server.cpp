@@ -28,16 +28,16 @@ Server::Server(ServerOptions options, const RouteTable &routes)
 {
     connect(&m_sweep, &QTimer::timeout, this, [this] {
         const auto now = std::chrono::steady_clock::now();
-        for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
-            door->checkDeadlines(now);
+        for (ClientConnection *connection : QSet<ClientConnection *>(m_connections))
+            connection->checkDeadlines(now);
     });
     m_sweep.start(m_options.limits.sweep);
 }
 
 Server::~Server()
 {
-    for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
-        door->giveUp();
+    for (ClientConnection *connection : QSet<ClientConnection *>(m_connections))
+        connection->giveUp();
 }
 
 core::Result<quint16> Server::listen()
@@ -78,25 +78,25 @@ void Server::incomingConnection(qintptr descriptor)
     auto *tls = m_options.tls ? new QSslSocket(this) : nullptr;
     QTcpSocket *socket = tls ? tls : new QTcpSocket(this);
     socket->setSocketDescriptor(descriptor);
-    auto *door = new ClientConnection(*this, *socket);
-    m_connections.insert(door);
+    auto *connection = new ClientConnection(*this, *socket);
+    m_connections.insert(connection);
     if (tls) {
-        startHandshake(tls, door);
+        startHandshake(tls, connection);
     } else {
-        door->open();
+        connection->open();
         addPendingConnection(socket);
     }
 }
 
-void Server::startHandshake(QSslSocket *socket, ClientConnection *door)
+void Server::startHandshake(QSslSocket *socket, ClientConnection *connection)
 {
     // A legitimate handshake takes milliseconds, so the oldest one is closed first.
     if (m_handshakes.size() >= m_options.limits.handshakes)
         m_handshakes.first()->giveUp();
-    m_handshakes.append(door);
-    connect(socket, &QSslSocket::encrypted, door, [this, socket, door] {
-        m_handshakes.removeOne(door);
-        door->open();
+    m_handshakes.append(connection);
+    connect(socket, &QSslSocket::encrypted, connection, [this, socket, connection] {
+        m_handshakes.removeOne(connection);
+        connection->open();
         addPendingConnection(socket);
     });
     socket->setSslConfiguration(*m_options.tls);
@@ -104,14 +104,14 @@ void Server::startHandshake(QSslSocket *socket, ClientConnection *door)
     // OpenSSL rejected the handshake before it began. The client only sees the connection close.
     if (socket->error() != QAbstractSocket::UnknownSocketError) {
         qCCritical(tlsLog, "no handshake: %s", qPrintable(socket->errorString()));
-        door->giveUp();
+        connection->giveUp();
     }
 }
 
-void Server::forget(ClientConnection *door)
+void Server::forget(ClientConnection *connection)
 {
-    m_connections.remove(door);
-    if (m_handshakes.removeOne(door))
+    m_connections.remove(connection);
+    if (m_handshakes.removeOne(connection))
         ++m_failedHandshakes;
     if (m_isDraining && m_connections.isEmpty())
         finishDrain();
@@ -123,8 +123,8 @@ void Server::beginDrain(Milliseconds grace)
         return;
     close();
     m_dispatcher.releaseParked();
-    for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
-        door->closeWhenIdle();
+    for (ClientConnection *connection : QSet<ClientConnection *>(m_connections))
+        connection->closeWhenIdle();
     if (m_connections.isEmpty())
         finishDrain();
     QTimer::singleShot(grace, this, &Server::finishDrain);

@@ -1,6 +1,6 @@
-// HTTP server of the program. Accepts connections, gives each of them a door and passes them to
-// Qt's server. Enforces deadlines, and counts the resources of all connections together (invariant
-// S11).
+// HTTP server of the program. Accepts connections, gives each of them a ClientConnection and passes
+// them to Qt's server. Enforces deadlines, and counts the resources of all connections together
+// (invariant S11).
 #pragma once
 
 #include "server/platform/http/api_server.h"
@@ -110,8 +110,8 @@ protected:
 private:
     friend class ClientConnection;
 
-    void startHandshake(QSslSocket *socket, ClientConnection *door);
-    void forget(ClientConnection *door);
+    void startHandshake(QSslSocket *socket, ClientConnection *connection);
+    void forget(ClientConnection *connection);
     void finishDrain();
 
     ServerOptions m_options;
@@ -119,7 +119,7 @@ private:
     ApiServer m_qtServer;
     BodyBudget m_bodies;
     QSet<ClientConnection *> m_connections;
-    /// Doors of connections in their TLS handshake, oldest first.
+    /// Connections in their TLS handshake, oldest first.
     QList<ClientConnection *> m_handshakes;
     QTimer m_sweep;
     quint64 m_refused = 0;

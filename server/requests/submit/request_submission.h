@@ -64,7 +64,7 @@ public:
     /// Returns the pending request. If the rules require no approval, the request is already
     /// approved and its job queued. With `correctsId`, the same transaction withdraws that request,
     /// and the errors of RequestCorrection are possible, too.
-    /// A read that a running access covers is a further look, with the errors of RepeatReveals.
+    /// A read that a running access covers is a repeat reveal, with the errors of RepeatReveals.
     ///
     /// Returns InvalidTarget, InvalidValue, EnvironmentMismatch, ClusterAmbiguous or NoWorkflow
     /// with JSON pointers into the body. Returns MissingPermission when no grant covers the

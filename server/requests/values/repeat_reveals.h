@@ -10,7 +10,7 @@ namespace sb::services {
 class RepeatReveals
 {
 public:
-    /// Returns `wanted` as a further look if a running access covers it, and otherwise unchanged.
+    /// Returns `wanted` as a repeat reveal if a running access covers it, and otherwise unchanged.
     /// If it names an access, only that one counts, and the error is WrongState. Also returns
     /// FreshLoginRequired, and InvalidValue for a duration that the rules do not allow.
     [[nodiscard]] core::Result<domain::AccessRequest>
@@ -22,7 +22,7 @@ public:
     void keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
                           domain::AccessRequest &wanted) const;
 
-    /// Returns the event that leads from the first request to the further look.
+    /// Returns the event that leads from the first request to the repeat reveal.
     [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &look);
 
 private:

@@ -1,4 +1,4 @@
-// Uses and ends the access of a read. Both take its first request or any further look.
+// Uses and ends the access of a read. Both take its first request or any repeat reveal.
 #pragma once
 
 #include "server/requests/request_stop.h"
@@ -14,9 +14,9 @@ public:
         : m_unitOfWork(unitOfWork), m_submission(submission), m_query(query)
     {}
 
-    /// Submits a further look, which is approved at once. Without `keys`, it has those of the named
-    /// request. Returns NotFound, Forbidden, MissingPermission, WrongState, FreshLoginRequired, or
-    /// InvalidValue for a key that was not approved.
+    /// Submits a repeat reveal, which is approved at once. Without `keys`, it has those of the
+    /// named request. Returns NotFound, Forbidden, MissingPermission, WrongState,
+    /// FreshLoginRequired, or InvalidValue for a key that was not approved.
     [[nodiscard]] core::Result<domain::AccessRequest>
     revealAgain(const domain::CallContext &call, const QUuid &id,
                 const QStringList &keys = {}) const;

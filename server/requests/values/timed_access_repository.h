@@ -17,7 +17,7 @@ namespace timed_access {
 /// to secrets of this name.
 [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
                                              const std::optional<QString> &effectiveRef);
-/// Ends the access now. Waits for further looks that are being approved, and none is approved
+/// Ends the access now. Waits for repeat reveals that are being approved, and none is approved
 /// afterwards. Returns false if it does not run.
 [[nodiscard]] bool stop(Transaction &tx, const QUuid &id);
 /// Locks and lists the requests of an access that wait for an agent or have values.

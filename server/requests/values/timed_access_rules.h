@@ -1,5 +1,5 @@
 // Rules for access that lasts for some time (invariant S14). The database has the last word: the
-// SQL function sb_guard_further_look approves a further look.
+// SQL function sb_guard_further_look approves a repeat reveal.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -15,7 +15,7 @@ core::Result<void> checkAccessWish(const AccessRequest &request);
 /// the next access. Does not look at the clock.
 bool accessCovers(const AccessRequest &first, const AccessRequest &wanted);
 
-/// Returns `wanted` as a further look. It has the rules of `first`, but needs no votes.
+/// Returns `wanted` as a repeat reveal. It has the rules of `first`, but needs no votes.
 AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted);
 
 /// Fails with 409 wrong_state unless the request has or uses a running access.

@@ -408,7 +408,8 @@ void TestSecondFactor::setUpAllowsFiveCodes()
     QCOMPARE(fixture.post(confirmPath, developer, codeBody(app.code())).status, 200);
     // It hashes no password, and waits for the key service. Logins must not wait behind it.
     for (const http::Route &route : fixture.application->routes())
-        QVERIFY(route.path != confirmPath.toLatin1() || route.lane == http::WorkerPool::Normal);
+        QVERIFY(route.path != confirmPath.toLatin1() ||
+                route.workerPool == http::WorkerPool::Normal);
 }
 
 /// A thief who knows the password can log in before the owner sets up the second factor.

@@ -106,10 +106,10 @@ struct HttpFixture
                          const std::optional<QSslConfiguration> &tls = {},
                          bool isBehindProxy = false)
     {
-        const auto add = [&](Method method, const char *path, WorkerPool lane, auto handler) {
+        const auto add = [&](Method method, const char *path, WorkerPool workerPool, auto handler) {
             http::Route route{.method = method, .path = path, .auth = AuthClass::Bearer};
             route.handler = handler;
-            route.lane = lane;
+            route.workerPool = workerPool;
             routes.push_back(std::move(route));
         };
         add(Method::Get, "/static", WorkerPool::Loop,

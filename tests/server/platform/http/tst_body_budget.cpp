@@ -52,15 +52,16 @@ private Q_SLOTS:
         limits.userBodyBytes = 4'000;
         BodyBudget budget(limits);
         const Route route{};
-        const std::array<int, 5> doors{};
+        const std::array<int, 5> connections{};
         QStringList served;
-        budget.ask(&doors[0], u"first"_s, route, 4'000, [] {});
-        budget.ask(&doors[1], u"small"_s, route, 1'000, [&] { budget.leave(&doors[1]); });
-        for (std::size_t at = 2; at < doors.size(); ++at) {
+        budget.ask(&connections[0], u"first"_s, route, 4'000, [] {});
+        budget.ask(&connections[1], u"small"_s, route, 1'000,
+                   [&] { budget.leave(&connections[1]); });
+        for (std::size_t at = 2; at < connections.size(); ++at) {
             const QString name = QString::number(at);
-            budget.ask(&doors.at(at), name, route, 2'000, [&, name] { served.append(name); });
+            budget.ask(&connections.at(at), name, route, 2'000, [&, name] { served.append(name); });
         }
-        budget.leave(&doors[0]);
+        budget.leave(&connections[0]);
         served.sort();
         QCOMPARE(served, QStringList({u"2"_s, u"3"_s}));
         QCOMPARE(budget.taken(), 4'000);

@@ -108,10 +108,10 @@ void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &ro
         return http::nameOf(each.method) + " " + each.path == title;
     });
     QVERIFY2(served != routes.end(), title.constData());
-    m_calls[served->lane].push_back({.method = method,
-                                     .path = segments.join(u'/'),
-                                     .body = method == "DELETE" ? QByteArray() : jsonOf(body),
-                                     .headers = test::bearer(m_fixture->tokenOf(u"boss"_s))});
+    m_calls[served->workerPool].push_back({.method = method,
+                                           .path = segments.join(u'/'),
+                                           .body = method == "DELETE" ? QByteArray() : jsonOf(body),
+                                           .headers = test::bearer(m_fixture->tokenOf(u"boss"_s))});
 }
 
 QString TestRevokedWhileWaiting::made(const QString &path, const QJsonObject &body)
@@ -367,9 +367,9 @@ void TestRevokedWhileWaiting::nothingHappens()
             QVERIFY2(m_routes.contains(title), title.constData());
     }
     const QString before = state();
-    for (const auto &[lane, calls] : m_calls) {
+    for (const auto &[workerPool, calls] : m_calls) {
         const std::size_t step =
-            lane == http::WorkerPool::Password ? togetherWithPassword : together;
+            workerPool == http::WorkerPool::Password ? togetherWithPassword : together;
         for (std::size_t at = 0; at < calls.size(); at += step) {
             const auto end = std::min(at + step, calls.size());
             sendWhileDisabling({calls.begin() + static_cast<std::ptrdiff_t>(at),

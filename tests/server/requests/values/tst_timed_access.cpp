@@ -1,4 +1,4 @@
-// One approval allows further looks, for the approved time and no longer (invariant S14).
+// One approval allows repeat reveals, for the approved time and no longer (invariant S14).
 #include "server/maintenance/archive_repository.h"
 #include "server/requests/values/timed_access.h"
 #include "shared/api/access_text.h"
@@ -279,7 +279,7 @@ private Q_SLOTS:
     {
         std::vector<QUuid> firsts;
         for (int round = 0; round < test::rounds; ++round) {
-            // Otherwise the next request would be a further look.
+            // Otherwise the next request would be a repeat reveal.
             m_fixture->sql("UPDATE request_accesses SET is_stopped = true");
             firsts.push_back(running());
         }
