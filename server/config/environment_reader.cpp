@@ -198,7 +198,8 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
 {
     config.jwtSecret = jwtSecret(settings, u"SB_JWT_SECRET"_s);
     config.jwtSecretPrevious = jwtSecret(settings, u"SB_JWT_SECRET_PREVIOUS"_s);
-    // During an upgrade, older servers of the same database must accept new logins too.
+    // Logins from before the upgrade were signed with this reading. It stays the key for signing,
+    // because SB_JWT_SECRET_PREVIOUS may already hold another one.
     if (core::SecretBytes earlier = settings.earlierSecret(u"SB_JWT_SECRET"_s);
         !earlier.isEmpty()) {
         std::swap(earlier, config.jwtSecret);

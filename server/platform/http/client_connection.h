@@ -34,7 +34,7 @@ public:
     ClientConnection(Server &server, QTcpSocket &socket);
     ~ClientConnection() override;
 
-    /// Returns ClientConnection of the connection that Qt's server is reading. Qt does so within
+    /// Returns the connection that Qt's server is reading. Qt does so within
     /// the signal that ClientConnection got just before.
     [[nodiscard]] static ClientConnection *latest();
 

@@ -248,12 +248,13 @@ void TestRouteRefusals::theSameCallStillRunning()
             route.idempotency == http::Idempotency::Handler)
             continue;
         test::Call call = callOf(fixture, route, {});
-        QVERIFY(storage::idempotency_keys::lock(first,
-                                                {.identity = identity,
-                                                 .method = QString::fromLatin1(call.method),
-                                                 .path = call.path,
-                                                 .key = u"slow"_s},
-                                                0));
+        QVERIFY(!storage::idempotency_keys::lock(first,
+                                                 {.identity = identity,
+                                                  .method = QString::fromLatin1(call.method),
+                                                  .path = call.path,
+                                                  .key = u"slow"_s},
+                                                 0)
+                     .isTimeout);
         call.headers.insert(call.headers.end(), {{"Idempotency-Key"_ba, "slow"_ba},
                                                  {"Content-Length"_ba, "2"_ba},
                                                  {"Connection"_ba, "close"_ba}});

@@ -104,13 +104,15 @@ void TestIdempotency::repeatWhileTheFirstRuns()
     BrokerFixture fixture;
     // Holds the lock of the key, as a running call does.
     storage::Transaction first(fixture.db.database.connection());
-    QVERIFY(storage::idempotency_keys::lock(
-        first,
-        {.identity = u"user:"_s + fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces),
-         .method = u"POST"_s,
-         .path = requestsPath,
-         .key = u"slow"_s},
-        0));
+    QVERIFY(
+        !storage::idempotency_keys::lock(
+             first,
+             {.identity = u"user:"_s + fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces),
+              .method = u"POST"_s,
+              .path = requestsPath,
+              .key = u"slow"_s},
+             0)
+             .isTimeout);
     const Reply refused = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("slow"));
     QCOMPARE(refused.status, 409);
     QCOMPARE(refused.error(), u"in_progress"_s);
