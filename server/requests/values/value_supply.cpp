@@ -1,5 +1,6 @@
 #include "server/requests/values/value_supply.h"
 
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/address_block.h"
 #include "server/platform/common/scope_match.h"
 #include "server/requests/decide/approval_rules.h"
@@ -82,6 +83,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
     auto url = core::SecretBytes::takeFrom(address);
 
     auto link = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::ValueLink>> {
+        // A disabling that began before the request was submitted has not locked the request.
+        storage::users::holdUnchanged(tx, call.actor.id);
         const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
             return failure(request);

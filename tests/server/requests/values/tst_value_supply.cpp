@@ -151,6 +151,31 @@ private Q_SLOTS:
         }
     }
 
+    void noLinkIsMadeDuringADisablingThatMissedTheRequest()
+    {
+        const QUuid id = ask({});
+        const auto dora = m_fixture->as(m_fixture->dora);
+        std::atomic<bool> isDone = false;
+        bool hasLink = false;
+        {
+            std::jthread requester;
+            storage::Transaction disabling(m_fixture->db.database.connection());
+            disabling.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s,
+                              {m_fixture->dora});
+            requester = std::jthread([&] {
+                hasLink = m_supply->createLink(dora, id, u"K"_s).has_value();
+                isDone = true;
+                m_fixture->db.database.closeThreadConnection();
+            });
+            const QString waiting =
+                u"SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))"_s;
+            QVERIFY(QTest::qWaitFor([&] { return isDone || disabling.queryRow(waiting); }, 60'000));
+            disabling.commit();
+        }
+        m_fixture->sql("UPDATE users SET enabled = true");
+        QVERIFY(!hasLink);
+    }
+
     void noEmergencyAndNoReminderComeBeforeTheValues()
     {
         m_fixture->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
