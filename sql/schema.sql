@@ -12,6 +12,30 @@ CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
         RETURN (SELECT NOT a.is_stopped AND a.ends_at > clock_timestamp() FROM request_accesses a WHERE a.request_id = first_id);
     END $$;
 
+CREATE FUNCTION sb_agents_for(provider text, cluster text, job_type text, in_detail boolean) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    seen_since timestamptz := now() - interval '5 minutes';
+    live jsonb;
+BEGIN
+    IF in_detail THEN
+        SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
+                                  'undo', bool_or(abilities ? 'undo'), 'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
+        INTO live
+        FROM (SELECT a.abilities, sb_store_for(a.stores, a.scope_clusters, provider, cluster, job_type) ->> 'trouble' AS trouble
+              FROM agents a WHERE a.last_seen_at > seen_since AND sb_serves(a, provider, cluster) OFFSET 0) AS told
+        HAVING count(*) > 0;
+    ELSE
+        SELECT '{"live": true}'::jsonb INTO live FROM agents a WHERE a.last_seen_at > seen_since AND sb_serves(a, provider, cluster) LIMIT 1;
+    END IF;
+    IF live IS NOT NULL THEN
+        RETURN live;
+    END IF;
+    RETURN jsonb_build_object('unserved', EXISTS (SELECT FROM agents WHERE status <> 'revoked')
+                                          AND NOT EXISTS (SELECT FROM agents a WHERE sb_serves(a, provider, cluster)));
+END $$;
+
 CREATE TABLE access_requests (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     requester_id uuid NOT NULL,
@@ -144,6 +168,18 @@ CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURN
             FROM emergencies e JOIN users u ON u.id = e.user_id LEFT JOIN users v ON v.id = e.reviewer_id
             WHERE e.request_id = request.id);
     END $$;
+
+CREATE FUNCTION sb_foreign_values(request access_requests) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN jsonb_build_object(
+        'requester_has_access', sb_requester_has_access(request, ARRAY(
+            SELECT asked ->> 'key_name' FROM jsonb_array_elements(request.asked_values) AS asked
+            UNION ALL SELECT jsonb_object_keys(request.generated_values))),
+        'colleague_disabled', EXISTS (SELECT FROM open_asks a JOIN users u ON u.id = a.user_id
+                                      WHERE a.request_id = request.id AND NOT u.enabled));
+END $$;
 
 CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, role_id uuid, role_name text, needed integer)
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
@@ -545,6 +581,52 @@ CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT sha256(convert_to(scope::text, 'UTF8')) $$;
 
+CREATE TABLE agents (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    scope_providers text[],
+    scope_clusters text[],
+    status text DEFAULT 'active'::text NOT NULL,
+    secret_hash bytea NOT NULL,
+    public_key bytea,
+    public_key_algorithm text,
+    agent_version text DEFAULT ''::text NOT NULL,
+    last_seen_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    previous_hash bytea,
+    previous_secret_until timestamp with time zone,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    stores jsonb,
+    abilities jsonb DEFAULT '[]'::jsonb NOT NULL,
+    enrollment_hash bytea,
+    enrollment_until timestamp with time zone,
+    enrolled_at timestamp with time zone,
+    public_key_set_with bytea,
+    CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
+    CONSTRAINT agents_check CHECK (((previous_hash IS NULL) = (previous_secret_until IS NULL))),
+    CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
+    CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
+    CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(previous_hash) = 32)),
+    CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
+    CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
+    CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
+    CONSTRAINT agents_secret_hash_check CHECK ((length(secret_hash) = 32)),
+    CONSTRAINT agents_status_check CHECK ((status = ANY (ARRAY['active'::text, 'stale'::text, 'revoked'::text]))),
+    CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
+);
+
+CREATE FUNCTION sb_serves(agent agents, provider text, cluster text) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $_$
+    SELECT agent.status <> 'revoked' AND (agent.scope_providers IS NULL OR provider = ANY (agent.scope_providers))
+       AND (cluster IS NULL OR agent.scope_clusters IS NULL OR cluster = ANY (agent.scope_clusters))
+       AND (agent.stores IS NULL OR jsonb_path_exists(sb_store_for(agent.stores, agent.scope_clusters, provider, cluster, 'read'),
+                                                      '$ ? (!exists(@.paused) || @.paused == "patches")') IS TRUE)
+$_$;
+
 CREATE FUNCTION sb_shortfall(request access_requests, voters integer[], OUT missing integer, OUT flags integer) RETURNS record
     LANGUAGE plpgsql IMMUTABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -671,6 +753,19 @@ CREATE FUNCTION sb_us(t timestamp with time zone) RETURNS bigint
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $$ SELECT (extract(epoch FROM t) * 1000000)::bigint $$;
 
+CREATE FUNCTION sb_value_traces(request uuid) RETURNS jsonb
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN (SELECT jsonb_build_object(
+                'used', coalesce(bool_or(w.used), false)
+                        OR EXISTS (SELECT FROM sync_jobs j WHERE j.request_id = request AND j.write_version IS NOT NULL),
+                'kept', coalesce(bool_or(w.kept), false),
+                'expire_at', sb_us(min(w.expires_at) FILTER (WHERE w.kept AND NOT w.used)))
+            FROM (SELECT consumed_at IS NOT NULL AS used, shredded_at IS NULL AND expires_at > now() AS kept, expires_at
+                  FROM secret_wraps WHERE request_id = request) w);
+END $$;
+
 CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS integer
     LANGUAGE sql STABLE
     AS $$
@@ -691,43 +786,6 @@ CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolea
         RETURN flags <> 0 AND (coalesce(request.further_groups, '[]') = '[]'
                                OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
     END $$;
-
-CREATE TABLE agents (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    name text NOT NULL,
-    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
-    scope_providers text[],
-    scope_clusters text[],
-    status text DEFAULT 'active'::text NOT NULL,
-    secret_hash bytea NOT NULL,
-    public_key bytea,
-    public_key_algorithm text,
-    agent_version text DEFAULT ''::text NOT NULL,
-    last_seen_at timestamp with time zone,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    previous_hash bytea,
-    previous_secret_until timestamp with time zone,
-    looks_like_older boolean DEFAULT false NOT NULL,
-    stores jsonb,
-    abilities jsonb DEFAULT '[]'::jsonb NOT NULL,
-    enrollment_hash bytea,
-    enrollment_until timestamp with time zone,
-    enrolled_at timestamp with time zone,
-    public_key_set_with bytea,
-    CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
-    CONSTRAINT agents_check CHECK (((previous_hash IS NULL) = (previous_secret_until IS NULL))),
-    CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
-    CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
-    CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
-    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(previous_hash) = 32)),
-    CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
-    CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
-    CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
-    CONSTRAINT agents_secret_hash_check CHECK ((length(secret_hash) = 32)),
-    CONSTRAINT agents_status_check CHECK ((status = ANY (ARRAY['active'::text, 'stale'::text, 'revoked'::text]))),
-    CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
-);
 
 CREATE TABLE api_tokens (
     id uuid DEFAULT gen_random_uuid() NOT NULL,

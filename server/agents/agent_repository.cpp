@@ -206,7 +206,7 @@ AgentMatches agents::countMatching(Transaction &tx, const QString &provider,
         SELECT count(*) AS matching,
                count(*) FILTER (WHERE a.last_seen_at > now() - interval '5 minutes') AS live
         FROM agents a CROSS JOIN (VALUES (?::text, ?::text)) AS wanted (provider, cluster)
-        WHERE )"_s + agentServes.arg(u"wanted.provider"_s, u"wanted.cluster"_s);
+        WHERE sb_serves(a, wanted.provider, wanted.cluster))"_s;
 
     const Row row = tx.queryRow(countAgents, {provider, cluster}).value();
     return {.matching = static_cast<int>(row.integer("matching"_L1)),

@@ -33,20 +33,6 @@ inline const QString hasStore = QStringLiteral(uR"(
                           '$ ? (!exists(@.paused) || (@.paused == "patches" && $type != "patch"))',
                           jsonb_build_object('type', %5)) IS TRUE))");
 
-/// SQL condition: whether the scope of agent `a` allows jobs for a provider (%1) and, unless it is
-/// NULL, a cluster (%2), and whether the agent has reported a store for them.
-inline const QString agentServes = QStringLiteral(uR"(
-    a.status <> 'revoked' AND (a.scope_providers IS NULL OR %1 = ANY (a.scope_providers))
-    AND (%2 IS NULL OR a.scope_clusters IS NULL OR %2 = ANY (a.scope_clusters))
-    AND )") + hasStore.arg(QStringLiteral("a.stores"), QStringLiteral("a.scope_clusters"),
-                           QStringLiteral("%1"), QStringLiteral("%2"), QStringLiteral("'read'"));
-
-/// SQL: the agents that were seen within the last five minutes and could run the job of request
-/// `r`.
-inline const QString fromLiveAgents =
-    QStringLiteral(" FROM agents a WHERE a.last_seen_at > now() - interval '5 minutes' AND ") +
-    agentServes.arg(QStringLiteral("r.target_provider_type"), QStringLiteral("r.cluster_name"));
-
 struct EnrolledAgent
 {
     QUuid id = {};

@@ -110,7 +110,8 @@ const QString votesColumn = uR"(
 
 QString openStatement(RequestExtras extras)
 {
-    return u"SELECT "_s + allColumns + u", "_s + quorumColumn + u", "_s + votesColumn +
+    return u"SELECT "_s + allColumns + u", "_s + quorumColumn + u", "_s +
+           (extras == RequestExtras::ForRequester ? u"NULL AS votes"_s : votesColumn) +
            uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
                (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
            request_warnings::columns(extras) + fromRequests + u"WHERE r.id = ?"_s;
@@ -162,7 +163,8 @@ bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qin
         [&](const auto &field) { row.push_back(sqlValueOf(request.snapshot.*field.member)); });
     QSet<QUuid> roles;
     for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
-        if (!group.roleId.isNull())
+        // A repeat reveal has the rules of its first request, whose roles may be long gone.
+        if (!group.roleId.isNull() && !request.accessRequestId)
             roles.insert(group.roleId);
     }
     row.emplace_back(arrayOf(roles));
@@ -191,9 +193,9 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
         return std::nullopt;
     OpenedRequest opened{.request = storedRequestFrom(*row),
                          .isOverdue = row->flag("overdue"_L1),
-                         .isRequesterEnabled = row->flag("requester_enabled"_L1),
-                         .warnings = request_warnings::from(*row, extras)};
+                         .isRequesterEnabled = row->flag("requester_enabled"_L1)};
     domain::AccessRequest &request = opened.request;
+    opened.warnings = request_warnings::from(*row, request, extras);
     request.note = row->text("note"_L1);
     readColumn(*row, "votes"_L1, request.approvals.emplace());
     for (domain::Approval &vote : *request.approvals)

@@ -1,6 +1,5 @@
 #include "server/requests/query/request_warnings_repository.h"
 
-#include "server/agents/agent_repository.h"
 #include "server/agents/job_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
@@ -65,15 +64,6 @@ const QString unseen = uR"(
                       AND (n.cluster_name = r.cluster_name) IS NOT FALSE
                       AND (n.kv_mount = r.kv_mount) IS NOT FALSE) AS unseen)"_s;
 
-/// SQL column: why no live agent can use the store of the approved request `r`. An agent without
-/// `trouble` can.
-const QString storeTrouble = uR"(
-    CASE WHEN r.status = 'approved' THEN (
-        SELECT CASE WHEN bool_and(told.trouble IS NOT NULL) THEN max(told.trouble) END
-        FROM (SELECT sb_store_for(a.stores, a.scope_clusters, r.target_provider_type, r.cluster_name, r.type)
-                         ->> 'trouble' AS trouble)"_s +
-                             fromLiveAgents + uR"() AS told) END AS store_trouble)"_s;
-
 /// SQL column: whether the job of request `r` waits behind one that should have been done by now.
 const QString heldUp = uR"(
     r.status = 'approved' AND EXISTS (
@@ -82,41 +72,15 @@ const QString heldUp = uR"(
         WHERE c.id = r.job_id AND c.status = 'queued'
           AND other.created_at < least(c.created_at, now() - interval '1 minute')) AS held_up)"_s;
 
-/// SQL column: whether a live agent can make the values that request `r` wants to have made.
-const QString generatingAgent =
-    u"r.generated_values <> '{}' AND EXISTS (SELECT"_s + fromLiveAgents +
-    u" AND jsonb_exists(a.abilities, 'generate')) AS has_generating_agent"_s;
-
-/// SQL columns about a request `r` that removes keys or is an undo.
-const QString removalAndUndo =
-    u"(r.undoes_id IS NOT NULL OR r.removed_keys <> '[]') AND NOT EXISTS (SELECT"_s +
-    fromLiveAgents + uR"(
-        AND jsonb_exists(a.abilities, CASE WHEN r.undoes_id IS NULL THEN 'remove' ELSE 'undo' END)) AS lacks_able_agent,
+/// SQL columns that cost a call only for the requests that need them. Nobody can have used a value
+/// of a pending request.
+const QString called = uR"(
+    CASE WHEN r.status IN ('pending', 'approved') THEN sb_agents_for(r.target_provider_type, r.cluster_name, r.type,
+        r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL) END AS agents,
+    CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
+    CASE WHEN r.asked_values <> '[]' OR r.generated_values <> '{}' THEN sb_foreign_values(r) END AS foreign_values,
     r.undoes_id IS NOT NULL
         AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since)"_s;
-
-/// SQL columns about the values of request `r` that come from others or from an agent.
-const QString foreignValues = uR"(
-    (r.asked_values <> '[]' OR r.generated_values <> '{}') AND sb_requester_has_access(r, ARRAY(
-        SELECT asked ->> 'key_name' FROM jsonb_array_elements(r.asked_values) AS asked
-        UNION ALL SELECT jsonb_object_keys(r.generated_values))) AS requester_has_access,
-    r.asked_values <> '[]' AND EXISTS (SELECT FROM open_asks a JOIN users u ON u.id = a.user_id
-                                       WHERE a.request_id = r.id AND NOT u.enabled) AS colleague_disabled)"_s;
-
-/// SQL column: the best that can be said of the agents for an open request `r`. NULL if there are
-/// none.
-const QString agentState = uR"(
-    CASE WHEN r.status NOT IN ('pending', 'approved') THEN NULL
-         WHEN EXISTS (SELECT)"_s +
-                           fromLiveAgents + uR"() THEN 'live'
-         WHEN EXISTS (SELECT FROM agents a WHERE )"_s +
-                           agentServes.arg(u"r.target_provider_type"_s, u"r.cluster_name"_s) +
-                           uR"() THEN 'offline'
-         WHEN EXISTS (SELECT FROM agents WHERE status <> 'revoked') THEN 'unfit' END AS agents)"_s;
-
-/// SQL column: the ValueTraces of request `r`. Nobody can have used a value of a pending request.
-const QString traces = u"CASE WHEN r.status <> 'pending' THEN (SELECT to_json(t) FROM ("_s +
-                       selectTraces.arg(u"r.id"_s, QString()) + u") t) END AS traces"_s;
 
 const QString mayRequest = uR"(
     EXISTS (SELECT FROM held_roles g JOIN roles o ON o.id = g.role_id
@@ -153,56 +117,66 @@ const QString history = uR"(
         ORDER BY newest.finished_at DESC NULLS LAST
         LIMIT 1) END AS last_change)"_s;
 
+std::optional<core::Timestamp> timeIn(const QJsonValue &micros)
+{
+    return micros.isDouble() ? std::optional(core::Timestamp{micros.toInteger()}) : std::nullopt;
+}
+
 } // namespace
 
 QString request_warnings::columns(RequestExtras extras)
 {
-    QStringList list{rival,           newerChange,    unseen,
-                     generatingAgent, removalAndUndo, foreignValues,
-                     ownerGone,       mayRequest,     agentState,
-                     storeTrouble,    heldUp,         valuesExpireAt + u" AS values_expire_at"_s,
-                     traces};
+    QStringList list{rival, unseen, called};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
+    else
+        list += {newerChange, ownerGone, mayRequest};
+    list += heldUp;
     if (extras == RequestExtras::ForVoter)
         list += history;
     return list.join(u", "_s);
 }
 
-RequestWarnings request_warnings::from(const Row &row, RequestExtras extras)
+RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest &request,
+                                       RequestExtras extras)
 {
-    const bool isForRequester = extras == RequestExtras::ForRequester;
-    const QJsonObject values = row.jsonObject("traces"_L1);
-    return {
-        .values = {.areUsed = values["used"_L1].toBool(), .areKept = values["kept"_L1].toBool()},
-        .isProjectArchived = row.flag("project_archived"_L1),
-        .isEnvironmentGone = row.flag("environment_gone"_L1),
-        .hasNewerChange = row.flag("newer_change"_L1),
-        .hasRival = row.flag("rival"_L1),
-        .isHeldUp = row.flag("held_up"_L1),
-        .hasGeneratingAgent = row.flag("has_generating_agent"_L1),
-        .lacksAbleAgent = row.flag("lacks_able_agent"_L1),
-        .isChangedSince = row.flag("changed_since"_L1),
-        .hasRequesterAccess = row.flag("requester_has_access"_L1),
-        .isColleagueDisabled = row.flag("colleague_disabled"_L1),
-        .isUnseen = row.flag("unseen"_L1),
-        .storeTrouble = row.text("store_trouble"_L1),
-        .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
-        .mayRequesterRequest = row.flag("may_request"_L1),
-        .hasLiveAgent = row.text("agents"_L1) == "live"_L1,
-        .isUnserved = row.text("agents"_L1) == "unfit"_L1,
-        .isAskedTwice = isForRequester && row.flag("asked_twice"_L1),
-        .isQuorumReachable = !isForRequester || row.flag("quorum_reachable"_L1)};
+    const QJsonObject agents = row.jsonObject("agents"_L1);
+    const QJsonObject traces = row.jsonObject("traces"_L1);
+    const QJsonObject foreign = row.jsonObject("foreign_values"_L1);
+    RequestWarnings found{.values = tracesFrom(traces),
+                          .hasRival = row.flag("rival"_L1),
+                          .isHeldUp = row.flag("held_up"_L1),
+                          .hasGeneratingAgent = agents["generate"_L1].toBool(),
+                          .lacksAbleAgent = request.undoesId ? !agents["undo"_L1].toBool()
+                                                             : !request.removedKeys.isEmpty() &&
+                                                                   !agents["remove"_L1].toBool(),
+                          .isChangedSince = row.flag("changed_since"_L1),
+                          .hasRequesterAccess = foreign["requester_has_access"_L1].toBool(),
+                          .isColleagueDisabled = foreign["colleague_disabled"_L1].toBool(),
+                          .isUnseen = row.flag("unseen"_L1),
+                          .storeTrouble = agents["trouble"_L1].toString(),
+                          .hasLiveAgent = agents["live"_L1].toBool(),
+                          .isUnserved = agents["unserved"_L1].toBool()};
+    if (!request.isPatch() && request.status == api::RequestStatus::Executed)
+        found.valuesExpireAt = timeIn(traces["expire_at"_L1]);
+    if (extras == RequestExtras::ForRequester) {
+        found.isAskedTwice = row.flag("asked_twice"_L1);
+        found.isQuorumReachable = row.flag("quorum_reachable"_L1);
+        return found;
+    }
+    found.hasNewerChange = row.flag("newer_change"_L1);
+    found.isProjectArchived = row.flag("project_archived"_L1);
+    found.isEnvironmentGone = row.flag("environment_gone"_L1);
+    found.mayRequesterRequest = row.flag("may_request"_L1);
+    return found;
 }
 
 api::RequestHistory request_warnings::historyFrom(const Row &row)
 {
     const QJsonObject change = row.jsonObject("last_change"_L1);
-    api::RequestHistory found{.isFirstForProject = row.flag("is_first"_L1),
-                              .lastChangeBy = change["by"_L1].toString()};
-    if (change["at"_L1].isDouble())
-        found.lastChangeAt = core::Timestamp{change["at"_L1].toInteger()};
-    return found;
+    return {.isFirstForProject = row.flag("is_first"_L1),
+            .lastChangeAt = timeIn(change["at"_L1]),
+            .lastChangeBy = change["by"_L1].toString()};
 }
 
 bool request_warnings::hasChangedSince(Transaction &tx, const QUuid &requestId)

@@ -59,7 +59,7 @@ struct RequestWarnings
 /// What takes too long to find for each read of a request.
 enum class RequestExtras {
     None,
-    /// Two more warnings, for the response to a submission.
+    /// For the response to a submission: two more warnings, and none that need time to arise.
     ForRequester,
     /// The history, for somebody who may vote.
     ForVoter
@@ -69,7 +69,8 @@ namespace request_warnings {
 
 /// Returns SQL columns about the request `r`.
 [[nodiscard]] QString columns(RequestExtras extras);
-[[nodiscard]] RequestWarnings from(const Row &row, RequestExtras extras);
+[[nodiscard]] RequestWarnings from(const Row &row, const api::AccessRequest &request,
+                                   RequestExtras extras);
 /// Needs RequestExtras::ForVoter.
 [[nodiscard]] api::RequestHistory historyFrom(const Row &row);
 

@@ -69,9 +69,9 @@ std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const 
 
 } // namespace
 
-domain::ValueTraces tracesFrom(const Row &row)
+domain::ValueTraces tracesFrom(const QJsonObject &traces)
 {
-    return {.areUsed = row.flag("used"_L1), .areKept = row.flag("kept"_L1)};
+    return {.areUsed = traces["used"_L1].toBool(), .areKept = traces["kept"_L1].toBool()};
 }
 
 void wraps::insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds)
@@ -112,9 +112,12 @@ std::optional<domain::SecretWrap> wraps::findForUpdate(Transaction &tx, const QU
 domain::ValueTraces wraps::lockTraces(Transaction &tx, const QUuid &requestId)
 {
     // Locks first, so that each row is read as the last writer left it.
-    static const QString lockThenCount = selectTraces.arg(u":id"_s, u"ORDER BY id FOR UPDATE"_s);
+    static const QString lockThenCount = uR"(
+        SELECT sb_value_traces(:id) AS traces
+        FROM (SELECT count(*) FROM (SELECT FROM secret_wraps WHERE request_id = :id ORDER BY id FOR UPDATE) w) locked)"_s;
 
-    return tracesFrom(tx.queryRow(lockThenCount, {{"id", requestId}}).value());
+    return tracesFrom(
+        tx.queryRow(lockThenCount, {{"id", requestId}}).value().jsonObject("traces"_L1));
 }
 
 std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUuid &requestId)

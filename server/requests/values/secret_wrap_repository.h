@@ -9,19 +9,11 @@
 #include <span>
 #include <vector>
 
+#include <QJsonObject>
 #include <QString>
 #include <QUuid>
 
 namespace sb::storage {
-
-/// SQL: a query for the ValueTraces of request %1. %2 may lock the rows of its wraps. A patch whose
-/// values an agent makes has no wraps. It is used once an agent begins to write.
-inline const QString selectTraces = QStringLiteral(uR"(
-    SELECT coalesce(bool_or(w.used), false)
-           OR EXISTS (SELECT FROM sync_jobs j WHERE j.request_id = %1 AND j.write_version IS NOT NULL) AS used,
-           coalesce(bool_or(w.kept), false) AS kept
-    FROM (SELECT consumed_at IS NOT NULL AS used, shredded_at IS NULL AND expires_at > now() AS kept
-          FROM secret_wraps WHERE request_id = %1 %2) w)");
 
 /// SQL condition: whether the requester can still reveal wrap `w` of an executed read.
 inline const QString isRevealable =
@@ -44,8 +36,8 @@ struct Lifetime
 inline const QString endOfLifetime =
     QStringLiteral("greatest(now(), sb_ts(?)) + ?::bigint * interval '1 second'");
 
-/// Returns what `selectTraces` has found.
-[[nodiscard]] domain::ValueTraces tracesFrom(const Row &row);
+/// Reads the result of sb_value_traces.
+[[nodiscard]] domain::ValueTraces tracesFrom(const QJsonObject &traces);
 
 namespace wraps {
 

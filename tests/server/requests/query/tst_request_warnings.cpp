@@ -354,19 +354,17 @@ void TestRequestWarnings::whatTheCallerCanStillDo()
     QCOMPARE(can(fixture.abe, request), QString());
 }
 
-/// A read with two round trips must not mix two states of the request.
+/// A read must not mix two states of the request.
 void TestRequestWarnings::aDecisionDuringTheRead()
 {
     JobFixture fixture;
     const QUuid request = fixture.submitted(fixture.dora, JobFixture::aPatch());
-    // Only the first round trip looks at the agents. It takes a while here.
-    (void)fixture.mint();
-    fixture.sql("UPDATE agents SET last_seen_at = now();"
-                "ALTER TABLE agents RENAME TO stored_agents;"
-                "CREATE VIEW agents AS WITH pause AS MATERIALIZED (SELECT pg_sleep(0.5)) "
-                "SELECT s.* FROM stored_agents s, pause;"
-                "GRANT SELECT ON agents TO sb_app");
-    std::thread approver([&] {
+    // The look at the agents takes a while here.
+    fixture.sql("CREATE OR REPLACE FUNCTION sb_agents_for(provider text, cluster text, job_type "
+                "text, in_detail boolean) "
+                "RETURNS jsonb LANGUAGE sql AS $$ SELECT jsonb_build_object('live', true) FROM "
+                "pg_sleep(0.5) $$");
+    std::jthread approver([&] {
         fixture.sql(R"(
             DO $$ BEGIN
                 WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'
@@ -378,9 +376,9 @@ void TestRequestWarnings::aDecisionDuringTheRead()
     });
     const auto seen = fixture.query.get(fixture.as(fixture.dora), request);
     approver.join();
-    QCOMPARE(seen->status, RequestStatus::Rejected);
-    QCOMPARE(seen->warnings, QStringList{});
-    QVERIFY(!seen->mayCancel.value());
+    QCOMPARE(seen->status, RequestStatus::Pending);
+    QCOMPARE(seen->rejectReason, QString());
+    QVERIFY(seen->mayCancel.value());
 }
 
 QTEST_GUILESS_MAIN(TestRequestWarnings)

@@ -10,7 +10,7 @@ using namespace sb;
 using test::BrokerFixture;
 using test::Reply;
 
-class TestRequestAccess : public QObject
+class TestTimedAccessRoutes : public QObject
 {
     Q_OBJECT
 
@@ -128,12 +128,10 @@ private Q_SLOTS:
                      "CREATE TRIGGER stop AFTER INSERT ON access_requests EXECUTE FUNCTION stop()"),
                  u"wrong_state"_s);
         QCOMPARE(ask(0).error(), u"wrong_state"_s);
-        // As if the role were deleted while the server evaluates the request.
-        QCOMPARE(
-            refusalAfter("ALTER TABLE workflow_definitions DROP CONSTRAINT "
-                         "workflow_definitions_approver_role_id_fkey;"
-                         "UPDATE workflow_definitions SET approver_role_id = gen_random_uuid()"),
-            u"conflict"_s);
+        // Nobody votes on a repeat reveal, so it does not matter that the role is gone.
+        QCOMPARE(refusalAfter("UPDATE access_requests SET approver_role_id = gen_random_uuid();"
+                              "UPDATE request_accesses SET is_stopped = false"),
+                 u"wrong_state"_s);
         QCOMPARE(refusalAfter("UPDATE sessions SET proven_at = now() - interval '1 hour'"),
                  u"fresh_login_required"_s);
         QCOMPARE(ask(0).error(), u"fresh_login_required"_s);
@@ -159,6 +157,6 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRequestAccess)
+QTEST_GUILESS_MAIN(TestTimedAccessRoutes)
 
 #include "tst_timed_access_routes.moc"
