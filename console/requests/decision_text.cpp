@@ -14,7 +14,10 @@ using api::AccessRequest;
 QString progressOf(const AccessRequest &request)
 {
     return request.progressText.isEmpty()
-               ? tr("Status: %1.").arg(wordOfRequestStatus(request.status))
+               ? tr("Status: %1. %2")
+                     .arg(wordOfRequestStatus(request.status),
+                          unhidden(request.rejectReason + request.failureReason))
+                     .trimmed()
                : unhidden(api::withLocalTimes(request.progressText));
 }
 
@@ -35,7 +38,8 @@ QString approvalEffect(const AccessRequest &request)
 
 QString emergencyApprovalEffect(const AccessRequest &request)
 {
-    return tr("%1 Your approval replaces all missing votes. All approvers are told, and one of "
+    return tr("%1 Your approval replaces all missing votes at once. All approvers are told, and "
+              "one of "
               "them must review what you have done.")
         .arg(progressOf(request));
 }

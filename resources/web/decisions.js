@@ -100,7 +100,7 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const effect = h('p', {class: 'note bad'},
-    `${progressText(request)} Your approval replaces all missing votes. All approvers are told, and one of them must review what you have done.`);
+    `${progressText(request)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`);
   const fields = [effect, ...factsToDecide(request), field('Reason', reason, noValue)];
   return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
