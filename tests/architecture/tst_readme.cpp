@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, page);
         const QString folder = QFileInfo(page).path();
-        for (const QString &link : captures(sourceText(page), u"\\]\\(([^)#]+)"_s)) {
+        for (const QString &link : captures(sourceText(page), u"(?<!&)\\]\\(([^)#]+)"_s)) {
             if (!link.contains("://"_L1))
                 QVERIFY2(exists(folder + u'/' + link), qPrintable(page + u" → "_s + link));
         }

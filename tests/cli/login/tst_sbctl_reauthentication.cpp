@@ -8,7 +8,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb::test;
 
-class TestSbctlFreshLogin : public QObject
+class TestSbctlReauthentication : public QObject
 {
     Q_OBJECT
 
@@ -44,5 +44,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestSbctlFreshLogin)
+QTEST_GUILESS_MAIN(TestSbctlReauthentication)
 #include "tst_sbctl_reauthentication.moc"

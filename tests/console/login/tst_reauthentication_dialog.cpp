@@ -64,7 +64,7 @@ void enterPassword(QWidget *dialog)
 
 } // namespace
 
-class TestFreshLoginDialog : public QObject
+class TestReauthenticationDialog : public QObject
 {
     Q_OBJECT
 
@@ -259,5 +259,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestFreshLoginDialog)
+QTEST_MAIN(TestReauthenticationDialog)
 #include "tst_reauthentication_dialog.moc"

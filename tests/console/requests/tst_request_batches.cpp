@@ -112,7 +112,7 @@ void expectInSight(QDialog *dialog, const QStringList &texts)
 
 } // namespace
 
-class TestSeveralRequests : public QObject
+class TestRequestBatches : public QObject
 {
     Q_OBJECT
 
@@ -431,5 +431,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestSeveralRequests)
+QTEST_MAIN(TestRequestBatches)
 #include "tst_request_batches.moc"

@@ -33,7 +33,7 @@ Settings complete(const QString &databaseUrl, const QString &address = u"127.0.0
 
 } // namespace
 
-class TestSurroundings : public QObject
+class TestDependencyChecks : public QObject
 {
     Q_OBJECT
 
@@ -52,7 +52,7 @@ private Q_SLOTS:
     void systemdsWordsAreRead();
 };
 
-void TestSurroundings::databaseFaultsNameTheSetting_data()
+void TestDependencyChecks::databaseFaultsNameTheSetting_data()
 {
     QTest::addColumn<QString>("url");
     QTest::addColumn<QByteArray>("told");
@@ -63,7 +63,7 @@ void TestSurroundings::databaseFaultsNameTheSetting_data()
     QTest::newRow("pairs") << u"host=127.0.0.1 port=1 password='my@pass'"_s << "refused"_ba;
 }
 
-void TestSurroundings::databaseFaultsNameTheSetting()
+void TestDependencyChecks::databaseFaultsNameTheSetting()
 {
     QFETCH(QString, url);
     QFETCH(QByteArray, told);
@@ -77,7 +77,7 @@ void TestSurroundings::databaseFaultsNameTheSetting()
     }
 }
 
-void TestSurroundings::anotherProgramsDatabaseIsLeftAlone()
+void TestDependencyChecks::anotherProgramsDatabaseIsLeftAlone()
 {
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
@@ -92,7 +92,7 @@ void TestSurroundings::anotherProgramsDatabaseIsLeftAlone()
 }
 
 /// The usual mistake after `migrate` without --app-role.
-void TestSurroundings::aRoleWithoutAccessIsNamed()
+void TestDependencyChecks::aRoleWithoutAccessIsNamed()
 {
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     runSql(url, "DROP ROLE IF EXISTS sb_new; CREATE ROLE sb_new LOGIN");
@@ -105,7 +105,7 @@ void TestSurroundings::aRoleWithoutAccessIsNamed()
     }
 }
 
-void TestSurroundings::checkConfigTriesWhatServeNeeds()
+void TestDependencyChecks::checkConfigTriesWhatServeNeeds()
 {
     const Ended good =
         runServer({u"check-config"_s}, complete(PostgresFixture::instance().freshDatabase()));
@@ -115,7 +115,7 @@ void TestSurroundings::checkConfigTriesWhatServeNeeds()
         QVERIFY2(good.out.contains(tried), good.out.constData());
 }
 
-void TestSurroundings::onlyDoctorRefusesARootToken()
+void TestDependencyChecks::onlyDoctorRefusesARootToken()
 {
     FakeVault vault;
     Settings settings = complete(PostgresFixture::instance().freshDatabase());
@@ -133,7 +133,7 @@ void TestSurroundings::onlyDoctorRefusesARootToken()
 }
 
 /// Like doctor, check-config reads the service's settings if the environment names no database.
-void TestSurroundings::checkConfigTakesTheServicesSettings()
+void TestDependencyChecks::checkConfigTakesTheServicesSettings()
 {
     const QTemporaryDir folder;
     QByteArray content = "export LOG_LEVEL=debug\n";
@@ -154,7 +154,7 @@ void TestSurroundings::checkConfigTakesTheServicesSettings()
     QVERIFY2(marked.out.contains("begins with a byte order mark"), marked.out.constData());
 }
 
-void TestSurroundings::aTakenPortHasAName()
+void TestDependencyChecks::aTakenPortHasAName()
 {
     QTcpServer other;
     QVERIFY(other.listen(QHostAddress::LocalHost));
@@ -163,13 +163,13 @@ void TestSurroundings::aTakenPortHasAName()
     for (const QString &command : {u"doctor"_s, u"check-config"_s}) {
         const Ended ended = runServer({command}, complete(database, address));
         QCOMPARE(ended.exitCode, 1);
-        QVERIFY2(ended.out.contains("API_ADDR " + address.toUtf8() + " is used by tst_surr") &&
+        QVERIFY2(ended.out.contains("API_ADDR " + address.toUtf8() + " is used by tst_depe") &&
                      ended.out.contains(QByteArray::number(::getpid())),
                  ended.out.constData());
     }
 }
 
-void TestSurroundings::portsBelow1024AreExplained()
+void TestDependencyChecks::portsBelow1024AreExplained()
 {
     QFile first(u"/proc/sys/net/ipv4/ip_unprivileged_port_start"_s);
     if (::geteuid() != 0 || !first.open(QIODevice::ReadOnly) || first.readAll().toInt() <= 443)
@@ -187,7 +187,7 @@ void TestSurroundings::portsBelow1024AreExplained()
     QVERIFY2(ended.out.contains("below 1024"), ended.out.constData());
 }
 
-void TestSurroundings::tooFewFilesAreToldAtOnce()
+void TestDependencyChecks::tooFewFilesAreToldAtOnce()
 {
     const QTemporaryDir folder;
     QProcess process;
@@ -198,7 +198,7 @@ void TestSurroundings::tooFewFilesAreToldAtOnce()
     QVERIFY(process.readAllStandardError().contains("ulimit -n"));
 }
 
-void TestSurroundings::systemdsWordsAreRead_data()
+void TestDependencyChecks::systemdsWordsAreRead_data()
 {
     QTest::addColumn<QByteArray>("shown");
     QTest::addColumn<ServiceState::Kind>("kind");
@@ -224,7 +224,7 @@ void TestSurroundings::systemdsWordsAreRead_data()
         u"activating"_s);
 }
 
-void TestSurroundings::systemdsWordsAreRead()
+void TestDependencyChecks::systemdsWordsAreRead()
 {
     QFETCH(QByteArray, shown);
     QFETCH(ServiceState::Kind, kind);
@@ -236,5 +236,5 @@ void TestSurroundings::systemdsWordsAreRead()
     QVERIFY(!app::serviceStateFrom("LoadState=not-found\nActiveState=inactive\n", {}));
 }
 
-QTEST_GUILESS_MAIN(TestSurroundings)
+QTEST_GUILESS_MAIN(TestDependencyChecks)
 #include "tst_dependency_checks.moc"

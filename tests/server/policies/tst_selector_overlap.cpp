@@ -33,7 +33,7 @@ std::vector<Environment> environments()
 
 } // namespace
 
-class TestSelectorReach : public QObject
+class TestSelectorOverlap : public QObject
 {
     Q_OBJECT
 
@@ -230,5 +230,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestSelectorReach)
+QTEST_GUILESS_MAIN(TestSelectorOverlap)
 #include "tst_selector_overlap.moc"

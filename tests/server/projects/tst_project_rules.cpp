@@ -31,7 +31,7 @@ EnvironmentTarget target(const QString &prefix, const QString &cluster = {})
 
 } // namespace
 
-class TestTenancyRules : public QObject
+class TestProjectRules : public QObject
 {
     Q_OBJECT
 
@@ -212,5 +212,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestTenancyRules)
+QTEST_GUILESS_MAIN(TestProjectRules)
 #include "tst_project_rules.moc"

@@ -50,7 +50,7 @@ bool asksForProof(const Reply &reply)
 
 } // namespace
 
-class TestFreshLogin : public QObject
+class TestReauthentication : public QObject
 {
     Q_OBJECT
 
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void passwordProvesNoLoginOfTheProvider();
 };
 
-void TestFreshLogin::votesNeedOne()
+void TestReauthentication::votesNeedOne()
 {
     BrokerFixture fixture;
     requireFreshVotes(fixture);
@@ -93,7 +93,7 @@ void TestFreshLogin::votesNeedOne()
     fixture.approve(third);
 }
 
-void TestFreshLogin::revealsNeedOne()
+void TestReauthentication::revealsNeedOne()
 {
     BrokerFixture fixture;
     requireFreshVotes(fixture);
@@ -118,7 +118,7 @@ void TestFreshLogin::revealsNeedOne()
     QVERIFY(revealed.body.contains("c2VjcmV0"));
 }
 
-void TestFreshLogin::tokensNeverHaveOne()
+void TestReauthentication::tokensNeverHaveOne()
 {
     BrokerFixture fixture(freshAdministrators);
     requireFreshVotes(fixture);
@@ -135,7 +135,7 @@ void TestFreshLogin::tokensNeverHaveOne()
 }
 
 /// The console of an older version sends a workflow without the member that it does not know.
-void TestFreshLogin::olderProgramsKeepTheRule()
+void TestReauthentication::olderProgramsKeepTheRule()
 {
     BrokerFixture fixture;
     QJsonObject workflow = fixture.get(workflowPath, u"admin"_s).object();
@@ -157,7 +157,7 @@ void TestFreshLogin::olderProgramsKeepTheRule()
              QJsonValue(900));
 }
 
-void TestFreshLogin::administratorsNeedOne()
+void TestReauthentication::administratorsNeedOne()
 {
     BrokerFixture fixture(freshAdministrators);
     fixture.tokenOf(u"admin"_s);
@@ -198,7 +198,7 @@ void TestFreshLogin::administratorsNeedOne()
     QVERIFY(asksForProof(fixture.post(u"/api/v1/roles"_s, u"admin"_s, role)));
 }
 
-void TestFreshLogin::proofsAreChecked()
+void TestReauthentication::proofsAreChecked()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -220,7 +220,7 @@ void TestFreshLogin::proofsAreChecked()
 }
 
 /// Checking a password is slow. The proofs of one account must not keep others from logging in.
-void TestFreshLogin::oneProofAtATime()
+void TestReauthentication::oneProofAtATime()
 {
     BrokerFixture fixture;
     const test::Call proof{.method = "POST",
@@ -242,7 +242,7 @@ void TestFreshLogin::oneProofAtATime()
     QCOMPARE(fixture.http->send(proof).status, 204);
 }
 
-void TestFreshLogin::secondFactorIsAPartOfIt()
+void TestReauthentication::secondFactorIsAPartOfIt()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -266,7 +266,7 @@ void TestFreshLogin::secondFactorIsAPartOfIt()
     QCOMPARE(fixture.post(proofPath, developer, right).error(), u"invalid_credentials"_s);
 }
 
-void TestFreshLogin::identityProviderProves()
+void TestReauthentication::identityProviderProves()
 {
     ProviderFixture fixture;
     BrokerFixture &broker = fixture.broker();
@@ -321,7 +321,7 @@ void TestFreshLogin::identityProviderProves()
     QCOMPARE(fresh.status, 200);
 }
 
-void TestFreshLogin::proofsOfTheProviderAreChecked()
+void TestReauthentication::proofsOfTheProviderAreChecked()
 {
     ProviderFixture fixture;
     // This identity is not linked to the account yet.
@@ -337,7 +337,7 @@ void TestFreshLogin::proofsOfTheProviderAreChecked()
 }
 
 /// The provider may have asked for more than a password.
-void TestFreshLogin::passwordProvesNoLoginOfTheProvider()
+void TestReauthentication::passwordProvesNoLoginOfTheProvider()
 {
     ProviderFixture fixture;
     fixture.provider.behave(
@@ -359,5 +359,5 @@ void TestFreshLogin::passwordProvesNoLoginOfTheProvider()
              0);
 }
 
-QTEST_GUILESS_MAIN(TestFreshLogin)
+QTEST_GUILESS_MAIN(TestReauthentication)
 #include "tst_reauthentication.moc"

@@ -28,7 +28,7 @@ QJsonObject person(const QString &subject, const QString &email, const QString &
 
 } // namespace
 
-class TestProviderLogin : public QObject
+class TestOidcLogin : public QObject
 {
     Q_OBJECT
 
@@ -667,5 +667,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestProviderLogin)
+QTEST_GUILESS_MAIN(TestOidcLogin)
 #include "tst_oidc_login.moc"

@@ -22,7 +22,7 @@ QJsonObject owner(const QString &subject)
 
 } // namespace
 
-class TestProviderLogout : public QObject
+class TestOidcLogout : public QObject
 {
     Q_OBJECT
 
@@ -207,5 +207,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestProviderLogout)
+QTEST_GUILESS_MAIN(TestOidcLogout)
 #include "tst_oidc_logout.moc"

@@ -20,7 +20,7 @@ Grant grant(const QStringList &permissions, const Scope &scope = {})
 
 Q_DECLARE_METATYPE(sb::domain::Caller)
 
-class TestIdentity : public QObject
+class TestCaller : public QObject
 {
     Q_OBJECT
 
@@ -86,5 +86,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(TestIdentity)
+QTEST_APPLESS_MAIN(TestCaller)
 #include "tst_caller.moc"

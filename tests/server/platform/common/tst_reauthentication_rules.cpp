@@ -5,7 +5,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 
-class TestFreshLoginRules : public QObject
+class TestReauthenticationRules : public QObject
 {
     Q_OBJECT
 
@@ -48,5 +48,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(TestFreshLoginRules)
+QTEST_APPLESS_MAIN(TestReauthenticationRules)
 #include "tst_reauthentication_rules.moc"

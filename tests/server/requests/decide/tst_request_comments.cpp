@@ -11,7 +11,7 @@ using namespace sb;
 using test::BrokerFixture;
 using test::Reply;
 
-class TestRequestTalk : public QObject
+class TestRequestComments : public QObject
 {
     Q_OBJECT
 
@@ -270,5 +270,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRequestTalk)
+QTEST_GUILESS_MAIN(TestRequestComments)
 #include "tst_request_comments.moc"

@@ -18,7 +18,7 @@ using test::codeOf;
 using test::JobFixture;
 using test::quoted;
 
-class TestAccessForHours : public QObject
+class TestTimedAccess : public QObject
 {
     Q_OBJECT
 
@@ -317,6 +317,6 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAccessForHours)
+QTEST_GUILESS_MAIN(TestTimedAccess)
 
 #include "tst_timed_access.moc"
