@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum Role { IdRole = Qt::UserRole + 1, TitleRole, CountRole };
+enum NavigationRole { IdRole = Qt::UserRole + 1, TitleRole, CountRole };
 
 /// Draws the bar of the current page, and a frame while the list has the focus.
 void markPage(QPainter &painter, const QStyleOptionViewItem &option)

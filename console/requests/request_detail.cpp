@@ -527,13 +527,8 @@ void RequestDetail::renderOutcome()
                      api::hasRunningAccess(m_request, currentTime());
     m_reveal->setVisible(isRevealable || m_revealsAgain);
     m_reveal->setText(m_revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"));
-    const bool mayCorrect = m_request.mayCorrect.value_or(false);
-    m_again->setVisible((mayCorrect || (isOwn && isFinished(m_request) && !isWaiting &&
-                                        !m_revealsAgain && !m_request.correctedById)) &&
-                        m_session.may(model::permissions::secretRequest));
-    m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
-    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
-                                   : tr("Opens a new request for the same secret"));
+    renderAgain(isOwn && isFinished(m_request) && !isWaiting && !m_revealsAgain &&
+                !m_request.correctedById);
     api::AccessRequest told = m_request;
     // Only the events tell why no value is left.
     if (values && !isRevealable)
@@ -548,6 +543,16 @@ void RequestDetail::renderOutcome()
         return m_outcome->hide();
     m_outcome->show(statusOf(m_request).tone, outcome);
     Q_EMIT outcomeShown(m_request.id);
+}
+
+void RequestDetail::renderAgain(bool mayRepeat)
+{
+    const bool mayCorrect = m_request.mayCorrect.value_or(false);
+    m_again->setVisible((mayCorrect || mayRepeat) &&
+                        m_session.may(model::permissions::secretRequest));
+    m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
+    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
+                                   : tr("Opens a new request for the same secret"));
 }
 
 void RequestDetail::renderFacts()

@@ -96,6 +96,8 @@ private:
     void renderEmergency();
     /// Shows how the request has ended, and offers the next step.
     void renderOutcome();
+    /// Offers to correct the request, or to send it again.
+    void renderAgain(bool mayRepeat);
     /// Updates relative times, and what depends on the time.
     void renewTimes();
     void renderFacts();

@@ -13,7 +13,7 @@
 
 /// Keeps the linker from dropping the resources of this static library. The macro does not work
 /// inside a namespace, not even an unnamed one.
-static void bringResourcesIn()
+static void linkDescription()
 {
     Q_INIT_RESOURCE(description);
 }
@@ -146,7 +146,7 @@ QJsonObject described(const QString &name, const QJsonObject &generated, const Q
 
 ApiDescription readDescription()
 {
-    bringResourcesIn();
+    linkDescription();
     ApiDescription description;
     const QJsonObject generated = objectSchemas();
     // The numbers at the start of the file names order the groups.

@@ -8,7 +8,7 @@
 
 /// Keeps the linker from dropping the resources of this static library. The macro does not work
 /// inside a namespace, not even an unnamed one.
-static void bringResourcesIn()
+static void linkMigrations()
 {
     Q_INIT_RESOURCE(migrations);
 }
@@ -31,7 +31,7 @@ QByteArray contentOf(const QString &name)
 
 std::vector<Migration> embeddedMigrations()
 {
-    bringResourcesIn();
+    linkMigrations();
     std::vector<Migration> migrations;
     const QStringList names =
         QDir(u":/sql"_s).entryList({u"[0-9][0-9][0-9][0-9]_*.sql"_s}, QDir::Files, QDir::Name);
@@ -44,7 +44,7 @@ std::vector<Migration> embeddedMigrations()
 
 QByteArray embeddedGrants()
 {
-    bringResourcesIn();
+    linkMigrations();
     return contentOf(u"grants.sql"_s);
 }
 

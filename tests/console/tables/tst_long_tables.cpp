@@ -15,7 +15,6 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::clickOn;
 using test::ConsoleFixture;
 using test::ScriptedBroker;
 using test::ScriptedConsole;

@@ -13,7 +13,6 @@ using core::ErrorCode;
 using test::JobFixture;
 using test::quoted;
 using test::race;
-using test::racers;
 using test::rounds;
 
 class TestFetchRacers : public QObject

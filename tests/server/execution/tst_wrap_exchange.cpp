@@ -9,7 +9,6 @@ using namespace sb;
 using core::ErrorCode;
 using services::PostedWrap;
 using test::JobFixture;
-using test::quoted;
 
 namespace {
 

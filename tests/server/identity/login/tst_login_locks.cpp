@@ -8,7 +8,6 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::BrokerFixture;
-using test::Reply;
 
 namespace {
 

@@ -19,7 +19,8 @@ const QString eveningText = u"{time:2027-01-09T21:00:00Z}"_s;
 
 /// Adds a row for Dora's patch of two keys, which needs two approvals, after `change`.
 template <typename Change>
-void row(const char *name, Status status, Change change, const QString &text, bool isOwn = false)
+void row(const char *name, Status status, const Change &change, const QString &text,
+         bool isOwn = false)
 {
     Request request{.requesterId = dora,
                     .requesterName = u"Dora"_s,
