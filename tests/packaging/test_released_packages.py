@@ -26,12 +26,20 @@ PEOPLE = {"ada": "admin", "ben": "approver", "dora": "developer"}
 def pack(source, preset, target):
     """Builds the packages, but for the console's, into the directory `target`."""
     build = f"{source}/build/{preset}"
-    told("sed", "--in-place", "/^sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
+    # A release may need libraries that today's sources do not, such as Qt Charts.
+    told(f"{source}/scripts/install-packages")
+    told("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
     told("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
     told("cmake", "--build", build, "--target", "package_files")
     told("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
     shutil.rmtree(f"{target}.new/_CPack_Packages")
     os.rename(f"{target}.new", target)
+
+
+def page_of(commit, name):
+    """Returns a page of the release's manual, or an empty text."""
+    path = f"docs/{name}.md"
+    return run("git", "-C", SOURCE, "show", f"{commit}:{path}") if run("git", "-C", SOURCE, "ls-tree", commit, path) else ""
 
 
 def packages_of(commit, preset):
@@ -65,7 +73,34 @@ class ReleasedPackages(unittest.TestCase):
     def sql(self, query):
         return self.machine.run(f'cd /; runuser -u postgres -- psql --no-align --tuples-only secret_broker --command "{query}"').split()
 
+    def add_user(self, person, account):
+        self.machine.run(f"cd /; runuser -u {account} -- env DATABASE_URL=dbname=secret_broker sb-server user add "
+                         f"--email {person}@example.org --role {PEOPLE[person]} --password-stdin <<<'{PASSWORD}'")
+
+    def log_in(self, *people):
+        for person in people:
+            self.sbctl(person, f"login {person}@example.org --password-stdin <<<'{PASSWORD}'")
+
+    def set_up_by_hand(self, manual):
+        """For releases before 0.3.0. Returns the agent's folder."""
+        self.machine.run("cd /; " + "".join(commands_in(manual, "First run")[:2]))
+        for person in PEOPLE:
+            self.add_user(person, "secret-broker")
+        self.log_in(*PEOPLE)
+        self.machine.run("cd /root; export XDG_RUNTIME_DIR=/run/ada; " + "".join(commands_in(manual, "An agent")))
+        return "/srv/secrets"
+
+    def set_up_trial(self, manual):
+        """The trial creates Ada, Ben and an agent. Returns the agent's folder."""
+        (commands,) = commands_in(manual, "First run")
+        _, init, _ = commands.splitlines()
+        self.machine.run(f"{init} --password-stdin <<<'{PASSWORD}'")
+        self.add_user("dora", "postgres")
+        self.log_in(*PEOPLE)
+        return "/var/lib/secret-broker-agent/secrets"
+
     def set_up(self, commit, preset):
+        """Returns the agent's folder."""
         self.machine = DebianMachine()
         self.addCleanup(self.machine.end)
         for folder, packages in (("old", packages_of(commit, preset)), ("new", self.today)):
@@ -74,16 +109,11 @@ class ReleasedPackages(unittest.TestCase):
             self.machine.fetch(f"/root/{folder}/*.deb")
         self.machine.boot()
         self.machine.run("apt-get install --yes --no-install-recommends /root/old/*.deb")
-        manual = run("git", "-C", SOURCE, "show", f"{commit}:docs/operations.md")
-        self.machine.run("cd /; " + "".join(commands_in(manual, "First run")[:2]))
-        for person, role in PEOPLE.items():
-            self.machine.run("runuser -u secret-broker -- env DATABASE_URL=dbname=secret_broker sb-server user add "
-                             f"--email {person}@example.org --role {role} --password-stdin <<<'{PASSWORD}'")
-            self.sbctl(person, f"login {person}@example.org --password-stdin <<<'{PASSWORD}'")
-        self.machine.run("cd /root; export XDG_RUNTIME_DIR=/run/ada; " + "".join(commands_in(manual, "An agent")))
+        manual = page_of(commit, "install")
+        return self.set_up_trial(manual) if manual else self.set_up_by_hand(page_of(commit, "operations"))
 
     def upgrade_from(self, commit, preset):
-        self.set_up(commit, preset)
+        secrets = self.set_up(commit, preset)
         self.execute(self.submit("patch file app/db --value-stdin PASSWORD <<<'from before'"))
         unseen = self.execute(self.submit("read file app/db --key PASSWORD"))
         waiting = self.submit("patch file app/db --value-stdin PASSWORD <<<'across the upgrade'")
@@ -102,10 +132,10 @@ class ReleasedPackages(unittest.TestCase):
         # With the logins from before.
         self.assertEqual(self.sbctl("dora", f"reveal {unseen} --key PASSWORD").strip(), "from before")
         self.execute(waiting)
-        self.assertIn("across the upgrade", self.machine.run("cat /srv/secrets/app/db.json"))
+        self.assertIn("across the upgrade", self.machine.run(f"cat {secrets}/app/db.json"))
         self.assertLessEqual(set(events), set(self.sql("SELECT id FROM audit_events")))
         self.assertEqual([name.split("+")[0] for name in self.sql("SELECT agent_version FROM agents")], [version])
-        self.sbctl("ada", f"login ada@example.org --password-stdin <<<'{PASSWORD}'")
+        self.log_in("ada")
 
     def test_each_release(self):
         for version, (commit, preset) in RELEASES.items():
