@@ -28,7 +28,9 @@ def built_release():
             sys.exit(77)
         os.makedirs(folder)
         subprocess.run(["tar", "--extract", "--directory", folder], input=sources.stdout, check=True)
-    for command in (["cmake", "--preset", "quick"], ["cmake", "--build", "--preset", "quick", "--target", "sb-server", "sb-agent", "sbctl"]):
+    # Its console needs Qt Charts, which scripts/packages.txt does not install.
+    for command in (["cmake", "--preset", "quick", "-DSB_PROGRAMS=server;agent;cli"],
+                    ["cmake", "--build", "--preset", "quick", "--target", "sb-server", "sb-agent", "sbctl"]):
         subprocess.run(command, cwd=folder, check=True, stdout=subprocess.DEVNULL)
     return f"{folder}/build/quick/bin"
 
