@@ -142,7 +142,8 @@ class ConsoleKeys(programs.ProgramTest):
         keys.press("ctrl+c", "Escape", "Escape")
         keys.wait_at("Requests")
         keys.press("ctrl+f", "ctrl+v")
-        self.assertEqual(self.screen.text("Quick filter of Requests"), "rose")
+        desktop.wait_for(lambda: self.screen.text("Quick filter of Requests") == "rose",
+                         lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Requests')}”")
 
     def see_who_may_approve_for_production(self):
         keys = self.keys
