@@ -164,17 +164,17 @@ QString unknownCommand(const QStringList &plain)
         groups.append(command.words.first());
     groups.removeDuplicates();
     const QString group = meantWord(plain.first(), groups);
-    const QStringList seconds = secondWords(group);
+    const QStringList subcommands = secondWords(group);
     const bool isGroupKnown = group == plain.first();
     const QString typed = harmless(plain.mid(0, isGroupKnown ? 2 : 1).join(u' '));
     if (group.isEmpty())
         return u"Unknown command “%1”. “sbctl --help” lists all commands."_s.arg(typed);
     QString meant = group;
-    if (plain.size() > 1 && !seconds.isEmpty()) {
-        const QString second = meantWord(plain[1], seconds);
+    if (plain.size() > 1 && !subcommands.isEmpty()) {
+        const QString second = meantWord(plain[1], subcommands);
         if (second.isEmpty() && isGroupKnown)
             return u"Unknown command “%1”. Use %2 %3."_s.arg(typed, group,
-                                                             core::alternatives(seconds));
+                                                             core::alternatives(subcommands));
         meant += second.isEmpty() ? QString() : u' ' + second;
     }
     return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, meant);
