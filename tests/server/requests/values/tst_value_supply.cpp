@@ -147,7 +147,9 @@ private Q_SLOTS:
             requester.join();
             m_fixture->sql("UPDATE users SET enabled = true");
             QVERIFY(hadLink);
-            QCOMPARE(codeOf(m_supply->openLink({}, bytes(token))), u"not_found"_s);
+            // One address would reach the rate limit.
+            const domain::CallContext visitor{.peerAddress = u"198.51.100.%1"_s.arg(round % 256)};
+            QCOMPARE(codeOf(m_supply->openLink(visitor, bytes(token))), u"not_found"_s);
         }
     }
 
