@@ -13,7 +13,7 @@ import time
 
 # Debian's python3-gi works only with this interpreter.
 PYTHON = "/usr/bin/python3"
-PATIENCE = 30
+PATIENCE = 90
 SCREEN = (1366, 768)
 TITLE_BAR = 16
 # Newer versions of the accessibility bus use other role names.

@@ -414,6 +414,6 @@ if __name__ == "__main__":
         run("rm", "--recursive", "--force", RESULTS)
         subprocess.run([f"{SOURCE}/scripts/install-packages", "imagemagick", "wine", "wine64", "xclip"], check=True)
         subprocess.run([f"{SOURCE}/scripts/package", RESULTS, "--windows"], check=True)
-    desktop.SCREEN, desktop.PATIENCE = (1920, 1200), 90
+    desktop.SCREEN = (1920, 1200)
     desktop.inside_a_session(os.path.abspath(__file__))
     unittest.main()
