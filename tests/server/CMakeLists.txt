@@ -46,7 +46,7 @@ set_property(TEST tst_documented_responses APPEND PROPERTY ENVIRONMENT SB_SEEN_A
 add_test(NAME tst_audit_export_million COMMAND ${SB_TESTS_DIR}/tst_audit_export_size)
 get_test_property(tst_audit_export_size ENVIRONMENT environment)
 set_tests_properties(tst_audit_export_million PROPERTIES LABELS all-only TIMEOUT 3600
-    ENVIRONMENT "${environment};SB_TEST_EXPORT_ROWS=1000000")
+    ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=3600000;SB_TEST_EXPORT_ROWS=1000000")
 # 64 threads, 1,000 rounds.
 foreach(test tst_request_racers tst_fetch_racers)
     add_test(NAME ${test}_1000 COMMAND ${SB_TESTS_DIR}/${test})
