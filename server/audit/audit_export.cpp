@@ -75,9 +75,9 @@ std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
     const qint64 room = m_request.limit.value_or(m_given + rowsPerPage) - m_given;
     const int limit = static_cast<int>(std::min(room, rowsPerPage));
     auto events =
-        storage::audit_stream::listMatching(tx, m_request.filter, m_position, *looked, limit);
+        storage::audit_stream::listMatching(tx, m_request.filter, m_position, looked->count, limit);
     m_given += std::ssize(events);
-    m_position = std::ssize(events) < limit ? *looked : events.back().position;
+    m_position = std::ssize(events) < limit ? looked->last : events.back().position;
     m_isOver = m_request.limit && m_given >= *m_request.limit;
     // There was no match in so many rows, so the requested time range may lie elsewhere.
     const bool hasTime = m_request.filter.since || m_request.filter.until;

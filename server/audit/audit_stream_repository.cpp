@@ -96,20 +96,23 @@ int audit_stream::countBehind(Transaction &tx, domain::EventPosition after, int 
     return static_cast<int>(row.value().integer("behind"_L1));
 }
 
-std::optional<domain::EventPosition> audit_stream::lookAhead(Transaction &tx,
-                                                             domain::EventPosition after,
-                                                             domain::EventPosition end, int rows)
+std::optional<RowsAhead> audit_stream::lookAhead(Transaction &tx, domain::EventPosition after,
+                                                 domain::EventPosition end, int maxRows)
 {
     static const QString findLast = uR"(
-        SELECT e.xid::text AS xid, e.seq FROM (
+        WITH ahead AS MATERIALIZED (
             SELECT xid, seq FROM audit_events
             WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) < (?::xid8, ?::bigint)
-            ORDER BY xid, seq LIMIT ?) e
-        ORDER BY e.xid DESC, e.seq DESC LIMIT 1)"_s;
+            ORDER BY xid, seq LIMIT ?)
+        SELECT e.xid::text AS xid, e.seq, (SELECT count(*) FROM ahead) AS how_many
+        FROM ahead e ORDER BY e.xid DESC, e.seq DESC LIMIT 1)"_s;
 
     const auto row =
-        tx.queryRow(findLast, {xidText(after), after.seq, xidText(end), end.seq, rows});
-    return row ? std::optional(positionFrom(*row)) : std::nullopt;
+        tx.queryRow(findLast, {xidText(after), after.seq, xidText(end), end.seq, maxRows});
+    if (!row)
+        return std::nullopt;
+    return RowsAhead{.count = static_cast<int>(row->integer("how_many"_L1)),
+                     .last = positionFrom(*row)};
 }
 
 std::optional<TimeSlice> audit_stream::sliceOfTime(Transaction &tx, const AuditFilter &filter,
@@ -147,14 +150,16 @@ std::optional<TimeSlice> audit_stream::sliceOfTime(Transaction &tx, const AuditF
 
 std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                                             const AuditFilter &filter,
-                                                            domain::EventPosition after,
-                                                            domain::EventPosition last, int limit)
+                                                            domain::EventPosition after, int rows,
+                                                            int limit)
 {
+    // The inner LIMIT keeps the filter away from the table. Without statistics, as after a restore,
+    // PostgreSQL would read all rows of an action or actor for each page.
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
-        FROM (SELECT *, call_id AS request_id FROM audit_events
-              WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) <= (?::xid8, ?::bigint)
-                AND (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
+        FROM (SELECT *, call_id AS request_id
+              FROM (SELECT * FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) AS ahead
+              WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
                 AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)
                 AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
                 AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
@@ -164,19 +169,18 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
         ORDER BY e.xid, e.seq)"_s;
 
     std::vector<domain::ChangeEvent> events;
-    const auto rows = tx.query(listEvents, {xidText(after),
-                                            after.seq,
-                                            xidText(last),
-                                            last.seq,
-                                            {"actor", filter.actor},
-                                            {"action", filter.action},
-                                            {"resource", filter.resource},
-                                            {"correlation_id", filter.correlationId},
-                                            {"since", filter.since},
-                                            {"until", filter.until},
-                                            limit});
-    events.reserve(rows.size());
-    for (const Row &row : rows)
+    const auto found = tx.query(listEvents, {xidText(after),
+                                             after.seq,
+                                             rows,
+                                             {"actor", filter.actor},
+                                             {"action", filter.action},
+                                             {"resource", filter.resource},
+                                             {"correlation_id", filter.correlationId},
+                                             {"since", filter.since},
+                                             {"until", filter.until},
+                                             limit});
+    events.reserve(found.size());
+    for (const Row &row : found)
         events.push_back(eventFrom(row));
     return events;
 }

@@ -22,6 +22,12 @@ struct TimeSlice
     std::optional<domain::PageCursor> next = {};
 };
 
+struct RowsAhead
+{
+    int count = 0;
+    domain::EventPosition last = {};
+};
+
 namespace audit_stream {
 
 /// Returns the position after which no row is visible yet. Call this before listing.
@@ -34,20 +40,19 @@ namespace audit_stream {
                                                            domain::EventPosition after, int limit);
 /// Counts the rows after `after`, up to `most`.
 [[nodiscard]] int countBehind(Transaction &tx, domain::EventPosition after, int most);
-/// Returns the position of the row that is `rows` after `after`, or of the last row before
-/// `end`. Returns nullopt if there is none.
-[[nodiscard]] std::optional<domain::EventPosition>
-lookAhead(Transaction &tx, domain::EventPosition after, domain::EventPosition end, int rows);
+/// Counts the rows between `after` and `end`, up to `maxRows`. Returns nullopt if there is none.
+[[nodiscard]] std::optional<RowsAhead> lookAhead(Transaction &tx, domain::EventPosition after,
+                                                 domain::EventPosition end, int maxRows);
 /// Returns the range of the next `rows` rows after `after`, by time, between the filter's
 /// `since` and `until`. Returns nullopt if there is none.
 [[nodiscard]] std::optional<TimeSlice> sliceOfTime(Transaction &tx, const AuditFilter &filter,
                                                    const std::optional<domain::PageCursor> &after,
                                                    int rows);
-/// Lists matching rows after `after` up to `last`, with refused attempts and display names.
+/// Lists the matches among the `rows` rows after `after`, with refused attempts and display names.
 [[nodiscard]] std::vector<domain::ChangeEvent> listMatching(Transaction &tx,
                                                             const AuditFilter &filter,
-                                                            domain::EventPosition after,
-                                                            domain::EventPosition last, int limit);
+                                                            domain::EventPosition after, int rows,
+                                                            int limit);
 /// Returns whether audit events after `position` may have gone into an archive.
 [[nodiscard]] bool hasGapAfter(Transaction &tx, domain::EventPosition position);
 

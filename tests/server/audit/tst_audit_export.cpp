@@ -198,6 +198,21 @@ private Q_SLOTS:
         QVERIFY2(read >= 5'000 && read < 11'000, qPrintable(QString::number(read)));
     }
 
+    /// Without statistics, the index of the filter looks like the shortest way to each page.
+    void aPageDoesNotReadAllRowsOfItsAction()
+    {
+        BrokerFixture fixture;
+        addRows(fixture, 12'000);
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row&limit=600"_s))),
+                 upTo(1, 600));
+        fixture.application.reset();
+        QVERIFY(test::auditRowsReadSoFar(fixture.db) >= 600);
+        const QString read = test::sqlValue(test::PostgresFixture::ownerUrl(fixture.db.url),
+                                            "SELECT idx_tup_read FROM pg_stat_user_indexes WHERE "
+                                            "indexrelname = 'audit_events_by_action'");
+        QCOMPARE(read, u"0"_s);
+    }
+
     void badParametersAreNamed()
     {
         BrokerFixture fixture;
