@@ -153,7 +153,7 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                                             domain::EventPosition after, int rows,
                                                             int limit)
 {
-    // The inner LIMIT keeps the filter away from the table. Without statistics, as after a restore,
+    // The inner LIMIT keeps the filter away from the table. While the table has no statistics,
     // PostgreSQL would read all rows of an action or actor for each page.
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
