@@ -11,13 +11,12 @@ std::chrono::milliseconds IdleAgents::pauseFor(const QUuid &agentId, Clock::time
         m_answered.removeIf([now](const auto &agent) { return now - agent.value() >= soon; });
         m_tidiedAt = now;
     }
+    const auto turn = std::clamp(m_nextTurn, now, now + maxPause);
+    m_nextTurn = turn + spacing;
+    auto pause = std::chrono::ceil<std::chrono::milliseconds>(turn - now);
     const auto known = m_answered.constFind(agentId);
-    if (known == m_answered.constEnd() || now - *known >= soon) {
-        m_answered.insert(agentId, now);
-        return {};
-    }
-    const std::chrono::milliseconds fair = soon * m_answered.size() / maxAnswersPerSecond;
-    const auto pause = std::clamp(fair, soon, maxPause);
+    if (known != m_answered.constEnd() && now - *known < soon)
+        pause = std::max(pause, soon);
     // A paused answer leaves later.
     m_answered.insert(agentId, now + pause);
     return pause;

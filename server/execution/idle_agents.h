@@ -1,5 +1,5 @@
-// Agents that ask for work again as soon as they have heard that there is none. Their answers wait,
-// because a thousand such agents would otherwise take the server's time from people.
+// Paces the answers to agents that ask for work without waiting at the server. A thousand that ask
+// again at once would otherwise take the server's time from people.
 #pragma once
 
 #include <chrono>
@@ -15,10 +15,11 @@ class IdleAgents
 public:
     using Clock = std::chrono::steady_clock;
 
-    /// An agent that asks again within this time is in a hurry.
+    /// An agent that asks again within this time waits at least as long.
     static constexpr std::chrono::milliseconds soon{1'000};
-    /// Limit for the answers to all agents in a hurry together.
-    static constexpr int maxAnswersPerSecond = 200;
+    /// Time between two answers. It counts for all agents: in a long queue, nobody seems to ask
+    /// again soon. It also keeps the agents from coming back all at once.
+    static constexpr std::chrono::milliseconds spacing{5};
     static constexpr std::chrono::milliseconds maxPause{5'000};
 
     /// Notes that there is no work for the agent. Returns how long the answer must wait. Safe from
@@ -31,6 +32,7 @@ private:
     /// When each agent gets its last answer.
     QHash<QUuid, Clock::time_point> m_answered;
     Clock::time_point m_tidiedAt;
+    Clock::time_point m_nextTurn;
 };
 
 } // namespace sb::services

@@ -245,7 +245,8 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
     if (pause <= Milliseconds(0) || m_parksNoMore)
         answer();
     else
-        QTimer::singleShot(pause, this, answer);
+        // A coarse timer would send answers together that their pauses keep apart.
+        QTimer::singleShot(pause, Qt::PreciseTimer, this, answer);
 }
 
 void Dispatcher::wake()

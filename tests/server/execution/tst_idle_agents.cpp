@@ -3,6 +3,8 @@
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/time_limit.h"
 
+#include <algorithm>
+
 #include <QElapsedTimer>
 #include <QJsonObject>
 #include <QTest>
@@ -41,20 +43,34 @@ private Q_SLOTS:
         QVERIFY(test::isInTime(timer.elapsed(), services::IdleAgents::soon.count()));
     }
 
-    void manyInAHurryWaitLonger()
+    void manyTakeTurns()
     {
         using std::chrono::milliseconds;
         services::IdleAgents idle;
         const auto start = services::IdleAgents::Clock::now();
-        std::vector<QUuid> agents(600);
-        for (QUuid &agent : agents) {
-            agent = QUuid::createUuid();
-            QCOMPARE(idle.pauseFor(agent, start), milliseconds(0));
+        for (int number = 0; number < 1'200; ++number) {
+            QCOMPARE(idle.pauseFor(QUuid::createUuid(), start),
+                     milliseconds(std::min(5 * number, 5'000)));
         }
-        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(10)), milliseconds(3'000));
         // The others have stopped asking.
-        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(3'020)), milliseconds(1'000));
-        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(9'000)), milliseconds(0));
+        const QUuid agent = QUuid::createUuid();
+        QCOMPARE(idle.pauseFor(agent, start + milliseconds(6'000)), milliseconds(0));
+        QCOMPARE(idle.pauseFor(agent, start + milliseconds(6'010)), milliseconds(1'000));
+        QCOMPARE(idle.pauseFor(agent, start + milliseconds(9'000)), milliseconds(0));
+    }
+
+    /// The server needs 2 ms for each call, so each agent's next call is handled after 2 s.
+    void aLongQueueIsPacedToo()
+    {
+        using std::chrono::milliseconds;
+        services::IdleAgents idle;
+        std::vector<QUuid> agents(1'000);
+        std::ranges::generate(agents, QUuid::createUuid);
+        auto now = services::IdleAgents::Clock::now();
+        milliseconds pause{0};
+        for (const QUuid &agent : agents)
+            pause = idle.pauseFor(agent, now += milliseconds(2));
+        QCOMPARE(pause, milliseconds(3 * 999));
     }
 };
 
