@@ -110,7 +110,8 @@ bool Examination::start()
 
 void Examination::examineStart()
 {
-    const bool hasKey = waitFor([this] { return m_plane.hasKey(); });
+    // The start of a program can take much longer than any of its jobs.
+    const bool hasKey = waitFor([this] { return m_plane.hasKey(); }, std::chrono::seconds(60));
     check(u"registers its x25519 key"_s, hasKey, u"the agent sent no PUT public-key"_s);
     if (!hasKey)
         return;
@@ -389,7 +390,8 @@ void Examination::expectValues(const QString &name, const QUuid &job,
     check(name, isOver && seen.status == u"succeeded" && seen.posted == values, detail);
 }
 
-bool Examination::waitFor(const std::function<bool()> &condition) const
+bool Examination::waitFor(const std::function<bool()> &condition,
+                          std::chrono::milliseconds atLeast) const
 {
     QEventLoop loop;
     QTimer look;
@@ -399,7 +401,7 @@ bool Examination::waitFor(const std::function<bool()> &condition) const
             loop.quit();
     });
     look.start(20);
-    QTimer::singleShot(m_settings.timeout, &loop, &QEventLoop::quit);
+    QTimer::singleShot(std::max(m_settings.timeout, atLeast), &loop, &QEventLoop::quit);
     loop.exec();
     return condition();
 }

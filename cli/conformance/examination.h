@@ -64,7 +64,9 @@ private:
     /// Requires that the job succeeds and posts exactly these values.
     void expectValues(const QString &name, const QUuid &job,
                       const std::map<QString, QByteArray> &values);
-    [[nodiscard]] bool waitFor(const std::function<bool()> &condition) const;
+    /// Waits as long as a job may take, or `atLeast` if that is longer.
+    [[nodiscard]] bool waitFor(const std::function<bool()> &condition,
+                               std::chrono::milliseconds atLeast = {}) const;
     void check(const QString &name, bool isPassed, const QString &detail = {});
     [[nodiscard]] QStringList lastLines();
     /// True if the output contains a secret value or the agent's secret.

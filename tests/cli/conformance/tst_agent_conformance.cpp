@@ -152,6 +152,15 @@ private Q_SLOTS:
         QVERIFY2(!verdict.error.contains("canary"), verdict.error.constData());
     }
 
+    void aSlowStartIsNoFault()
+    {
+        const Verdict verdict =
+            examine(u"sh -c 'sleep 2; exec %1'"_s.arg(test::programPath(u"sb-agent"_s)),
+                    {u"--patience"_s, u"10ms"_s});
+        QVERIFY(verdict.passed > 0);
+        QVERIFY(!verdict.failed.contains(u"registers its x25519 key"_s));
+    }
+
     void whatAFailedAgentSaidIsTold()
     {
         const Verdict verdict =
