@@ -230,13 +230,14 @@ function(sb_apply_labels)
             set_property(TEST ${test} APPEND PROPERTY LABELS invariant)
         endif()
         get_test_property(${test} LABELS labels)
-        # ctest starts the tests with the highest cost first.
+        # ctest starts the tests with the highest cost first. Long and slow ones start many processes, so each takes the place
+        # of two: ten of them on two cores slow each other down until correct programs miss their timeouts.
         if("serial" IN_LIST labels)
             set_tests_properties(${test} PROPERTIES RUN_SERIAL ON)
         elseif("long" IN_LIST labels)
-            set_tests_properties(${test} PROPERTIES COST 300)
+            set_tests_properties(${test} PROPERTIES COST 300 PROCESSORS 2)
         elseif("slow" IN_LIST labels)
-            set_tests_properties(${test} PROPERTIES COST 60)
+            set_tests_properties(${test} PROPERTIES COST 60 PROCESSORS 2)
         endif()
     endforeach()
 endfunction()

@@ -41,7 +41,8 @@ Ended serverRun(const QStringList &arguments, const std::map<QString, QString> &
     process.start(test::programPath(u"sb-server"_s), arguments);
     process.write(input);
     process.closeWriteChannel();
-    if (!process.waitForFinished(30'000)) {
+    // `dev` creates a database first, which takes long on a busy machine.
+    if (!process.waitForFinished(120'000)) {
         process.kill();
         process.waitForFinished();
     }
@@ -171,7 +172,7 @@ void TestSbServer::stopsCleanly()
         contentOf(dir.filePath(u"d/postgres/data/postmaster.pid"_s)).split('\n').value(0).toInt());
     QCOMPARE(::kill(postmaster, 0), 0);
     QCOMPARE(::kill(static_cast<pid_t>(server.processId()), signal), 0);
-    QVERIFY(server.waitForFinished(20'000));
+    QVERIFY(server.waitForFinished(60'000));
     QCOMPARE(server.exitStatus(), QProcess::NormalExit);
     QCOMPARE(server.exitCode(), 0);
     QVERIFY2(::kill(postmaster, 0) != 0, "the cluster was stopped with it");
