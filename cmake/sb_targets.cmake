@@ -191,6 +191,9 @@ function(sb_add_test path)
         # It ends a test that hangs. Beside others, a correct one can take ten times as long as alone.
         set(ARG_TIMEOUT 600)
     endif()
+    if(SB_SANITIZE)
+        math(EXPR ARG_TIMEOUT "2 * ${ARG_TIMEOUT}")
+    endif()
     # Without QTEST_FUNCTION_TIMEOUT, Qt Test ends each test function after five minutes.
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} LABELS "${ARG_LABELS}"
         ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000;QT_QPA_PLATFORM=offscreen;TZ=UTC;SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")

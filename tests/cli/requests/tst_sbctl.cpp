@@ -446,7 +446,7 @@ void TestSbctl::scriptsOfTheFirstReleaseWork()
     script.setProcessChannelMode(QProcess::MergedChannels);
     script.start(u"bash"_s,
                  {qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/cli/released_commands.sh"_s});
-    QVERIFY(script.waitForFinished(120'000));
+    QVERIFY(script.waitForFinished(480'000));
     QVERIFY2(script.exitCode() == 0, script.readAll().constData());
 }
 

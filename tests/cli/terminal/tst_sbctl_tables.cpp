@@ -323,7 +323,9 @@ void TestSbctlTables::theInboxShowsTheReason()
     QVERIFY2(lines.at(0).contains(u"JUSTIFICATION"_s), qPrintable(lines.at(0)));
     QVERIFY2(lines.at(1).contains(u"Incident 4711: the shop does not start"_s),
              qPrintable(lines.at(1)));
-    QVERIFY2(lines.at(1).contains(u"just now"_s), qPrintable(lines.at(1)));
+    // The request is as old as this test program.
+    static const QRegularExpression age(uR"(just now|\d+ min ago)"_s);
+    QVERIFY2(lines.at(1).contains(age), qPrintable(lines.at(1)));
     QVERIFY2(lines.at(1).contains(u" developer@secret-broker.dev "_s), qPrintable(lines.at(1)));
     // Paths keep their end.
     const QStringList narrow =

@@ -317,6 +317,8 @@ void TestVaultTransitKms::aShortLastAttemptHidesNoCause()
 
 void TestVaultTransitKms::overTls()
 {
+    // One try with time to spare, so that the certificate decides and never a timeout.
+    constexpr kms::CallTimes once{.oneTry = 60s, .deadline = 60s, .firstPause = 120s};
     const TestAuthority authority;
     const auto tlsOf = [](const Issued &issued) {
         QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
@@ -327,13 +329,12 @@ void TestVaultTransitKms::overTls()
     FakeVault good(tlsOf(authority.issueLocal()));
     auto settings = settingsFor(good);
     settings.caPem = authority.certificate();
-    kms::VaultTransitKms trusting(settings.clone(), quick);
+    kms::VaultTransitKms trusting(settings.clone(), once);
     QVERIFY(trusting.generateDataKey());
     settings.caPem = TestAuthority().certificate();
-    QVERIFY(!kms::VaultTransitKms(settings.clone(), quick).generateDataKey());
+    QVERIFY(!kms::VaultTransitKms(settings.clone(), once).generateDataKey());
     settings.caPem.clear();
-    const auto untrusted =
-        kms::VaultTransitKms(settings.clone(), {.oneTry = 2s, .deadline = 2s}).generateDataKey();
+    const auto untrusted = kms::VaultTransitKms(settings.clone(), once).generateDataKey();
     QVERIFY(!untrusted);
     QVERIFY2(untrusted.error().internal.endsWith(u"issuer with SB_KMS_VAULT_CA_FILE"),
              qPrintable(untrusted.error().internal));
@@ -341,11 +342,11 @@ void TestVaultTransitKms::overTls()
         authority.issue({.commonName = u"other.example"_s, .dnsNames = {u"other.example"_s}})));
     settings.address = misnamed.url();
     settings.caPem = authority.certificate();
-    QVERIFY(!kms::VaultTransitKms(settings.clone(), quick).generateDataKey());
+    QVERIFY(!kms::VaultTransitKms(settings.clone(), once).generateDataKey());
     FakeVault expired(
         tlsOf(authority.issue({.isLocal = true, .validFrom = -200, .validUntil = -100})));
     settings.address = expired.url();
-    QVERIFY(!kms::VaultTransitKms(settings.clone(), quick).generateDataKey());
+    QVERIFY(!kms::VaultTransitKms(settings.clone(), once).generateDataKey());
 }
 
 QTEST_GUILESS_MAIN(TestVaultTransitKms)
