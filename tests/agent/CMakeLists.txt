@@ -20,5 +20,3 @@ foreach(test tst_agent_aws tst_agent_discovery tst_agent_effects tst_agent_jobs 
     add_dependencies(${test} sb-agent)
 endforeach()
 set_tests_properties(tst_agent_life PROPERTIES LABELS slow)
-# Runs many more seeds in `scripts/test --all`.
-set_tests_properties(tst_agent_effects PROPERTIES TIMEOUT 600)

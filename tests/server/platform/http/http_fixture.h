@@ -279,7 +279,8 @@ inline std::unique_ptr<QTcpSocket> connected(const HttpFixture &fixture)
 {
     if (!fixture.isTls())
         return mutelyConnected(fixture);
-    auto socket = handshaken(fixture.port(), clientTls());
+    // The server may have to accept hundreds of other connections first.
+    auto socket = handshaken(fixture.port(), clientTls(), 60'000);
     if (!socket)
         qFatal("no TLS");
     return socket;
