@@ -29,7 +29,8 @@ QByteArray scopeOf(const QString &cluster)
     return R"({"cluster":")" + cluster.toUtf8() + R"("})";
 }
 
-/// An agent in a cluster with its own file directory and optionally a Vault.
+/// An agent in a cluster with its own file directory and optionally a Vault. The server knows the
+/// agent's store only after `start`.
 struct Site
 {
     Site(BrokerFixture &fixture, const QString &cluster, Kv2Server *vault = nullptr)
@@ -47,7 +48,6 @@ struct Site
             variables[u"SB_VAULT_ADDR"_s] = vault->url().toString();
             variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(vault->token());
         }
-        start();
     }
 
     void start() { agent = std::make_unique<AgentProcess>(variables); }
@@ -129,17 +129,19 @@ private Q_SLOTS:
 void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
 {
     BrokerFixture fixture;
-    const Site eu(fixture, u"prod-eu"_s);
-    const Site us(fixture, u"prod-us"_s);
+    Site eu(fixture, u"prod-eu"_s);
+    Site us(fixture, u"prod-us"_s);
     eu.write(u"pay/db"_s, R"({"K":"of-eu"})");
     eu.write(u"both"_s, "{}");
     us.write(u"both"_s, R"({"K":"of-us"})");
 
-    // Before the first discovery the cluster stays unset.
+    // While no store is known, the cluster stays unset.
     const Reply early = ask(fixture, "pay/db");
     QCOMPARE(early.status, 201);
     QVERIFY(!early.object().contains(u"cluster_name"_s));
 
+    eu.start();
+    us.start();
     QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
     QCOMPARE(discover(fixture, u"prod-us"_s, "file"), u"succeeded"_s);
     const QJsonObject listed =
@@ -185,7 +187,7 @@ void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
 void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
 {
     BrokerFixture fixture;
-    const Site eu(fixture, u"prod-eu"_s);
+    Site eu(fixture, u"prod-eu"_s);
     eu.write(u"pay/db"_s, "{}");
     fixture.sql(R"(
         INSERT INTO projects (id, name) VALUES ('0a000000-0000-4000-8000-00000000000b', 'pay');
@@ -195,6 +197,7 @@ void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
         VALUES ('0a000000-0000-4000-8000-00000000000c', 'file', 'prod-eu', 'pay/'))");
     // The cluster is still unknown, and the agent of prod-eu could claim the job.
     QCOMPARE(ask(fixture, "pay/db").error(), u"cluster_ambiguous"_s);
+    eu.start();
     QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
     const Reply made = ask(fixture, "pay/db");
     QCOMPARE(made.object().value(u"cluster_name"_s).toString(), u"prod-eu"_s);
@@ -217,8 +220,9 @@ void TestDiscoveryFlow::scheduledDiscoveries()
     // No agent claims the job, so no second one is created.
     QTest::qWait(1'500);
     QCOMPARE(fixture.count("sync_jobs"), 1);
-    const Site eu(fixture, u"prod-eu"_s);
+    Site eu(fixture, u"prod-eu"_s);
     eu.write(u"pay/db"_s, "{}");
+    eu.start();
     QVERIFY(QTest::qWaitFor([&] { return fixture.count("secrets") == 1; }, 20'000));
     QVERIFY(QTest::qWaitFor(
         [&] { return fixture.count("sync_jobs WHERE status = 'succeeded'") >= 2; }, 20'000));
@@ -241,6 +245,7 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
         config.sweeps.jobsRecovery = 500ms;
     });
     Site site(fixture, u"prod-eu"_s, &vault);
+    site.start();
     const Reply made =
         fixture.post(u"/api/v1/jobs"_s, u"admin"_s,
                      R"({"job_type":"discover","payload":{"target_provider_type":"vault"}})");
