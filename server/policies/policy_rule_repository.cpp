@@ -108,14 +108,18 @@ void policies::remove(Transaction &tx, const QUuid &id)
 
 std::vector<domain::PossibleVoter> policies::possibleVoters(Transaction &tx)
 {
+    // With joins in place of the arrays, PostgreSQL expects many voters and reads all grants twice.
     static const QString listGrants = uR"(
         SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,
                g.role_id, r.name AS role_name, r.permissions, g.scope
         FROM users u JOIN held_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
         WHERE u.enabled AND u.kind = 'person'
-          AND u.id IN (SELECT held.user_id FROM held_roles held JOIN roles ON roles.id = held.role_id
-                       WHERE jsonb_exists(roles.permissions, 'secret.approve')
-                          OR roles.id IN (SELECT emergency_role_id FROM workflow_definitions))
+          AND u.id = ANY (ARRAY(
+              SELECT held.user_id FROM held_roles held
+              WHERE held.role_id = ANY (ARRAY(
+                  SELECT id FROM roles
+                  WHERE jsonb_exists(permissions, 'secret.approve')
+                     OR id IN (SELECT emergency_role_id FROM workflow_definitions)))))
         ORDER BY u.id)"_s;
 
     std::vector<domain::PossibleVoter> people;

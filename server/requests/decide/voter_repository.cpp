@@ -16,10 +16,12 @@ const QString selectEligible = uR"(
     SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name, min(ro.name) AS via_role
     FROM )"_s;
 
+/// PostgreSQL uses its statistics for `@>`. With jsonb_exists, it expects many roles and reads all
+/// grants.
 const QString whoMayVote = uR"( r
     CROSS JOIN users u
     JOIN held_roles ur ON ur.user_id = u.id
-    JOIN roles ro ON ro.id = ur.role_id AND jsonb_exists(ro.permissions, 'secret.approve')
+    JOIN roles ro ON ro.id = ur.role_id AND ro.permissions @> '["secret.approve"]'
     WHERE sb_may_vote(r, u.id)
       AND sb_scope_covers(ur.scope, r))"_s;
 

@@ -9,7 +9,9 @@
 #include "server/inventory/secret_repository.h"
 #include "server/maintenance/metrics_repository.h"
 #include "server/platform/transactions/audit_event_repository.h"
+#include "server/policies/policy_rule_repository.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_search.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -83,8 +85,10 @@ QByteArray seed()
         SELECT CASE WHEN n % 3 = 0 THEN 'us' ELSE 'eu' END, 'vault', 'team/' || n || '/db', jsonb_build_object('team', 't' || n % 5000)
         FROM generate_series(1, 30000) n;
         INSERT INTO users (email, created_at) SELECT 'staff' || n || '@example.org', now() - n * interval '1 minute' FROM generate_series(1, 20000) n;
+        INSERT INTO roles (name, permissions) SELECT 'team ' || n, '["secret.request"]' FROM generate_series(0, 199) n;
         INSERT INTO user_roles (user_id, role_id, scope, granted_at)
-        SELECT id, '5b000000-0000-4000-8000-000000000003', '{"secret_ref_prefix": "staff/"}', created_at FROM users WHERE email LIKE 'staff%';
+        SELECT u.id, r.id, '{"secret_ref_prefix": "staff/"}', u.created_at
+        FROM users u JOIN roles r ON r.name = 'team ' || substring(u.email FROM '[0-9]+')::int % 200;
         INSERT INTO projects (id, name) VALUES ('0a000000-0000-4000-8000-00000000000b', 'shop');
         INSERT INTO environments (id, project_id, name)
         VALUES ('0a000000-0000-4000-8000-0000000000e1', '0a000000-0000-4000-8000-00000000000b', 'prod'),
@@ -386,6 +390,18 @@ private Q_SLOTS:
         checkFew("grants of one", 1, [&](Transaction &tx) {
             return storage::user_roles::list(tx, approver, {}).items.size();
         });
+    }
+
+    /// Two of 20,000 users can approve.
+    void approverLists()
+    {
+        const QUuid pending(test::sqlValue(
+            m_owner, "SELECT id FROM access_requests WHERE status = 'pending' LIMIT 1"));
+        checkFew("of a request", 1, [&](Transaction &tx) {
+            return storage::voters::eligible(tx, pending, 50).size();
+        });
+        checkFew("of all policies", 2,
+                 [](Transaction &tx) { return storage::policies::possibleVoters(tx).size(); });
     }
 
     /// PostgreSQL counts one scan for each process that takes part.
