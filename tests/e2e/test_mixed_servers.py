@@ -101,8 +101,8 @@ class MixedServers(DatabaseTest):
         return status
 
     def data(self):
-        """Returns all rows. Sequences also advance in a transaction that fails."""
-        return self.dump("--data-only", "--exclude-table", "*_seq").splitlines()
+        """Returns all rows, sorted because updates move them. Sequences also advance in a transaction that fails."""
+        return sorted(self.dump("--data-only", "--exclude-table", "*_seq").splitlines())
 
     def test_the_old_server_changes_and_reveals_nothing(self):
         stream = self.open_event_stream()
@@ -131,10 +131,10 @@ class MixedServers(DatabaseTest):
         self.assertEqual(self.data(), before)
 
         # First reminders and the end of the grant are due, then everything has expired.
-        for interval in ("-70 minutes", "-40 days"):
-            self.move_times(f"interval '{interval}'")
-            before = self.data()
+        for interval in ("70 minutes", "1000 hours"):
+            self.move_times(f"-interval '{interval}'")
             self.wait_for_sweepers()
+            self.move_times(f"interval '{interval}'")
             self.assertEqual(self.data(), before)
 
         # The end of the server ends the stream.
