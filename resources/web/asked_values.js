@@ -76,8 +76,8 @@ export function wantedValues() {
   return {
     element,
     async load() {
-      /** @type {WantedValue[]} During an upgrade, an older server may answer. */
-      const all = await get('wanted-values').catch((error) => isProblem(error, 'not_found') ? [] : Promise.reject(error));
+      /** @type {WantedValue[]} */
+      const all = await get('wanted-values');
       element.hidden = all.length === 0 && !told.textContent;
       update(list, ...all.map((wanted) => h('div', {class: 'card'}, h('p', {}, askText(wanted)), h('div', {class: 'buttons'},
         button('Decline…', () => decline(wanted), {'data-key': `decline ${wanted.request_id} ${wanted.key_name}`}),

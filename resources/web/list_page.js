@@ -1,7 +1,7 @@
 // The start page: what waits for the person's decision, then their own requests.
 import {accessTag} from './access.js';
 import {alikeSets, decideAlike} from './alike_requests.js';
-import {get, isProblem} from './api.js';
+import {get} from './api.js';
 import {wantedValues} from './asked_values.js';
 import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
@@ -63,9 +63,7 @@ function openText({quorum}) {
 }
 
 async function loadRunning() {
-  // During an upgrade, a server that does not know the filter may answer.
-  kept.running = await get('requests', {running_access: 'true', limit: String(longestList)})
-    .catch((error) => isProblem(error, 'invalid_query') ? kept.running : Promise.reject(error));
+  kept.running = await get('requests', {running_access: 'true', limit: String(longestList)});
 }
 
 /** @param {AccessRequest} request */
