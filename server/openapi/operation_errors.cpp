@@ -108,7 +108,7 @@ std::map<int, QStringList> edgeErrors()
         byStatus({ErrorCode::BadRequest, ErrorCode::NotFound, ErrorCode::MethodNotAllowed,
                   ErrorCode::PayloadTooLarge, ErrorCode::UriTooLong, ErrorCode::HeaderTooLarge,
                   ErrorCode::NotImplemented, ErrorCode::Unavailable});
-    // Body in a format other than JSON (http::foreignBody).
+    // Body in a format other than JSON (http::problem).
     errors.emplace(415, QStringList{core::errorCodeName(ErrorCode::InvalidJson).toString()});
     return errors;
 }

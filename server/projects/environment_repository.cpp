@@ -139,7 +139,7 @@ domain::KeyPage<Environment> environments::page(Transaction &tx,
                                                 const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page. The scope conditions are those of
-    // domain/tenancy_rules.
+    // domain::maySeeEnvironment.
     static const QString pageOfEnvironments = selectEnvironment + uR"(
         WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                       WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text

@@ -46,7 +46,7 @@ domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::
                                      const domain::PageRequest &page)
 {
     // Reads one row more than requested, to detect a next page. The scope conditions are those of
-    // domain/tenancy_rules.
+    // domain::maySeeProject.
     static const QString pageOfProjects = selectProject + uR"(
         WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                       WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text)
