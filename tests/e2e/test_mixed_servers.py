@@ -105,15 +105,17 @@ class MixedServers(DatabaseTest):
         return sorted(self.dump("--data-only", "--exclude-table", "*_seq").splitlines())
 
     def test_the_old_server_changes_and_reveals_nothing(self):
-        stream = self.open_event_stream()
         calls = self.prepare_calls()
         self.ask(200, "scim", "GET /scim/v2/Users")
-        self.assertTrue(any(b"request.submit" in line for line in stream))
         threads = ThreadPoolExecutor()
         self.addCleanup(threads.shutdown, wait=False)
         wait_for(lambda: "\nsb_http_waiting_calls 0" in self.metrics(), "the claims of the ended agent are gone")
         claim = threads.submit(self.claim_like_an_agent)
         wait_for(lambda: "\nsb_http_waiting_calls 1" in self.metrics(), "the claim waits")
+        # Not earlier, because a stream also counts as a waiting call.
+        stream = self.open_event_stream()
+        self.submit("before", key_values={"K": "v"})
+        self.assertTrue(any(b"request.submit" in line for line in stream))
 
         self.migrate(NEW)
         new = self.start(NEW)
