@@ -52,8 +52,8 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
                                                            .random = m_random},
       m_http(config.transport),
       m_api(m_http, config.endpoint, config.agentId, config.agentSecret.clone()),
-      m_keyBackoff(random, {.first = 250ms, .most = 30s}),
-      m_claimBackoff(random, {.first = 500ms, .most = 30s}),
+      m_keyBackoff(random, {.first = 250ms, .max = 30s}),
+      m_claimBackoff(random, {.first = 500ms, .max = 30s}),
       m_callContext(std::make_unique<QObject>())
 {
     if (!config.identityFile.isEmpty()) {

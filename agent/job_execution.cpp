@@ -37,10 +37,10 @@ client::ApiResult<void> postValue(const JobTools &tools, const ClaimedJob &job,
                 tools.api.issueDek(job.claim, context, std::move(callback));
             });
         if (!dek)
-            return noAnswer(dek);
+            return apiFailure(dek);
         auto envelope = crypto::sealDekEnvelope(dek->plaintext, value.bytes);
         if (!envelope)
-            return client::noAnswer(client::ApiError::malformed(envelope.error().message, 0));
+            return client::apiFailure(client::ApiError::malformed(envelope.error().message, 0));
         envelope->dekCiphertext = dek->ciphertext;
         envelope->dekKmsKeyId = dek->kmsKeyId;
         auto posted = client::await<void>(

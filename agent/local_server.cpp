@@ -17,16 +17,16 @@ constexpr qsizetype largestHead = 8 * 1024;
 constexpr qsizetype maxConnections = 16;
 constexpr std::chrono::seconds maxStay(5);
 
-QByteArray httpAnswer(const QByteArray &status, const QByteArray &type, const QByteArray &body)
+QByteArray httpResponse(const QByteArray &status, const QByteArray &type, const QByteArray &body)
 {
     return "HTTP/1.1 " + status + "\r\nContent-Type: " + type +
            "\r\nContent-Length: " + QByteArray::number(body.size()) +
            "\r\nConnection: close\r\n\r\n" + body;
 }
 
-QByteArray statusAnswer(const QByteArray &status, const QByteArray &word)
+QByteArray statusResponse(const QByteArray &status, const QByteArray &word)
 {
-    return httpAnswer(status, "application/json", R"({"status":")" + word + R"("})");
+    return httpResponse(status, "application/json", R"({"status":")" + word + R"("})");
 }
 
 /// Lists each store that does not serve, with the cause.
@@ -41,7 +41,7 @@ QByteArray notReady(const QMap<QString, QString> &stores)
         json.endObject();
     }
     json.endObject();
-    return httpAnswer("503 Service Unavailable", "application/json", json.take());
+    return httpResponse("503 Service Unavailable", "application/json", json.take());
 }
 
 } // namespace
@@ -96,7 +96,7 @@ void LocalServer::serve(QTcpSocket *socket)
     // Unread bytes would reset the connection before the answer arrives.
     socket->readAll();
     socket->write(isWhole ? answerTo(head.first(head.indexOf("\r\n")))
-                          : statusAnswer("431 Request Header Fields Too Large", "too_large"));
+                          : statusResponse("431 Request Header Fields Too Large", "too_large"));
     socket->disconnectFromHost();
 }
 
@@ -104,19 +104,19 @@ QByteArray LocalServer::answerTo(const QByteArray &requestLine) const
 {
     const QList<QByteArray> words = requestLine.split(' ');
     if (words.size() != 3 || !words[2].startsWith("HTTP/1."))
-        return statusAnswer("400 Bad Request", "bad_request");
+        return statusResponse("400 Bad Request", "bad_request");
     if (words[0] != "GET")
-        return statusAnswer("405 Method Not Allowed", "method_not_allowed");
+        return statusResponse("405 Method Not Allowed", "method_not_allowed");
     const QByteArray path = words[1].split('?').first();
     if (path == "/healthz" && m_paths == Paths::All)
-        return statusAnswer("200 OK", "ok");
+        return statusResponse("200 OK", "ok");
     if (path == "/readyz" && m_paths == Paths::All)
-        return m_agent.isReady() ? statusAnswer("200 OK", "ready")
+        return m_agent.isReady() ? statusResponse("200 OK", "ready")
                                  : notReady(m_agent.storeTroubles());
     if (path == "/metrics")
-        return httpAnswer("200 OK", "text/plain; version=0.0.4; charset=utf-8",
-                          m_agent.metricsText());
-    return statusAnswer("404 Not Found", "not_found");
+        return httpResponse("200 OK", "text/plain; version=0.0.4; charset=utf-8",
+                            m_agent.metricsText());
+    return statusResponse("404 Not Found", "not_found");
 }
 
 } // namespace sb::agent

@@ -346,7 +346,7 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
             return withUndoNote(run, std::move(**settled));
     }
     client::Backoff backoff(tools.random, {.first = std::chrono::milliseconds(20),
-                                           .most = std::chrono::milliseconds(250)});
+                                           .max = std::chrono::milliseconds(250)});
     const bool wasThere = before->exists;
     for (int attempt = 1; attempt <= writeAttempts; ++attempt) {
         // Somebody has deleted the secret since the job began. Tools that replace a secret create

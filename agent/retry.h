@@ -20,7 +20,7 @@ client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop
                                    Start start)
 {
     client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(200), .most = std::chrono::seconds(10)});
+        random, {.first = std::chrono::milliseconds(200), .max = std::chrono::seconds(10)});
     for (;;) {
         auto answer = client::await<T>(start, stop);
         if (answer || !answer.error().isTransient() ||
@@ -43,7 +43,7 @@ core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_toke
                               std::chrono::seconds longest = maxRetry)
 {
     client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(250), .most = std::chrono::seconds(8)});
+        random, {.first = std::chrono::milliseconds(250), .max = std::chrono::seconds(8)});
     const auto end = std::chrono::steady_clock::now() + longest;
     for (bool isFirst = true;; isFirst = false) {
         auto answer = ask();

@@ -151,7 +151,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         told.error = result.error().message;
         told.wroteNothing = !m_isInDoubt;
     }
-    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .most = 5s});
+    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
             api.complete(m_job.claim, told, context, std::move(callback));
@@ -171,7 +171,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
 JobOutcome RunningJob::release(const client::AgentApi &api, const QString &storeTrouble,
                                const std::stop_token &stop) const
 {
-    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .most = 5s});
+    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
             api.release(m_job.claim, {.storeTrouble = storeTrouble, .wroteNothing = !m_isInDoubt},

@@ -31,7 +31,7 @@ std::optional<core::Error> troubleOf(Provider &provider, bool isToBeWritten,
 
 StoreWatch::Watched::Watched(const Store &watched, crypto::RandomSource &random)
     : store(watched), trouble(storeTrouble(u"It has not responded yet."_s).value()),
-      pause(random, {.first = 500ms, .most = 5s})
+      pause(random, {.first = 500ms, .max = 5s})
 {
     nextLook.setSingleShot(true);
 }

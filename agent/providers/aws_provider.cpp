@@ -28,7 +28,7 @@ namespace {
 
 constexpr std::chrono::seconds cleaningTimeout{5};
 /// Room for 64 KiB in which JSON escapes each byte, and for one page of a listing.
-constexpr qint64 largestAwsAnswer = 4 * 1024 * 1024;
+constexpr qint64 maxAwsResponseSize = 4 * 1024 * 1024;
 constexpr qsizetype maxAwsValues = 1'000'000;
 constexpr int awsPageSize = 100;
 
@@ -196,7 +196,7 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
     aws::Call wanted{.operation = operation,
                      .body = std::move(body),
                      .timeout = timeout,
-                     .largestAnswer = largestAwsAnswer,
+                     .maxResponseSize = maxAwsResponseSize,
                      .stop = stop};
     auto answer = m_aws.send(wanted);
     core::wipe(wanted.body);

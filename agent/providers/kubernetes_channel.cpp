@@ -23,7 +23,7 @@ namespace {
 
 constexpr std::chrono::seconds kubernetesTimeout{15};
 /// A Secret of 1 MiB in base64 with its metadata, and one page of a listing.
-constexpr qint64 largestKubernetesAnswer = 16 * 1024 * 1024;
+constexpr qint64 maxKubernetesResponseSize = 16 * 1024 * 1024;
 
 /// Returns the names of the rejected fields. The messages beside them may quote values.
 QString rejectedFields(const JsonNode &status)
@@ -107,7 +107,7 @@ Result<HttpResponse> KubernetesChannel::sendOnce(const KubernetesCall &call,
         .headers = {{"Accept"_ba, call.accept}},
         .body = call.body,
         .timeout = kubernetesTimeout,
-        .largestAnswer = largestKubernetesAnswer};
+        .maxResponseSize = maxKubernetesResponseSize};
     if (!call.contentType.isEmpty())
         request.headers.emplace_back("Content-Type"_ba, call.contentType);
     if (!m_access.token.isEmpty())

@@ -58,7 +58,7 @@ client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const Secret
         .body = call.body,
         .timeout = callTimeout};
     if (call.method == "LIST")
-        request.largestAnswer = largestListing;
+        request.maxResponseSize = largestListing;
     if (!call.contentType.isEmpty())
         request.headers.emplace_back("Content-Type"_ba, call.contentType);
     if (!token.isEmpty())

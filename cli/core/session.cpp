@@ -37,7 +37,7 @@ QString textFor(const core::Error &error)
 
 } // namespace
 
-RetryPolicy::RetryPolicy() : m_backoff(m_random, {.first = 500ms, .most = 4s})
+RetryPolicy::RetryPolicy() : m_backoff(m_random, {.first = 500ms, .max = 4s})
 {}
 
 bool RetryPolicy::allowsRetryAfter(const client::ApiError &error)

@@ -7,7 +7,7 @@
 #include "shared/client/await.h"
 #include "shared/client/backoff.h"
 #include "shared/client/request_api.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 #include <type_traits>
 

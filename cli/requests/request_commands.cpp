@@ -183,7 +183,7 @@ int watch(Session &session, const Invocation &given)
     const QUuid id = namedRequestId(session, given);
     crypto::SystemRandom random;
     client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(500), .most = std::chrono::seconds(15)});
+        random, {.first = std::chrono::milliseconds(500), .max = std::chrono::seconds(15)});
     constexpr std::chrono::milliseconds lookInterval(700);
     QString lastState;
     for (bool hasAnswered = false;;) {

@@ -17,7 +17,7 @@ constexpr int eventsPerCall = 1000;
 /// Enough retries to outlast a server restart.
 constexpr int maxTries = 8;
 constexpr client::BackoffLimits pauses{.first = std::chrono::seconds(1),
-                                       .most = std::chrono::seconds(30)};
+                                       .max = std::chrono::seconds(30)};
 
 } // namespace
 

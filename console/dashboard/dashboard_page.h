@@ -1,7 +1,7 @@
 // Dashboard: what may need action, then the requests of the last days as curves or tables.
 #pragma once
 
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 #include "console/dashboard/figure_table.h"
 #include "console/dashboard/figure_view.h"
 #include "console/dashboard/task_card.h"

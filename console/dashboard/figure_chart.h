@@ -1,7 +1,7 @@
 // Paints a figure of the dashboard: a curve over days, or bars with names and numbers.
 #pragma once
 
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 
 #include <QWidget>
 

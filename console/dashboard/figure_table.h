@@ -2,7 +2,7 @@
 // so only the page scrolls.
 #pragma once
 
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 
 #include <QTableWidget>
 

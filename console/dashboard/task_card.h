@@ -2,7 +2,7 @@
 // detail.
 #pragma once
 
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 #include "console/widgets/icon_label.h"
 
 #include <QPushButton>

@@ -7,7 +7,7 @@
 #include "console/forms/form_dialog.h"
 #include "console/session/error_text.h"
 #include "console/widgets/fact_list.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 #include <any>
 

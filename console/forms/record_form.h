@@ -37,7 +37,7 @@ public:
             check(std::any_cast<const T &>(object), context,
                   [done](const client::ApiResult<Doubt<T>> &doubt) {
                       if (!doubt)
-                          return done(client::noAnswer(doubt));
+                          return done(client::apiFailure(doubt));
                       done(Doubt<std::any>{doubt->text, doubt->action, forAny(doubt->remedy)});
                   });
         };
@@ -62,7 +62,7 @@ private:
         m_calls.get(m_object.id, context,
                     [done](const client::ApiResult<client::Versioned<T>> &response) {
                         if (!response)
-                            return done(client::noAnswer(response));
+                            return done(client::apiFailure(response));
                         done(Version{.entityTag = response->entityTag, .object = response->value});
                     });
     }
@@ -73,7 +73,7 @@ private:
         m_calls.create(std::any_cast<const T &>(object), this->key().text(), context,
                        [this, done](const client::ApiResult<T> &response) {
                            if (!response)
-                               return done(client::noAnswer(response));
+                               return done(client::apiFailure(response));
                            Q_EMIT this->made(response->id);
                            done({});
                        });

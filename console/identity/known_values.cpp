@@ -43,7 +43,7 @@ private:
             {.limit = listedAtOnce, .cursor = cursor}, this,
             [this, action](const client::ApiResult<client::Page<api::AuditEvent>> &answer) {
                 if (!answer)
-                    return m_done(client::noAnswer(answer));
+                    return m_done(client::apiFailure(answer));
                 for (const api::AuditEvent &event : answer->items) {
                     if (event.status == api::AuditStatus::Success)
                         m_events[event.correlationId].push_back(event);
@@ -60,7 +60,7 @@ private:
             {.requesterId = m_user, .since = m_since}, {.limit = listedAtOnce, .cursor = cursor},
             this, [this](const client::ApiResult<client::Page<AccessRequest>> &answer) {
                 if (!answer)
-                    return m_done(client::noAnswer(answer));
+                    return m_done(client::apiFailure(answer));
                 for (const AccessRequest &request : answer->items)
                     take(request);
                 answer->nextCursor.isEmpty() ? fetchOlder() : fetchRequests(answer->nextCursor);
@@ -75,7 +75,7 @@ private:
         m_session.requests().get(m_events.begin()->first, this,
                                  [this](const client::ApiResult<AccessRequest> &answer) {
                                      if (!answer)
-                                         return m_done(client::noAnswer(answer));
+                                         return m_done(client::apiFailure(answer));
                                      take(*answer);
                                      fetchOlder();
                                  });

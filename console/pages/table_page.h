@@ -8,7 +8,7 @@
 #include "console/tables/detail_splitter.h"
 #include "console/tables/row_table_model.h"
 #include "console/tables/table_panel.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -25,7 +25,7 @@ collecting(CallSlot &call, RowTableModel<Row> &model, const client::PeopleCallba
     return call.ending<client::Page<Row>>(
         [&model, done, isFirst](client::ApiResult<client::Page<Row>> response) {
             if (!response)
-                return done(client::noAnswer(response));
+                return done(client::apiFailure(response));
             model.collect(std::move(response->items), isFirst);
             done(response->nextCursor);
         });

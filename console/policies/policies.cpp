@@ -116,7 +116,7 @@ void doubtPolicy(const client::RuleApi &rules, const Policy &policy, QObject *co
     rules.tryPolicy(policy, context, [=, &rules](client::ApiResult<api::DryRun> trial) {
         // Older servers have no dry run.
         if (!trial && trial.error().status != 404)
-            return done(client::noAnswer(trial));
+            return done(client::apiFailure(trial));
         if (!trial || trial->answers.empty())
             return done(Doubt<Policy>());
         const QUuid id =
@@ -132,7 +132,7 @@ void doubtPolicy(const client::RuleApi &rules, const Policy &policy, QObject *co
             *finding->otherPolicyId, context,
             [=](client::ApiResult<client::Versioned<Policy>> other) {
                 if (!other)
-                    return done(client::noAnswer(other));
+                    return done(client::apiFailure(other));
                 const int higher = other->value.priority + 1;
                 done(Doubt<Policy>{.text = finding->detail,
                                    .action = tr("Use priority %1").arg(higher),
@@ -223,7 +223,7 @@ private:
         session().apis().rules.policies(
             page, context, [this, done](client::ApiResult<client::Page<Policy>> answer) {
                 if (!answer)
-                    return done(client::noAnswer(answer));
+                    return done(client::apiFailure(answer));
                 client::Page<PolicyRow> rows{.nextCursor = answer->nextCursor};
                 for (const Policy &policy : answer->items)
                     rows.items.push_back(rowOf(policy));
@@ -307,7 +307,7 @@ private:
                          [&rules, context, change, done = std::move(done)](
                              client::ApiResult<client::Versioned<Policy>> answer) {
                              if (!answer)
-                                 return done(client::noAnswer(answer));
+                                 return done(client::apiFailure(answer));
                              change(answer->value);
                              rules.replacePolicy(answer->value, answer->entityTag, context, done);
                          });

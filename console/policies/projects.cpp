@@ -364,7 +364,7 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
                         targets->describe(detail.pointer.mid(pointer.size()), detail.detail);
                     detail.pointer = pointer;
                 }
-                done(client::noAnswer(std::move(error)));
+                done(client::apiFailure(std::move(error)));
             });
     };
     return form->start(

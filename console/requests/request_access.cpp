@@ -61,7 +61,7 @@ void RequestAccess::confirmEnd()
         m_session.requests().endAccess(id, key, context,
                                        [done](const client::ApiResult<api::AccessRequest> &answer) {
                                            if (!answer)
-                                               return done(client::noAnswer(answer));
+                                               return done(client::apiFailure(answer));
                                            done({});
                                        });
     };

@@ -236,7 +236,7 @@ void RequestListPage::withdraw(const api::AccessRequest &request)
         session().requests().cancel(id, key, context,
                                     [this, done](const ApiResult<api::AccessRequest> &answer) {
                                         if (!answer)
-                                            return done(client::noAnswer(answer));
+                                            return done(client::apiFailure(answer));
                                         m_detail->take(*answer);
                                         tellAndFollow(*answer, tr("Request withdrawn."));
                                         done({});

@@ -94,7 +94,7 @@ void LiveUpdates::setLive(bool isLive)
 
 void LiveUpdates::schedulePoll()
 {
-    client::Backoff spread(m_random, {.first = pollSpread, .most = pollSpread});
+    client::Backoff spread(m_random, {.first = pollSpread, .max = pollSpread});
     m_poll.start((m_isLive ? lookEvery : pollEvery) + spread.next());
 }
 

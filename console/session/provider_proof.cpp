@@ -15,7 +15,7 @@ namespace {
 
 client::ApiResult<void> noProof(const core::Error &why)
 {
-    return client::noAnswer(ApiError{.kind = ApiError::Kind::Refused, .error = why});
+    return client::apiFailure(ApiError{.kind = ApiError::Kind::Refused, .error = why});
 }
 
 } // namespace
@@ -34,7 +34,7 @@ void ProviderProof::start(int maxAgeSeconds, PeopleCallback<void> callback)
         m_call.ending<JsonResponse>([this, maxAgeSeconds, callback = std::move(callback)](
                                         const client::ApiResult<JsonResponse> &methods) {
             if (!methods)
-                return callback(client::noAnswer(methods));
+                return callback(client::apiFailure(methods));
             openBrowser(client::browserServer(methods->value, m_session.profile().server),
                         maxAgeSeconds, callback);
         }));

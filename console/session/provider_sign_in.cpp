@@ -45,7 +45,7 @@ struct ProviderSignIn::Attempt
 
 ProviderSignIn::ProviderSignIn(QObject *parent) : QObject(parent)
 {
-    m_timeout.setObjectName(u"browserPatience"_s);
+    m_timeout.setObjectName(u"browserTimeout"_s);
     m_timeout.setSingleShot(true);
     m_timeout.setInterval(loginTimeout);
 }
@@ -83,7 +83,7 @@ void ProviderSignIn::start(const ConnectionProfile &profile, PeopleCallback<Logi
 {
     cancel();
     const auto refuse = [&](const core::Error &error) {
-        callback(client::noAnswer({.kind = ApiError::Kind::Refused, .error = error}));
+        callback(client::apiFailure({.kind = ApiError::Kind::Refused, .error = error}));
     };
     const auto settings = transportFor(profile);
     if (!settings)
@@ -95,9 +95,9 @@ void ProviderSignIn::start(const ConnectionProfile &profile, PeopleCallback<Logi
     if (const auto listening = login.listen(); !listening)
         return refuse(listening.error());
     const auto fail = [callback](const QString &reason) {
-        callback(
-            client::noAnswer({.kind = ApiError::Kind::Refused,
-                              .error = {.code = core::ErrorCode::BadRequest, .message = reason}}));
+        callback(client::apiFailure(
+            {.kind = ApiError::Kind::Refused,
+             .error = {.code = core::ErrorCode::BadRequest, .message = reason}}));
     };
     connect(&login, &client::BrowserLogin::arrived, this, [this, callback](const QString &code) {
         m_timeout.stop();

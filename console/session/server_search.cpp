@@ -46,7 +46,7 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
     const auto settings = transportFor(tried);
     if (!settings)
         return callback(
-            client::noAnswer({.kind = ApiError::Kind::Refused, .error = settings.error()}));
+            client::apiFailure({.kind = ApiError::Kind::Refused, .error = settings.error()}));
     auto *probe = new Probe(*settings, tried.server, context);
     const auto decide = [=, callback = std::move(callback)](
                             const client::ApiResult<api::SignedInUser> &answer) {
@@ -55,8 +55,8 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
         if (tried.server != profile.server)
             return findServer(profile, true, context, callback);
         const ApiError &error = answer.error();
-        callback(client::noAnswer(error.isServerAway() ? error
-                                                       : strangerAt(tried.server, error.status)));
+        callback(client::apiFailure(error.isServerAway() ? error
+                                                         : strangerAt(tried.server, error.status)));
     };
     // The lookup may use the network and must not block the window.
     client::lookUpProxies(tried.server, context, [=] { probe->apis.users.me(context, decide); });

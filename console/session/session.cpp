@@ -15,7 +15,7 @@ using client::ApiResult;
 namespace {
 
 constexpr client::BackoffLimits retryLimits{.first = std::chrono::seconds(2),
-                                            .most = std::chrono::seconds(30)};
+                                            .max = std::chrono::seconds(30)};
 /// The server counts as reachable again after this long without an error.
 constexpr std::chrono::milliseconds settleTime(1000);
 /// Polling interval for permissions, because not every user receives an event when a role changes.

@@ -23,8 +23,7 @@ int minWidth(const ColumnNeed &column, bool isCrowded)
         return column.whole;
     // With less width, a column says nothing.
     constexpr int telling = 120;
-    return std::max(column.least,
-                    column.isName ? column.usual : std::min(telling, column.usual / 2));
+    return std::max(column.min, column.isName ? column.usual : std::min(telling, column.usual / 2));
 }
 
 /// Returns the widths when each long text gets `share` times its usual width, but at least `least`.
@@ -179,7 +178,7 @@ void ColumnFitter::fit()
         current.push_back(isFixed ? whole : std::max(least, m_view.widthOfTexts(column)));
         whole = std::max(whole, current.back());
         needs.push_back(
-            {.least = least,
+            {.min = least,
              .usual = isFixed ? header.sectionSize(column) : std::max(least, usualWidth(column)),
              .whole = whole,
              .isName = m_view.table()->table().isNameColumn(column),

@@ -18,7 +18,7 @@ class TableView;
 struct ColumnNeed
 {
     /// Width of the heading. The column is never narrower.
-    int least = 0;
+    int min = 0;
     /// Width of a column in a table without spare width.
     int usual = 0;
     /// Width at which no text is cut.

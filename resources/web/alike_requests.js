@@ -12,7 +12,7 @@ import {me} from './session.js';
 import {counted, personText, visible} from './words.js';
 
 /** From shared/api/alike_requests.h, like the rule below. */
-const mostAtOnce = 50;
+const maxAtOnce = 50;
 
 /**
  * Returns a text that is the same for requests that may be decided together. Empty if it must be decided alone.
@@ -33,7 +33,7 @@ export function alikeSets(waiting) {
   const sets = new Map();
   for (const request of waiting.filter(likeness)) {
     const alike = sets.get(likeness(request)) ?? [];
-    if (alike.length < mostAtOnce) sets.set(likeness(request), [...alike, request]);
+    if (alike.length < maxAtOnce) sets.set(likeness(request), [...alike, request]);
   }
   return new Map([...sets].filter(([, alike]) => alike.length > 1));
 }

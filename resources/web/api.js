@@ -36,8 +36,8 @@ export function isProblem(error, ...codes) {
 
 /** @typedef {{method?: string, body?: unknown, key?: string, signal?: AbortSignal}} Options */
 
-const afterPatience = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
-const noAnswer = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
+const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
+const apiFailure = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
 
 /** @type {Record<string, string | undefined>} What people see in place of the members of a body. */
 const fieldNames = {
@@ -67,7 +67,7 @@ function messageIn({detail, errors = []}) {
 async function problemOf(reply) {
   // A proxy answers in another format.
   if (reply.headers.get('Content-Type') !== 'application/problem+json') {
-    return reply.status >= 500 ? noAnswer() : new Problem('proxy', `A proxy has refused the call with status ${reply.status}.`);
+    return reply.status >= 500 ? apiFailure() : new Problem('proxy', `A proxy has refused the call with status ${reply.status}.`);
   }
   const told = await reply.json();
   const reference = told.error === 'internal_error' ? ` ${told.correlation_id}` : '';
@@ -84,12 +84,12 @@ export const sizeOf = (body) => new Blob([JSON.stringify(body)]).size;
  * @param {string} path Behind /api/v1/.
  * @param {Options} options
  */
-export async function send(path, {method = 'GET', body, key, signal = afterPatience()}) {
+export async function send(path, {method = 'GET', body, key, signal = timeoutSignal()}) {
   const headers = new Headers({'X-Secret-Broker': '1'});
   if (body !== undefined) headers.set('Content-Type', 'application/json');
   if (key) headers.set('Idempotency-Key', key);
   const reply = await fetch(new URL(`api/v1/${path}`, root), {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'})
-    .catch(() => Promise.reject(noAnswer()));
+    .catch(() => Promise.reject(apiFailure()));
   setServerTime(reply.headers.get('Date'));
   if (!reply.ok) throw await problemOf(reply);
   return reply;
@@ -103,7 +103,7 @@ export async function send(path, {method = 'GET', body, key, signal = afterPatie
  */
 export async function call(path, options = {}) {
   const reply = await send(path, options);
-  return reply.status === 204 ? undefined : reply.json().catch(() => Promise.reject(noAnswer()));
+  return reply.status === 204 ? undefined : reply.json().catch(() => Promise.reject(apiFailure()));
 }
 
 /** @type {(error: unknown) => Promise<void>} */

@@ -19,10 +19,10 @@ function askText(wanted) {
 
 /**
  * @param {WantedValue} wanted
- * @param {number} [mostKiB] Of a file.
+ * @param {number} [maxKiB] Of a file.
  */
-function entry(wanted, mostKiB) {
-  const value = valueField({rows: 4, mostKiB});
+function entry(wanted, maxKiB) {
+  const value = valueField({rows: 4, maxKiB});
   value.input.required = true;
   return {
     fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),

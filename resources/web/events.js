@@ -5,7 +5,7 @@ import {recover} from './session.js';
 import {onReturn} from './tabs.js';
 
 /** The server sends something at least every 15 seconds. */
-const longestSilence = 35000;
+const maxSilenceMs = 35000;
 
 /**
  * Reads the stream until it ends or the tab is hidden. Browsers allow only six connections to a server.
@@ -14,7 +14,7 @@ const longestSilence = 35000;
 async function listen(changed) {
   const stream = new AbortController();
   const stop = () => stream.abort();
-  let watchdog = setTimeout(stop, longestSilence);
+  let watchdog = setTimeout(stop, maxSilenceMs);
   document.addEventListener('visibilitychange', stop, {signal: stream.signal});
   try {
     const reply = await send('events', {signal: stream.signal});
@@ -24,7 +24,7 @@ async function listen(changed) {
     let rest = '';
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       clearTimeout(watchdog);
-      watchdog = setTimeout(stop, longestSilence);
+      watchdog = setTimeout(stop, maxSilenceMs);
       const lines = (rest + piece.value).split('\n');
       rest = lines.pop() ?? '';
       if (lines.some((line) => line.startsWith('data: ') && JSON.parse(line.slice(6)).request_id)) changed();

@@ -6,7 +6,7 @@ import {hiddenText, valueField} from './value_field.js';
 import {fileButton, fileText} from './value_files.js';
 import {alphabetText, visible} from './words.js';
 
-const mostKeys = 100;
+const maxKeys = 100;
 
 /**
  * @param {DraftKey} first
@@ -118,14 +118,14 @@ export function keyRows(first) {
         text.classList.remove('masked');
         throw new Slip(text, `Line ${unread[0] ?? 1} is not in the form KEY=value. Correct or remove it.`);
       }
-      if (keys.length > mostKeys) throw new Slip(text, `These are ${keys.length} keys. A request has at most ${mostKeys}.`);
+      if (keys.length > maxKeys) throw new Slip(text, `These are ${keys.length} keys. A request has at most ${maxKeys}.`);
       const names = keys.map((each) => each.key);
       rows.filter((row) => row.key.value ? names.includes(row.key.value.trim()) : !row.hasValue()).forEach(drop);
       keys.forEach(add);
     }});
   }
 
-  (first.length > 0 ? first.slice(0, mostKeys) : [{key: ''}]).forEach(add);
+  (first.length > 0 ? first.slice(0, maxKeys) : [{key: ''}]).forEach(add);
 
   return {
     element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list,

@@ -14,7 +14,7 @@ import {ago, timeLeft} from './time.js';
 import {counted, nameText, personText, visible} from './words.js';
 
 /** The most that the API returns at once. */
-const longestList = 1000;
+const maxListSize = 1000;
 const step = 20;
 
 /** The lists outlive the page, so that coming back shows the same place at once. */
@@ -38,7 +38,7 @@ const kept = {
  */
 export async function loadWaiting() {
   /** @type {AccessRequest[]} */
-  const requests = await get('requests', {may_decide: 'true', with_reviews: 'true', limit: String(longestList)});
+  const requests = await get('requests', {may_decide: 'true', with_reviews: 'true', limit: String(maxListSize)});
   kept.waiting = requests.reverse();
   return kept.waiting;
 }
@@ -51,7 +51,7 @@ async function loadOwn() {
   const all = [...new Map([...reads.filter(isReadyToReveal), ...newest].map((each) => [each.id, each])).values()];
   const rank = (/** @type {AccessRequest} */ request) => Number(isReadyToReveal(request)) + Number(isOpen(request));
   kept.own = all.sort((one, other) => rank(other) - rank(one) || Date.parse(other.created_at) - Date.parse(one.created_at));
-  kept.hasOlder = newest.length === kept.ownLimit && kept.ownLimit < longestList;
+  kept.hasOlder = newest.length === kept.ownLimit && kept.ownLimit < maxListSize;
 }
 
 /** @param {AccessRequest} request Names the open groups, and a few of their people. */
@@ -63,7 +63,7 @@ function openText({quorum}) {
 }
 
 async function loadRunning() {
-  kept.running = await get('requests', {running_access: 'true', limit: String(longestList)});
+  kept.running = await get('requests', {running_access: 'true', limit: String(maxListSize)});
 }
 
 /** @param {AccessRequest} request */
@@ -134,7 +134,7 @@ export function listPage() {
   let isClosed = false;
 
   const showOlder = () => {
-    kept.ownLimit = Math.min(kept.ownLimit + step, longestList);
+    kept.ownLimit = Math.min(kept.ownLimit + step, maxListSize);
     reloadData();
   };
 
@@ -149,7 +149,7 @@ export function listPage() {
     say(waiting.top, count > 0 ? `Waiting for you (${count})` : 'Waiting for you');
     update(waiting.list, ...kept.waiting.map((request) => row(request, false)));
     update(waiting.below, count === 0 && empty('No request waits for your decision.'),
-      count === longestList && empty(`These are the newest ${longestList}. Older ones appear when you have decided some.`));
+      count === maxListSize && empty(`These are the newest ${maxListSize}. Older ones appear when you have decided some.`));
     alike.draw();
     running.element.hidden = kept.running.length === 0;
     update(running.list, ...kept.running.map((request) => row(request, false)));

@@ -9,9 +9,9 @@ const followed = new Map();
 /** @type {Map<string, AccessRequest>} Those with a value in their justification. Only the answer to a submission says so. */
 const exposed = new Map();
 /** More would take too much of a phone's screen. The others go on, and return if they fail. */
-const mostShown = 2;
+const maxShown = 2;
 /** Each costs a call whenever anything changes. */
-const mostFollowed = 10;
+const maxFollowed = 10;
 
 /** @param {AccessRequest} request */
 const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
@@ -24,7 +24,7 @@ export function follow(request) {
   }
   followed.delete(request.id);
   followed.set(request.id, request);
-  for (const {id} of [...followed.values()].filter(isOpen).slice(0, -mostFollowed)) followed.delete(id);
+  for (const {id} of [...followed.values()].filter(isOpen).slice(0, -maxFollowed)) followed.delete(id);
   draw();
 }
 
@@ -55,7 +55,7 @@ function draw() {
   const others = [...followed.values()].filter((each) => hasGoneWrong(each) || currentPath() !== `requests/${each.id}`);
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
-    ...others.slice(-mostShown).map((each) => notice(each, followed, resultTone(each),
+    ...others.slice(-maxShown).map((each) => notice(each, followed, resultTone(each),
       `${progressText(each)} ${each.what_to_check ?? each.note ?? ''}`.trim())),
     ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
 }

@@ -12,7 +12,7 @@ import {toBase64Url} from './bytes.js';
 /** @typedef {Errand & {verifier: string, at: number}} BegunLogin */
 
 const prefix = 'sb.login.';
-const longestLogin = 15 * 60000;
+const maxLoginMs = 15 * 60000;
 const randomText = () => toBase64Url(crypto.getRandomValues(new Uint8Array(32)));
 
 /** The path and query of this page, in the form that the server accepts for `return_to`. */
@@ -52,7 +52,7 @@ function takeLogin(state) {
     /** @type {BegunLogin} */
     const login = JSON.parse(localStorage.getItem(name) ?? '{}');
     if (name === prefix + state) found = login;
-    if (name === prefix + state || Date.now() - login.at > longestLogin) localStorage.removeItem(name);
+    if (name === prefix + state || Date.now() - login.at > maxLoginMs) localStorage.removeItem(name);
   }
   return found;
 }
@@ -61,7 +61,7 @@ function takeLogin(state) {
  * Takes the provider's answer out of the address, if the browser has just come back with one.
  * @returns {{errand?: Errand, proof?: {code: string, verifier: string}, fault: string} | undefined}
  */
-export function takeAnswer() {
+export function takeResponse() {
   const answer = new URLSearchParams(location.hash.slice(1));
   const state = answer.get('state');
   if (!state) return undefined;

@@ -5,7 +5,7 @@ import {field, messageOf, newId, verbatim} from './forms.js';
 import {me} from './session.js';
 import {visible} from './words.js';
 
-const mostOffered = 6;
+const maxOffered = 6;
 
 /** @param {KnownSecret} secret */
 export function storeText(secret) {
@@ -63,7 +63,7 @@ export function secretPicker(ref, {chosen, edited}) {
 
   async function search() {
     const text = input.value;
-    const {items, total} = await find({search: text.trim(), limit: String(mostOffered)});
+    const {items, total} = await find({search: text.trim(), limit: String(maxOffered)});
     if (text !== input.value || document.activeElement !== input) return;
     offer(items);
     if (total === 0) say(hint, 'No known secret matches. For a new one, type its path and choose its store.');

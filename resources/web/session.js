@@ -4,7 +4,7 @@ import {call, isProblem, recoverWith, root} from './api.js';
 import {h} from './dom.js';
 import {form, messageOf} from './forms.js';
 import {closeGate, showGate} from './gate.js';
-import {takeAnswer} from './provider.js';
+import {takeResponse} from './provider.js';
 import {concealPage, discardPage} from './router.js';
 import {proveAgain, signIn, signInWithCode} from './sign_in.js';
 import {onNews, onReturn, tellTabs} from './tabs.js';
@@ -108,7 +108,7 @@ function shareGate(steps) {
  * @returns {Promise<string>} Why it has failed, or nothing.
  */
 async function finishProviderLogin() {
-  const {errand, proof, fault = ''} = takeAnswer() ?? {};
+  const {errand, proof, fault = ''} = takeResponse() ?? {};
   if (!errand) return fault;
   const isProof = errand.maxAge !== undefined;
   let reason = fault;

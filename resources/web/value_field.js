@@ -15,8 +15,8 @@ function hintFor(value) {
   return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.'].filter(Boolean).join(' ');
 }
 
-/** @param {{value?: string, fault?: string, rows?: number, mostKiB?: number}} first */
-export function valueField({value = '', fault, rows, mostKiB}) {
+/** @param {{value?: string, fault?: string, rows?: number, maxKiB?: number}} first */
+export function valueField({value = '', fault, rows, maxKiB}) {
   const input = hiddenText(rows);
   input.value = value;
   /** @type {Entered} The field turns \r into \n. An untouched value keeps it. */
@@ -53,7 +53,7 @@ export function valueField({value = '', fault, rows, mostKiB}) {
   return {
     input,
     element: field('Value', input, hint),
-    tools: h('span', {}, toggle, fileButton(take, refuse, mostKiB)),
+    tools: h('span', {}, toggle, fileButton(take, refuse, maxKiB)),
     hide: () => show(false),
     isEmpty: () => !entered.value && !entered.base64,
     read: () => entered,

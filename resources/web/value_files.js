@@ -11,16 +11,16 @@ const largestValue = 1024;
  * A button that asks for a file.
  * @param {(bytes: Uint8Array, name: string) => void} take The name is in quotes. It may throw an error for the person.
  * @param {(message: string) => void} refuse
- * @param {number} [mostKiB] A larger file is not read.
+ * @param {number} [maxKiB] A larger file is not read.
  */
-export function fileButton(take, refuse, mostKiB = largestValue) {
+export function fileButton(take, refuse, maxKiB = largestValue) {
   const input = h('input', {type: 'file', hidden: true});
   input.addEventListener('change', async () => {
     const file = input.files?.[0];
     if (!file) return;
     const name = `“${visible(file.name)}”`;
     try {
-      if (file.size > mostKiB * 1024) throw new Error(`${name} is larger than ${mostKiB === largestValue ? '1 MiB' : `${mostKiB} KiB`}. Choose another file.`);
+      if (file.size > maxKiB * 1024) throw new Error(`${name} is larger than ${maxKiB === largestValue ? '1 MiB' : `${maxKiB} KiB`}. Choose another file.`);
       if (file.size === 0) throw new Error(`${name} is empty. Choose another file.`);
       take(new Uint8Array(await file.arrayBuffer()), name);
     } catch (error) {

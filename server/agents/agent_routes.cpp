@@ -50,7 +50,7 @@ QByteArray secretHashFrom(ObjectReader &reader)
     return hash;
 }
 
-Response secretAnswer(JsonWriter &json, const QUuid &agentId, int status)
+Response secretResponse(JsonWriter &json, const QUuid &agentId, int status)
 {
     Response response = Response::json(json.take(), status);
     response.resourceId = core::toText(agentId);
@@ -73,7 +73,7 @@ void addAgentEnrollmentRoutes(Routes &routes, const services::AgentEnrollment &e
             .key(u"agent_secret")
             .utf8(minted.secret.view())
             .endObject();
-        return secretAnswer(json, minted.id, 201);
+        return secretResponse(json, minted.id, 201);
     });
 
     routes.post(paths::agentEnrollments, mint, [&](const Request &request) {
@@ -99,7 +99,7 @@ void addAgentEnrollmentRoutes(Routes &routes, const services::AgentEnrollment &e
             .utf8(invited.token.view())
             .field(u"expires_at", invited.expiresAt, codec::TimeFormat::T9)
             .endObject();
-        return secretAnswer(json, invited.id, 201);
+        return secretResponse(json, invited.id, 201);
     });
 
     // The token in the body is the proof.
@@ -145,7 +145,7 @@ void addAgentSecretRoutes(Routes &routes, const services::AgentEnrollment &enrol
                         .fieldIfPresent(u"previous_valid_until", rotated.previousValidUntil,
                                         codec::TimeFormat::T9)
                         .endObject();
-                    return secretAnswer(json, rotated.id, 200);
+                    return secretResponse(json, rotated.id, 200);
                 });
 
     routes.put(paths::agentSecret, agentWork, [&](const Request &request) {

@@ -306,7 +306,7 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
     options.translate = [](const std::exception &fault, const QString &requestId) {
         domain::CallContext call = sweepers::systemCall();
         call.requestId = requestId;
-        return http::problem(faultAnswer(fault, call), requestId);
+        return http::problem(faultResponse(fault, call), requestId);
     };
     options.onThreadEnd = [this] { m_database.closeThreadConnection(); };
     return options;

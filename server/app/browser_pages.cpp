@@ -38,7 +38,7 @@ QByteArray contentOfWebFile(const QString &name)
     return file.readAll();
 }
 
-http::Response webAnswer(const QByteArray &body, const QByteArray &type)
+http::Response webResponse(const QByteArray &body, const QByteArray &type)
 {
     // A 304 does not renew the policy that a browser has stored.
     const QByteArray tag = crypto::sha256(QByteArray(pagePolicy + body)).toHex().first(32);
@@ -57,7 +57,7 @@ QHash<QString, http::Response> webFiles()
          {std::pair(u"*.js"_s, "text/javascript"_ba), std::pair(u"*.css"_s, "text/css"_ba),
           std::pair(u"*.svg"_s, "image/svg+xml"_ba)}) {
         for (const QString &name : QDir(u":/web"_s).entryList({pattern}))
-            files.insert(name, webAnswer(contentOfWebFile(name), type));
+            files.insert(name, webResponse(contentOfWebFile(name), type));
     }
     return files;
 }
@@ -97,7 +97,7 @@ void addPages(handlers::Routes &routes)
     const auto page = [](const http::Request &request) {
         // Relative addresses also work behind a proxy that removes the path of SB_PUBLIC_URL.
         const QByteArray root = "../"_ba.repeated(request.path.count('/') - 1);
-        return webAnswer(QByteArray(document).replace("@root@", root), "text/html"_ba);
+        return webResponse(QByteArray(document).replace("@root@", root), "text/html"_ba);
     };
     for (const char *path : contract::routes::pages)
         routes.get(path, anyone, page);

@@ -9,7 +9,7 @@ namespace sb::app {
 
 using namespace Qt::StringLiterals;
 
-core::Error faultAnswer(const std::exception &fault, const domain::CallContext &call)
+core::Error faultResponse(const std::exception &fault, const domain::CallContext &call)
 {
     logFault(call, fault.what());
     if (dynamic_cast<const std::bad_alloc *>(&fault))

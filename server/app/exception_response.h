@@ -10,6 +10,7 @@ namespace sb::app {
 
 /// Logs the exception with the IDs of the call. Returns Unavailable when the database or memory is
 /// the cause, otherwise Internal.
-[[nodiscard]] core::Error faultAnswer(const std::exception &fault, const domain::CallContext &call);
+[[nodiscard]] core::Error faultResponse(const std::exception &fault,
+                                        const domain::CallContext &call);
 
 } // namespace sb::app

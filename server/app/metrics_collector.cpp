@@ -73,7 +73,7 @@ void MetricsCollector::collect() const
              .openReviews = static_cast<double>(figures.openReviews)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "figures cannot be read: %s", error.what());
-        m_metrics.countFiguresFailure();
+        m_metrics.countStatsFailure();
     }
 }
 

@@ -171,7 +171,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                 .sessionUses = sessionUses,
                 .idempotentCalls = idempotentCalls,
                 .unitOfWork = unitOfWork,
-                .errorOf = faultAnswer})
+                .errorOf = faultResponse})
 {}
 
 } // namespace sb::app

@@ -37,7 +37,7 @@ using core::SecretBytes;
 namespace {
 
 constexpr std::size_t jwtSecretBytes = 48;
-constexpr qint64 maxResponseSize = 4096;
+constexpr qint64 maxLineSize = 4096;
 
 const QString startOfTrial =
     u"To start an earlier trial: systemctl enable --now sb-server sb-agent"_s;
@@ -55,7 +55,7 @@ QString askForEmail()
     std::fflush(stdout);
     QFile input;
     return input.open(stdin, QIODevice::ReadOnly)
-               ? QString::fromUtf8(input.readLine(maxResponseSize)).trimmed()
+               ? QString::fromUtf8(input.readLine(maxLineSize)).trimmed()
                : QString();
 }
 

@@ -10,7 +10,7 @@ using core::Result;
 namespace {
 
 /// Enough for several thousand applications in a list, or resources in a tree.
-constexpr qint64 largestAnswer = 8 * 1024 * 1024;
+constexpr qint64 maxResponseSize = 8 * 1024 * 1024;
 constexpr qsizetype maxReasonLength = 300;
 
 /// Uses only the status. The body of an error response is never shown.
@@ -61,7 +61,7 @@ Result<QByteArray> ReadOnlyTransport::get(const ArgocdAccess &access,
         .caPem = access.caPem,
         .tlsServerName = access.tlsServerName,
         .timeout = m_timeout,
-        .largestAnswer = largestAnswer,
+        .maxResponseSize = maxResponseSize,
         .stop = stop};
     auto answer = m_https.get(request);
     request.headers.clear();

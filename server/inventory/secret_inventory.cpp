@@ -104,7 +104,7 @@ Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &cal
             return failure(ErrorCode::InvalidQuery,
                            u"must come from the Link header of an earlier response"_s, u"cursor"_s);
         storage::SecretPage secrets = storage::secrets::list(tx, viewer, filter, page);
-        addBelongings(tx, secrets.items);
+        addProjectEnvironments(tx, secrets.items);
         return secrets;
     });
 }
@@ -118,13 +118,13 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
         if (!secret)
             return notVisible(u"secret");
         std::vector<api::DiscoveredSecret> found{std::move(*secret)};
-        addBelongings(tx, found);
+        addProjectEnvironments(tx, found);
         return std::move(found.front());
     });
 }
 
-void SecretInventory::addBelongings(Transaction &tx,
-                                    std::vector<api::DiscoveredSecret> &secrets) const
+void SecretInventory::addProjectEnvironments(Transaction &tx,
+                                             std::vector<api::DiscoveredSecret> &secrets) const
 {
     QStringList refs;
     for (const api::DiscoveredSecret &secret : secrets)

@@ -32,7 +32,8 @@ public:
 
 private:
     /// Sets the project and environment of each secret.
-    void addBelongings(storage::Transaction &tx, std::vector<api::DiscoveredSecret> &secrets) const;
+    void addProjectEnvironments(storage::Transaction &tx,
+                                std::vector<api::DiscoveredSecret> &secrets) const;
 
     const UnitOfWork &m_unitOfWork;
 };

@@ -19,7 +19,7 @@ namespace {
 const QString transitIdPrefix = u"vault-transit:"_s;
 const QByteArray wrappedPrefix = "vault:"_ba;
 constexpr qsizetype minWrappedLength = 9;
-constexpr qint64 largestTransitAnswer = 256 * 1024;
+constexpr qint64 maxTransitResponseSize = 256 * 1024;
 
 struct TransitKey
 {
@@ -99,7 +99,7 @@ outbound::HttpsRequest VaultTransitKms::requestFor(const QString &path,
     request.url.setPath(m_settings.address.path() + u"/v1/"_s + path);
     request.caPem = m_settings.caPem;
     request.caSetting = u"SB_KMS_VAULT_CA_FILE"_s;
-    request.largestAnswer = largestTransitAnswer;
+    request.maxResponseSize = maxTransitResponseSize;
     request.mayBePlain = true;
     request.headers = {{"X-Vault-Request", "true"}};
     if (!token.isEmpty())

@@ -9,7 +9,7 @@ namespace sb::handlers {
 
 namespace {
 
-Response readinessAnswer(const services::Readiness::Failures &failures)
+Response readinessResponse(const services::Readiness::Failures &failures)
 {
     if (failures.empty())
         return Response::json(R"({"status":"ready"})");
@@ -37,10 +37,10 @@ void addHealthRoutes(Routes &routes, services::Readiness &readiness)
 
     // Readiness does not wait in the request queue, because a busy server is not down.
     routes.get(paths::readyz, probe(WorkerPool::Stream),
-               [&](const Request &) { return readinessAnswer(readiness.check()); });
+               [&](const Request &) { return readinessResponse(readiness.check()); });
 
     routes.get(paths::routez, probe(WorkerPool::Stream),
-               [&](const Request &) { return readinessAnswer(readiness.checkForRouting()); });
+               [&](const Request &) { return readinessResponse(readiness.checkForRouting()); });
 }
 
 void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText)

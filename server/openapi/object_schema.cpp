@@ -22,19 +22,19 @@ QJsonObject typeSchema(const QString &type)
 QJsonObject textSchema(api::Limits limits)
 {
     QJsonObject schema = typeSchema(u"string"_s);
-    if (limits.least > 0)
-        schema.insert(u"minLength"_s, limits.least);
-    if (limits.most > 0)
-        schema.insert(u"maxLength"_s, limits.most);
+    if (limits.min > 0)
+        schema.insert(u"minLength"_s, limits.min);
+    if (limits.max > 0)
+        schema.insert(u"maxLength"_s, limits.max);
     return schema;
 }
 
 QJsonObject numberSchema(api::Limits limits)
 {
     QJsonObject schema = typeSchema(u"integer"_s);
-    if (limits.most > 0) {
-        schema.insert(u"minimum"_s, limits.least);
-        schema.insert(u"maximum"_s, limits.most);
+    if (limits.max > 0) {
+        schema.insert(u"minimum"_s, limits.min);
+        schema.insert(u"maximum"_s, limits.max);
     }
     return schema;
 }
@@ -42,8 +42,8 @@ QJsonObject numberSchema(api::Limits limits)
 QJsonObject listSchema(const QJsonObject &items, api::Limits limits)
 {
     QJsonObject schema{{u"type"_s, u"array"_s}, {u"items"_s, items}};
-    if (limits.most > 0)
-        schema.insert(u"maxItems"_s, limits.most);
+    if (limits.max > 0)
+        schema.insert(u"maxItems"_s, limits.max);
     return schema;
 }
 

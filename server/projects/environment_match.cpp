@@ -90,9 +90,9 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
     return winner;
 }
 
-core::Result<ProjectEnvironment> completeBelonging(const ProjectEnvironment &sent,
-                                                   const Location &location,
-                                                   const std::vector<EnvironmentClaim> &claims)
+core::Result<ProjectEnvironment>
+completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
+                           const std::vector<EnvironmentClaim> &claims)
 {
     if (const auto open = claimsLeftOpen(claims, location); !open.empty())
         return notNamed(open, location);
@@ -148,9 +148,9 @@ QString spelledAsStored(const QString &sent, const QStringList &environments)
     return sent;
 }
 
-core::Result<void> checkBelonging(const ProjectEnvironment &belonging,
-                                  const std::optional<api::Project> &project,
-                                  const QStringList &environments)
+core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
+                                           const std::optional<api::Project> &project,
+                                           const QStringList &environments)
 {
     const auto refuse = [](const QString &why, const QString &pointer) {
         return core::failure(core::ErrorCode::InvalidValue, why, pointer);

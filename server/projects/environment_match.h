@@ -45,9 +45,9 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
 /// Fails with 422 cluster_ambiguous when another claim would win if the request named its cluster
 /// or mount. An agent fills in an absent cluster or mount, so leaving it out must not lead to a
 /// weaker rule.
-core::Result<ProjectEnvironment> completeBelonging(const ProjectEnvironment &sent,
-                                                   const Location &location,
-                                                   const std::vector<EnvironmentClaim> &claims);
+core::Result<ProjectEnvironment>
+completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
+                           const std::vector<EnvironmentClaim> &claims);
 
 /// Returns every place that the request may refer to while it leaves out a cluster or mount that
 /// claims name. Never empty.
@@ -63,8 +63,8 @@ QString spelledAsStored(const QString &sent, const QStringList &environments);
 /// - an unknown or archived project
 /// - an environment that the project does not have
 /// - an environment without a project
-core::Result<void> checkBelonging(const ProjectEnvironment &belonging,
-                                  const std::optional<api::Project> &project,
-                                  const QStringList &environments);
+core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
+                                           const std::optional<api::Project> &project,
+                                           const QStringList &environments);
 
 } // namespace sb::domain

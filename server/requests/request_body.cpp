@@ -19,7 +19,7 @@ using services::SubmittedValue;
 namespace {
 
 /// An empty text counts as absent.
-void readBelonging(ObjectReader &reader, Submission &submission)
+void readProjectEnvironment(ObjectReader &reader, Submission &submission)
 {
     for (std::optional<QString> *text : {&submission.clusterName, &submission.environment}) {
         if (*text && (*text)->isEmpty())
@@ -139,7 +139,7 @@ Submission readSubmission(const http::Request &request, const ReadMore &readMore
     ObjectReader reader(body.root());
     const auto requester = reader.text(u"requester_id");
     auto submission = api::newFieldsFrom<Submission>(reader);
-    readBelonging(reader, submission);
+    readProjectEnvironment(reader, submission);
     if (submission.accessSeconds == 0)
         submission.accessSeconds.reset();
     readMore(reader, submission);

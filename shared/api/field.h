@@ -39,9 +39,9 @@ enum class Changing { No, Optional, Required };
 /// Published limits: the length of a text or list, or the value of a number.
 struct Limits
 {
-    qint64 least = 0;
+    qint64 min = 0;
     /// 0 means no limits.
-    qint64 most = 0;
+    qint64 max = 0;
 };
 
 template <typename Object, typename Value> struct Field
@@ -113,9 +113,9 @@ template <typename Object, typename Value> struct Field
     }
 
     /// Limits of a number. The service checks them.
-    [[nodiscard]] constexpr Field between(qint64 least, qint64 most) const
+    [[nodiscard]] constexpr Field between(qint64 min, qint64 max) const
     {
-        return with(&Field::limits, Limits{least, most});
+        return with(&Field::limits, Limits{min, max});
     }
 
     [[nodiscard]] constexpr Field writtenAs(codec::TimeFormat format) const

@@ -40,7 +40,7 @@ tl::unexpected<ApiError> malformedWithDetails(const HttpResponse &response, cons
 {
     ApiError error = ApiError::malformed(
         u"The response of the server is not valid: "_s + core::textOf(why), response.status);
-    return noAnswer(std::move(error));
+    return apiFailure(std::move(error));
 }
 
 std::optional<core::Timestamp> dateOf(const HttpResponse &response)
@@ -240,7 +240,7 @@ void AgentApi::send(ApiCall call, QObject *context, ApiCallback<T> callback, Rea
                        if (answer)
                            callback(read(*answer));
                        else
-                           callback(noAnswer(answer));
+                           callback(apiFailure(answer));
                    });
 }
 
@@ -264,7 +264,7 @@ void AgentApi::enroll(HttpClient &client, const QUrl &server, const core::Secret
                .body = json.take(),
                .timeout = shortCall},
               context, [callback = std::move(callback)](ApiResult<HttpResponse> answer) {
-                  callback(answer ? enrolledId(*answer) : ApiResult<QUuid>(noAnswer(answer)));
+                  callback(answer ? enrolledId(*answer) : ApiResult<QUuid>(apiFailure(answer)));
               });
 }
 

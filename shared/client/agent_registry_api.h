@@ -3,7 +3,7 @@
 #pragma once
 
 #include "shared/api/agent.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 #include <chrono>
 

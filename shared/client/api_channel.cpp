@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Enough for a page of 1,000 requests with a justification of 4,000 characters each.
-constexpr qint64 largestAnswer = 32 * 1024 * 1024;
+constexpr qint64 maxResponseSize = 32 * 1024 * 1024;
 
 } // namespace
 
@@ -26,17 +26,18 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
                         .headers = call.headers,
                         .body = call.body,
                         .timeout = call.timeout,
-                        .largestAnswer = largestAnswer};
+                        .maxResponseSize = maxResponseSize};
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
     m_client.send(request, context,
                   [requestId, callback = std::move(callback)](ApiResult<HttpResponse> answer) {
                       if (answer && (answer->status < 200 || answer->status >= 300)) {
-                          answer = noAnswer(answer->status >= 400
-                                                ? refusalOf(*answer)
-                                                : ApiError::malformed(
-                                                      u"The server sent an unexpected response."_s,
-                                                      answer->status));
+                          answer =
+                              apiFailure(answer->status >= 400
+                                             ? refusalOf(*answer)
+                                             : ApiError::malformed(
+                                                   u"The server sent an unexpected response."_s,
+                                                   answer->status));
                       }
                       if (!answer && answer.error().correlationId.isEmpty())
                           answer.error().correlationId = requestId;

@@ -55,7 +55,7 @@ struct ApiError
 /// Reads an error from a 4xx or 5xx answer: from its problem+json body, else from the status alone.
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
 
-/// A value or an ApiError. Code that ignores an Answer does not compile.
+/// A value or an ApiError. Code that ignores an ApiResult does not compile.
 template <typename T> class [[nodiscard]] ApiResult : public tl::expected<T, ApiError>
 {
 public:
@@ -65,13 +65,13 @@ public:
     ApiResult(Base base) : Base(std::move(base)) {}
 };
 
-[[nodiscard]] inline tl::unexpected<ApiError> noAnswer(ApiError error)
+[[nodiscard]] inline tl::unexpected<ApiError> apiFailure(ApiError error)
 {
     return tl::unexpected<ApiError>(std::move(error));
 }
 
-/// Forwards the error of a failed Answer, whatever its value type.
-template <typename T> [[nodiscard]] tl::unexpected<ApiError> noAnswer(const ApiResult<T> &failed)
+/// Forwards the error of a failed ApiResult, whatever its value type.
+template <typename T> [[nodiscard]] tl::unexpected<ApiError> apiFailure(const ApiResult<T> &failed)
 {
     return tl::unexpected<ApiError>(failed.error());
 }

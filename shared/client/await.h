@@ -32,7 +32,7 @@ ApiResult<T> await(Start &&start, const std::stop_token &stop = {})
     if (!answer)
         loop.exec();
     if (!answer)
-        return noAnswer(ApiError::cancelled());
+        return apiFailure(ApiError::cancelled());
     return std::move(*answer);
 }
 

@@ -20,7 +20,7 @@ std::chrono::milliseconds Backoff::next(int retryAfterSeconds)
     const auto range = static_cast<std::uint64_t>(m_range.count());
     // The modulo bias is far below a millisecond.
     const std::chrono::milliseconds pause(static_cast<std::int64_t>(drawn % (range + 1)));
-    m_range = std::min(m_range * 2, m_limits.most);
+    m_range = std::min(m_range * 2, m_limits.max);
     return pause + std::chrono::seconds(retryAfterSeconds);
 }
 

@@ -12,7 +12,7 @@ struct BackoffLimits
 {
     /// The first pause is random between 0 and this. Each further pause doubles the range.
     std::chrono::milliseconds first = std::chrono::milliseconds(500);
-    std::chrono::milliseconds most = std::chrono::seconds(60);
+    std::chrono::milliseconds max = std::chrono::seconds(60);
 };
 
 /// Not thread-safe.

@@ -39,7 +39,7 @@ class EventStream : public QObject
 public:
     /// `client` and `random` must outlive this object. `server` works as in ApiChannel.
     EventStream(HttpClient &client, const QUrl &server, crypto::RandomSource &random,
-                BackoffLimits pauses = {.most = std::chrono::seconds(30)},
+                BackoffLimits pauses = {.max = std::chrono::seconds(30)},
                 QObject *parent = nullptr);
     ~EventStream() override;
 

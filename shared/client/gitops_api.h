@@ -4,7 +4,7 @@
 
 #include "shared/api/argocd.h"
 #include "shared/api/gitops.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "shared/api/group_role.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

@@ -88,7 +88,7 @@ std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply)
 HttpCall::HttpCall(QNetworkReply *reply, const HttpRequest &sent, QObject *context,
                    HttpCallback callback)
     : m_reply(reply), m_context(context), m_callback(std::move(callback)), m_method(sent.method),
-      m_largestAnswer(sent.largestAnswer)
+      m_maxResponseSize(sent.maxResponseSize)
 {
     m_reply->setParent(this);
     connect(m_reply, &QNetworkReply::readyRead, this, &HttpCall::checkSize);
@@ -103,7 +103,7 @@ HttpCall::~HttpCall() = default;
 
 void HttpCall::checkSize()
 {
-    if (m_reply->bytesAvailable() <= m_largestAnswer)
+    if (m_reply->bytesAvailable() <= m_maxResponseSize)
         return;
     m_isTooLong = true;
     m_reply->abort();
@@ -133,10 +133,10 @@ void HttpCall::giveUp()
     QMetaObject::invokeMethod(
         m_context,
         [callback = std::exchange(m_callback, nullptr)] {
-            callback(noAnswer(ApiError::cancelled()));
+            callback(apiFailure(ApiError::cancelled()));
         },
         Qt::QueuedConnection);
-    end(noAnswer(ApiError::cancelled()));
+    end(apiFailure(ApiError::cancelled()));
 }
 
 void HttpCall::finish()
@@ -145,7 +145,7 @@ void HttpCall::finish()
     if (isAnswer(*m_reply))
         m_reply->manager()->setProperty(hasAnswered, true);
     if (m_isTooLong || m_isLate || !isAnswer(*m_reply))
-        end(noAnswer(failure()));
+        end(apiFailure(failure()));
     else
         end(response());
 }
@@ -185,7 +185,7 @@ ApiError HttpCall::failure() const
         return std::move(*refused);
     if (m_isTooLong)
         return ApiError::malformed(
-            u"The response of %1 is longer than %2 bytes."_s.arg(place).arg(m_largestAnswer), 0);
+            u"The response of %1 is longer than %2 bytes."_s.arg(place).arg(m_maxResponseSize), 0);
     if (m_isLate)
         return ApiError::unreachable(u"%1 did not respond in time."_s.arg(place));
     const QString fault =

@@ -61,7 +61,7 @@ private:
     HttpCallback m_callback;
     QTimer m_deadline;
     QByteArray m_method;
-    qint64 m_largestAnswer;
+    qint64 m_maxResponseSize;
     bool m_isTooLong = false;
     bool m_isLate = false;
 };

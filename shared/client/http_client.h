@@ -93,7 +93,7 @@ public:
     void giveUpAll();
 
     /// Starts a GET whose answer is read as it arrives. The caller owns the stream.
-    /// `request.timeout` and `largestAnswer` do not apply. `silence` is the longest time without
+    /// `request.timeout` and `maxResponseSize` do not apply. `silence` is the longest time without
     /// data.
     [[nodiscard]] HttpStream *open(const HttpRequest &request, std::chrono::milliseconds silence);
 

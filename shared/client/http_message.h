@@ -25,7 +25,7 @@ struct HttpRequest
     /// Limit from the start of the call to the last byte of the answer.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
     /// A longer answer is an error. It is detected before the whole answer is in memory.
-    qint64 largestAnswer = 4 * 1024 * 1024;
+    qint64 maxResponseSize = 4 * 1024 * 1024;
 };
 
 struct HttpResponse

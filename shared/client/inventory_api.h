@@ -3,7 +3,7 @@
 
 #include "shared/api/discovered_secret.h"
 #include "shared/api/job.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

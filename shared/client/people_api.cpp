@@ -34,7 +34,7 @@ constexpr qsizetype maxValues = 2'000'000;
 
 tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
 {
-    return noAnswer(ApiError::malformed(
+    return apiFailure(ApiError::malformed(
         u"The response of the server is not valid: "_s + core::textOf(why), response.status));
 }
 
@@ -48,7 +48,7 @@ QString nextCursorOf(const HttpResponse &response)
     return QUrlQuery(QUrl(link.sliced(1, end - 1))).queryItemValue(u"cursor"_s);
 }
 
-ApiResult<JsonResponse> jsonAnswer(const HttpResponse &response)
+ApiResult<JsonResponse> jsonResponse(const HttpResponse &response)
 {
     JsonResponse answer{.nextCursor = nextCursorOf(response),
                         .isReplayed = response.header("idempotency-replayed") == "true"_ba};
@@ -61,7 +61,7 @@ ApiResult<JsonResponse> jsonAnswer(const HttpResponse &response)
     return answer;
 }
 
-ApiResult<DocumentResponse> documentAnswer(const HttpResponse &response)
+ApiResult<DocumentResponse> documentResponse(const HttpResponse &response)
 {
     DocumentResponse answer{.status = response.status,
                             .nextCursor = nextCursorOf(response),
@@ -173,7 +173,7 @@ void PeopleApi::callWithProof(const ApiCall &call, QObject *context, HttpCallbac
                            if (caller && isProven)
                                channel.call(kept->call, caller, callback);
                            else if (caller)
-                               callback(noAnswer(refusal));
+                               callback(apiFailure(refusal));
                        });
         });
 }
@@ -186,7 +186,7 @@ void PeopleApi::send(ApiCall call, QObject *context, PeopleCallback<T> callback,
     callWithProof(call, context,
                   [callback = std::move(callback), read,
                    observer = m_observer](ApiResult<HttpResponse> answer) {
-                      ApiResult<T> outcome = answer ? read(*answer) : noAnswer(answer);
+                      ApiResult<T> outcome = answer ? read(*answer) : apiFailure(answer);
                       if (*observer)
                           (*observer)({.error = outcome ? nullptr : &outcome.error(),
                                        .serverTime = answer ? answer->serverTime() : std::nullopt});
@@ -283,7 +283,8 @@ void PeopleApi::changePassword(const core::SecretBytes &current, const core::Sec
 void PeopleApi::get(const QString &path, const Query &query, QObject *context,
                     PeopleCallback<JsonResponse> callback) const
 {
-    send<JsonResponse>({.path = path + queryText(query)}, context, std::move(callback), jsonAnswer);
+    send<JsonResponse>({.path = path + queryText(query)}, context, std::move(callback),
+                       jsonResponse);
 }
 
 void PeopleApi::post(const QString &path, const QByteArray &body, const QString &idempotencyKey,
@@ -292,13 +293,13 @@ void PeopleApi::post(const QString &path, const QByteArray &body, const QString 
     ApiCall call{.method = "POST"_ba, .path = path, .body = body};
     if (!idempotencyKey.isEmpty())
         call.headers.emplace_back("Idempotency-Key"_ba, idempotencyKey.toLatin1());
-    send<JsonResponse>(std::move(call), context, std::move(callback), jsonAnswer);
+    send<JsonResponse>(std::move(call), context, std::move(callback), jsonResponse);
 }
 
 void PeopleApi::exchange(ApiCall call, QObject *context,
                          PeopleCallback<DocumentResponse> callback) const
 {
-    send<DocumentResponse>(std::move(call), context, std::move(callback), documentAnswer);
+    send<DocumentResponse>(std::move(call), context, std::move(callback), documentResponse);
 }
 
 void PeopleApi::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,

@@ -3,7 +3,7 @@
 
 #include "shared/api/explanation.h"
 #include "shared/api/overview.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "shared/api/role.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

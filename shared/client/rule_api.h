@@ -6,7 +6,7 @@
 #include "shared/api/policy.h"
 #include "shared/api/policy_approver.h"
 #include "shared/api/workflow.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

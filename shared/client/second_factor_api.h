@@ -3,7 +3,7 @@
 
 #include "shared/api/second_factor.h"
 #include "shared/api/user.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 
 namespace sb::client {
 

@@ -165,7 +165,7 @@ HttpCallback ServerFeatures::explaining(const ApiCall &call, QObject *context,
                                refusal = result.error()](const QVersionNumber &version) mutable {
             if (lacksFeature(version, *feature))
                 refusal.error = errorForMissing(*feature);
-            callback(noAnswer(refusal));
+            callback(apiFailure(refusal));
         });
     };
 }

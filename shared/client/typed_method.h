@@ -3,7 +3,7 @@
 #pragma once
 
 #include "shared/api/object_json.h"
-#include "shared/client/typed_answer.h"
+#include "shared/client/typed_response.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
@@ -23,13 +23,13 @@ template <typename T>
 ApiResult<T> objectIn(const ApiResult<DocumentResponse> &answer, ReadObject<T> read)
 {
     if (!answer)
-        return noAnswer(answer);
+        return apiFailure(answer);
     if (!answer->document || !answer->document->root().isObject())
-        return noAnswer(ApiError::malformed(
+        return apiFailure(ApiError::malformed(
             QStringLiteral("The response of the server must be a JSON object."), answer->status));
     auto value = read(answer->document->root());
     if (!value)
-        return noAnswer(brokenContract(value.error(), answer->status));
+        return apiFailure(brokenContract(value.error(), answer->status));
     return std::move(*value);
 }
 
@@ -46,7 +46,7 @@ template <> struct Conversion<void>
 {
     static ApiResult<void> of(const ApiResult<DocumentResponse> &answer)
     {
-        return answer ? ApiResult<void>() : noAnswer(answer);
+        return answer ? ApiResult<void>() : apiFailure(answer);
     }
 };
 
@@ -56,7 +56,7 @@ template <typename T> struct Conversion<Versioned<T>>
     {
         auto value = Conversion<T>::of(answer);
         if (!value)
-            return noAnswer(value);
+            return apiFailure(value);
         return Versioned<T>{.value = std::move(*value), .entityTag = answer->entityTag};
     }
 };
@@ -66,15 +66,15 @@ template <typename T> struct Conversion<Page<T>>
     static ApiResult<Page<T>> of(const ApiResult<DocumentResponse> &answer)
     {
         if (!answer)
-            return noAnswer(answer);
+            return apiFailure(answer);
         if (!answer->document || !answer->document->root().isArray())
-            return noAnswer(ApiError::malformed(
+            return apiFailure(ApiError::malformed(
                 QStringLiteral("The response of the server must be a JSON list."), answer->status));
         Page<T> page{.nextCursor = answer->nextCursor};
         for (const codec::JsonNode &element : answer->document->root().elements()) {
             auto value = api::objectFrom<T>(element);
             if (!value)
-                return noAnswer(brokenContract(value.error(), answer->status));
+                return apiFailure(brokenContract(value.error(), answer->status));
             page.items.push_back(std::move(*value));
         }
         return page;

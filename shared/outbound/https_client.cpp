@@ -60,7 +60,8 @@ std::size_t takeBody(const char *data, std::size_t, std::size_t size, void *cont
     auto &exchange = *static_cast<Exchange *>(context);
     if (!exchange.request.wantsBody)
         return 0;
-    if (exchange.answer.body.size() + static_cast<qint64>(size) > exchange.request.largestAnswer) {
+    if (exchange.answer.body.size() + static_cast<qint64>(size) >
+        exchange.request.maxResponseSize) {
         exchange.isTooLarge = true;
         return 0;
     }

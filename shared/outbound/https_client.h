@@ -33,7 +33,7 @@ struct HttpsRequest
     /// Limit for the whole call, from the DNS lookup to the last byte of the response.
     std::chrono::milliseconds timeout{10'000};
     /// Largest response body in bytes. A larger one is rejected while it is received.
-    qint64 largestAnswer = 1024 * 1024;
+    qint64 maxResponseSize = 1024 * 1024;
     /// When false, the call ends after the response headers.
     bool wantsBody = true;
     /// Aborts the call.

@@ -12,7 +12,7 @@ using namespace sb::test;
 
 namespace {
 
-const ScriptedResponse sealedAnswer{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
+const ScriptedResponse sealedResponse{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
 
 const QByteArray notReady = "\"status\":\"not_ready\"";
 const QByteArray fileTrouble = "\"file\":\"SB_FILE_ROOT";
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
         const auto isSealed = std::make_shared<std::atomic<bool>>(true);
         vault.intercept([isSealed](const ScriptedRequest &) {
-            return *isSealed ? std::optional(sealedAnswer) : std::nullopt;
+            return *isSealed ? std::optional(sealedResponse) : std::nullopt;
         });
         const QUuid sealed = addPatch(u"vault"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readiness().second.contains(vaultTrouble), 60'000);

@@ -20,7 +20,7 @@ import unittest
 import urllib.request
 
 from debian_machine import DebianMachine
-from package_bench import BUILD, SOURCE, make_next_version, run
+from package_fixture import BUILD, SOURCE, make_next_version, run
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 import openbao  # noqa: E402

@@ -15,7 +15,7 @@ import tempfile
 import textwrap
 import unittest
 
-from package_bench import BUILD, SOURCE, run, settings_in_docs
+from package_fixture import BUILD, SOURCE, run, settings_in_docs
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import until  # noqa: E402

@@ -7,7 +7,7 @@ import shutil
 import tempfile
 import unittest
 
-from package_bench import BUILD, SOURCE, built_commit, cached, run
+from package_fixture import BUILD, SOURCE, built_commit, cached, run
 
 
 class Commit(unittest.TestCase):

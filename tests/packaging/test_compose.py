@@ -8,7 +8,7 @@ import sys
 import tempfile
 import unittest
 
-from package_bench import BUILD, SOURCE, settings_in_docs
+from package_fixture import BUILD, SOURCE, settings_in_docs
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import BIN, Broker  # noqa: E402

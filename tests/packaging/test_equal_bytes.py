@@ -7,7 +7,7 @@ import shutil
 import tempfile
 import unittest
 
-from package_bench import SOURCE, run
+from package_fixture import SOURCE, run
 
 
 class EqualBytes(unittest.TestCase):

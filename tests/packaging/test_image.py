@@ -14,7 +14,7 @@ import sys
 import tempfile
 import unittest
 
-from package_bench import BUILD, SOURCE, built_commit, make_packages, run
+from package_fixture import BUILD, SOURCE, built_commit, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import free_port, until_told  # noqa: E402

@@ -13,7 +13,7 @@ import tempfile
 import unittest
 
 from debian_machine import SOURCE, DebianMachine
-from package_bench import NEXT_VERSION, commands_of, make_next_version, make_packages, make_with_conffiles, run
+from package_fixture import NEXT_VERSION, commands_of, make_next_version, make_packages, make_with_conffiles, run
 
 PEOPLE = {"admin": "ada", "approver": "ben", "developer": "dora"}
 PASSWORD = "a long enough password"

@@ -16,7 +16,7 @@ import tempfile
 import time
 import unittest
 
-from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, SOURCE, built_commit, cached, make_packages, run
+from package_fixture import BUILD, IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, SOURCE, built_commit, cached, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/packaging/generate")
 from settings_page import settings_of  # noqa: E402

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 
 from debian_machine import DebianMachine, told
-from package_bench import SOURCE, cached, commands_in, make_packages, run
+from package_fixture import SOURCE, cached, commands_in, make_packages, run
 
 # Commit, and the preset that builds it fastest.
 RELEASES = {"0.1.0": ("14022555", "dev"), "0.2.0": ("67ef07c3", "quick"), "0.3.0": ("1518a748", "quick")}

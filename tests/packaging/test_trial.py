@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 from debian_machine import release_here
-from package_bench import make_packages
+from package_fixture import make_packages
 from trial_steps import try_out
 
 

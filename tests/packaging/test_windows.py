@@ -24,7 +24,7 @@ import threading
 import time
 import unittest
 
-from package_bench import BUILD, SOURCE, run
+from package_fixture import BUILD, SOURCE, run
 
 sys.path.insert(0, f"{SOURCE}/tests/e2e")
 os.environ["SB_BINARY_DIR"] = f"{BUILD}/bin"

@@ -4,7 +4,7 @@ import os
 import re
 
 from debian_machine import DebianMachine, in_tree
-from package_bench import commands_of
+from package_fixture import commands_of
 
 PASSWORD = "a long enough password"
 VALUE = "the first value"

@@ -334,7 +334,7 @@ void DecideBatchDialog::voteFrom(std::size_t at)
     const QString text = m_text->toPlainText().trimmed();
     QObject *context = call().start();
     auto done = call().ending<AccessRequest>(
-        [this, at](const ApiResult<AccessRequest> &answer) { takeAnswer(at, answer); });
+        [this, at](const ApiResult<AccessRequest> &answer) { takeResponse(at, answer); });
     if (isApproval())
         m_session.requests().approve(row.request.id,
                                      {.comment = text, .seenApprovals = row.request.approveCount},
@@ -343,7 +343,7 @@ void DecideBatchDialog::voteFrom(std::size_t at)
         m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));
 }
 
-void DecideBatchDialog::takeAnswer(std::size_t at, const ApiResult<AccessRequest> &answer)
+void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessRequest> &answer)
 {
     Row &row = m_rows[at];
     if (answer) {

@@ -68,7 +68,7 @@ private:
     void follow(Row &row, const api::AccessRequest &request);
     /// Sends the first confirmed vote from that row on.
     void voteFrom(std::size_t at);
-    void takeAnswer(std::size_t at, const client::ApiResult<api::AccessRequest> &answer);
+    void takeResponse(std::size_t at, const client::ApiResult<api::AccessRequest> &answer);
     void endRow(Row &row, State state, const QString &text);
     /// Closes the dialog if each confirmed request has its vote.
     void showResults();

@@ -172,13 +172,13 @@ void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Subm
     submit(draft, m_entries[at].key.text(), context,
            m_call.ending<api::AccessRequest>(
                [this, at, form, submit](const client::ApiResult<api::AccessRequest> &answer) {
-                   takeAnswer(m_entries[at], answer);
+                   takeResponse(m_entries[at], answer);
                    const bool isOver = !answer && client::endsSeries(answer.error());
                    submitFrom(isOver ? m_entries.size() : at + 1, form, submit);
                }));
 }
 
-void SecretList::takeAnswer(Entry &entry, const client::ApiResult<api::AccessRequest> &answer)
+void SecretList::takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &answer)
 {
     setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
     if (!answer) {

@@ -61,7 +61,7 @@ private:
 
     void removeRow(QWidget *row);
     void submitFrom(std::size_t at, const client::RequestDraft &form, const Submit &submit);
-    void takeAnswer(Entry &entry, const client::ApiResult<api::AccessRequest> &answer);
+    void takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &answer);
 
     CallSlot &m_call;
     std::vector<Entry> m_entries;

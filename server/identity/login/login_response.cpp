@@ -7,7 +7,7 @@ namespace sb::handlers {
 
 using namespace Qt::StringLiterals;
 
-http::Response loginAnswer(const services::OpenedSession &session)
+http::Response loginResponse(const services::OpenedSession &session)
 {
     codec::JsonWriter json;
     json.beginObject()
@@ -36,8 +36,8 @@ void requireOwnPage(const http::SessionCookie &cookie, const http::Request &requ
             {.code = core::ErrorCode::InvalidHeader, .message = http::ownPageRule()});
 }
 
-http::Response cookieAnswer(const http::SessionCookie &cookie, const http::Request &request,
-                            const services::OpenedSession &session)
+http::Response cookieResponse(const http::SessionCookie &cookie, const http::Request &request,
+                              const services::OpenedSession &session)
 {
     http::Response response = http::Response::noContent();
     cookie.set(response, request, session.token.view(),

@@ -38,13 +38,13 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
         .auth = AuthClass::Public, .workerPool = WorkerPool::Password, .bodyLimit = smallBodyLimit};
 
     routes.post(paths::login, login, [&](const Request &request) {
-        return loginAnswer(openPasswordSession(passwords, sessions, request));
+        return loginResponse(openPasswordSession(passwords, sessions, request));
     });
 
     // The pages get a cookie in place of the token.
     routes.post(paths::browserLogin, login, [&](const Request &request) {
         requireOwnPage(cookie, request);
-        return cookieAnswer(cookie, request, openPasswordSession(passwords, sessions, request));
+        return cookieResponse(cookie, request, openPasswordSession(passwords, sessions, request));
     });
 
     routes.post(paths::freshLogin,

@@ -300,13 +300,14 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
     addBrowserSteps(routes, logins, offer);
 
     routes.post(paths::oidcToken, login, [&](const Request &request) {
-        return loginAnswer(openProviderSession(logins, sessions, request));
+        return loginResponse(openProviderSession(logins, sessions, request));
     });
 
     // The pages get a cookie in place of the token.
     routes.post(paths::oidcBrowserLogin, login, [&](const Request &request) {
         requireOwnPage(offer.cookie, request);
-        return cookieAnswer(offer.cookie, request, openProviderSession(logins, sessions, request));
+        return cookieResponse(offer.cookie, request,
+                              openProviderSession(logins, sessions, request));
     });
 
     routes.post(

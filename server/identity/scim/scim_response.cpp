@@ -107,7 +107,7 @@ QJsonObject wantedPartOf(const http::Request &request, const QJsonObject &resour
     return part;
 }
 
-Response scimAnswer(const QJsonObject &object, int status)
+Response scimResponse(const QJsonObject &object, int status)
 {
     return {.status = status,
             .body = QJsonDocument(object).toJson(QJsonDocument::Compact),
@@ -116,14 +116,14 @@ Response scimAnswer(const QJsonObject &object, int status)
 
 Response scimCreated(const QJsonObject &resource)
 {
-    Response response = scimAnswer(resource, 201);
+    Response response = scimResponse(resource, 201);
     response.resourceId = resource.value("id"_L1).toString();
     return response;
 }
 
-Response scimListAnswer(const QJsonArray &resources, qint64 total, qint64 offset)
+Response scimListResponse(const QJsonArray &resources, qint64 total, qint64 offset)
 {
-    return scimAnswer(
+    return scimResponse(
         {{u"schemas"_s, QJsonArray{u"urn:ietf:params:scim:api:messages:2.0:ListResponse"_s}},
          {u"totalResults"_s, total},
          {u"startIndex"_s, offset + 1},
@@ -139,7 +139,7 @@ std::optional<Response> scimError(const http::ShownError &error)
                        {u"error"_s, core::errorCodeName(error.code).toString()},
                        {u"correlation_id"_s, error.requestId}};
     insertIfSet(object, u"scimType"_s, scimTypeOf(error.code));
-    return scimAnswer(object, error.status);
+    return scimResponse(object, error.status);
 }
 
 } // namespace sb::handlers

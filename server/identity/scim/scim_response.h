@@ -17,12 +17,12 @@ namespace sb::handlers {
 /// Leaves out the attributes that the client does not want (`attributes`, `excludedAttributes`).
 [[nodiscard]] QJsonObject wantedPartOf(const http::Request &request, const QJsonObject &resource);
 
-[[nodiscard]] http::Response scimAnswer(const QJsonObject &object, int status = 200);
+[[nodiscard]] http::Response scimResponse(const QJsonObject &object, int status = 200);
 /// Returns 201 with the new resource.
 [[nodiscard]] http::Response scimCreated(const QJsonObject &resource);
 /// `offset` is the number of results before the first one.
-[[nodiscard]] http::Response scimListAnswer(const QJsonArray &resources, qint64 total,
-                                            qint64 offset = 0);
+[[nodiscard]] http::Response scimListResponse(const QJsonArray &resources, qint64 total,
+                                              qint64 offset = 0);
 
 /// Format of errors. Also has the members `error` and `correlation_id` of a problem document.
 [[nodiscard]] std::optional<http::Response> scimError(const http::ShownError &error);

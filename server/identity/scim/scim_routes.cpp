@@ -122,25 +122,25 @@ Route scimRoute(const QStringList &query = {}, qint64 bodyLimit = smallBodyLimit
 void addScimDescription(Routes &routes, const QString &server)
 {
     routes.get(paths::scimConfig, scimRoute(),
-               [&](const Request &) { return scimAnswer(scimServiceConfig()); });
+               [&](const Request &) { return scimResponse(scimServiceConfig()); });
 
     routes.get(paths::scimResourceTypes, scimRoute(), [&](const Request &) {
         const QJsonArray types = located(server, paths::scimResourceTypes, scimResourceTypes());
-        return scimListAnswer(types, types.size());
+        return scimListResponse(types, types.size());
     });
 
     routes.get(paths::scimResourceType, scimRoute(), [&](const Request &request) {
-        return scimAnswer(
+        return scimResponse(
             located(server, paths::scimResourceTypes, namedIn(scimResourceTypes(), request)));
     });
 
     routes.get(paths::scimSchemas, scimRoute(), [&](const Request &) {
         const QJsonArray schemas = located(server, paths::scimSchemas, scimSchemas());
-        return scimListAnswer(schemas, schemas.size());
+        return scimListResponse(schemas, schemas.size());
     });
 
     routes.get(paths::scimSchema, scimRoute(), [&](const Request &request) {
-        return scimAnswer(located(server, paths::scimSchemas, namedIn(scimSchemas(), request)));
+        return scimResponse(located(server, paths::scimSchemas, namedIn(scimSchemas(), request)));
     });
 }
 
@@ -152,7 +152,7 @@ void addScimUsers(Routes &routes, const services::ScimUsers &users, const QStrin
         QJsonArray resources;
         for (const domain::ScimUser &user : found.items)
             resources.append(wantedPartOf(request, resourceOf(server, user)));
-        return scimListAnswer(resources, found.total, slice.offset);
+        return scimListResponse(resources, found.total, slice.offset);
     });
 
     routes.post(paths::scimUsers, scimRoute(), [&](const Request &request) {
@@ -161,7 +161,7 @@ void addScimUsers(Routes &routes, const services::ScimUsers &users, const QStrin
     });
 
     routes.get(paths::scimUser, scimRoute(shapeQuery), [&](const Request &request) {
-        return scimAnswer(
+        return scimResponse(
             wantedPartOf(request, resourceOf(server, orRefuse(users.get(scimIdOf(request))))));
     });
 
@@ -169,13 +169,15 @@ void addScimUsers(Routes &routes, const services::ScimUsers &users, const QStrin
     routes.put(paths::scimUser, scimRoute(), [&](const Request &request) {
         const QUuid id = scimIdOf(request);
         const auto operations = domain::scimOperationsOf(bodyOf(request));
-        return scimAnswer(resourceOf(server, orRefuse(users.change(request.call, id, operations))));
+        return scimResponse(
+            resourceOf(server, orRefuse(users.change(request.call, id, operations))));
     });
 
     routes.patch(paths::scimUser, scimRoute(), [&](const Request &request) {
         const QUuid id = scimIdOf(request);
         const auto operations = orRefuse(domain::scimOperationsFrom(bodyOf(request)));
-        return scimAnswer(resourceOf(server, orRefuse(users.change(request.call, id, operations))));
+        return scimResponse(
+            resourceOf(server, orRefuse(users.change(request.call, id, operations))));
     });
 
     routes.remove(paths::scimUser, scimRoute(), [&](const Request &request) {
@@ -197,7 +199,7 @@ void addScimGroups(Routes &routes, const services::ScimGroups &groups, const QSt
         for (const domain::ScimGroup &group : found.items)
             resources.append(
                 wantedPartOf(request, located(server, paths::scimGroups, scimResource(group))));
-        return scimListAnswer(resources, found.total, slice.offset);
+        return scimListResponse(resources, found.total, slice.offset);
     });
 
     routes.post(paths::scimGroups, withMembers, [&](const Request &request) {
@@ -206,7 +208,7 @@ void addScimGroups(Routes &routes, const services::ScimGroups &groups, const QSt
     });
 
     routes.get(paths::scimGroup, scimRoute(shapeQuery), [&](const Request &request) {
-        return scimAnswer(
+        return scimResponse(
             wantedPartOf(request, resourceOf(server, orRefuse(groups.get(scimIdOf(request))))));
     });
 
@@ -214,7 +216,7 @@ void addScimGroups(Routes &routes, const services::ScimGroups &groups, const QSt
     routes.put(paths::scimGroup, withMembers, [&](const Request &request) {
         const QUuid id = scimIdOf(request);
         const auto operations = domain::scimOperationsOf(bodyOf(request));
-        return scimAnswer(
+        return scimResponse(
             resourceOf(server, orRefuse(groups.replace(request.call, id, operations))));
     });
 

@@ -21,7 +21,7 @@ QByteArray keyBytes(const std::optional<core::SecretBytes> &read)
 }
 
 /// For an answer with a secret text.
-Response secretTextAnswer(QStringView name, const core::SecretBytes &text)
+Response secretTextResponse(QStringView name, const core::SecretBytes &text)
 {
     codec::JsonWriter json;
     json.beginObject().key(name).utf8(text.view()).endObject();
@@ -55,7 +55,7 @@ void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys)
                  .bodyLimit = smallBodyLimit},
                 [&](const Request &request) {
                     const PasswordProof proof = passwordProofFrom(request, CodeIs::Optional);
-                    return secretTextAnswer(
+                    return secretTextResponse(
                         u"url", orRefuse(keys.begin(request.call, proof.password, proof.code)));
                 });
 
@@ -89,7 +89,7 @@ void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys)
              {u"key_id", u"client_data", u"authenticator_data", u"signature"})
             reader.require(name);
         orRefuse(reader.finish());
-        return secretTextAnswer(
+        return secretTextResponse(
             u"code", orRefuse(keys.codeFor(request.call, keyBytes(keyId),
                                            {.clientData = keyBytes(clientData),
                                             .authenticatorData = keyBytes(authenticatorData),

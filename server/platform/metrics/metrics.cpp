@@ -271,7 +271,7 @@ void Metrics::setDatabaseStats(const DatabaseStats &figures)
     m_database->set(figures);
 }
 
-void Metrics::countFiguresFailure()
+void Metrics::countStatsFailure()
 {
     m_database->failures.Increment();
 }

@@ -94,7 +94,7 @@ public:
 
     /// Replaces the previous values. Series that are missing in `figures` are set to 0.
     void setDatabaseStats(const DatabaseStats &figures);
-    void countFiguresFailure();
+    void countStatsFailure();
 
     /// Returns the metrics in Prometheus text format 0.0.4. Thread-safe.
     [[nodiscard]] QByteArray text(const EdgeStats &edge, const PoolStats &pool);

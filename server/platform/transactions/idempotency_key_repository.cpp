@@ -30,7 +30,7 @@ void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const Ke
                             int seconds)
 {
     // An expired row with the same key may still exist.
-    static const QString keepAnswer = uR"(
+    static const QString keepResponse = uR"(
         INSERT INTO idempotency_keys (identity, method, path, key, fingerprint, status, answer,
                                       resource_id, entity_tag, expires_at)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second')
@@ -39,7 +39,7 @@ void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const Ke
             resource_id = excluded.resource_id, entity_tag = excluded.entity_tag,
             expires_at = excluded.expires_at)"_s;
 
-    tx.execute(keepAnswer,
+    tx.execute(keepResponse,
                {key.identity, key.method, key.path, key.key, answer.fingerprint, answer.status,
                 answer.body, answer.resourceId, answer.entityTag, seconds});
 }

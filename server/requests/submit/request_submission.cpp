@@ -303,13 +303,15 @@ Result<domain::ScopeTarget> targetAt(const Submission &submission, domain::Locat
                                      const storage::SecretContext &context)
 {
     const bool isOwned = domain::winningClaim(context.claims, location) != nullptr;
-    auto owner = domain::completeBelonging(belongingOf(submission), location, context.claims);
+    auto owner =
+        domain::completeProjectEnvironment(belongingOf(submission), location, context.claims);
     if (!owner)
         return failure(owner);
     const auto [project, environments] = context.projects.value(owner->projectId.value_or(QUuid()));
     if (owner->environment)
         owner->environment = domain::spelledAsStored(*owner->environment, environments.keys());
-    if (const auto exists = domain::checkBelonging(*owner, project, environments.keys()); !exists)
+    if (const auto exists = domain::checkProjectEnvironment(*owner, project, environments.keys());
+        !exists)
         return failure(exists);
     if (owner->environment) {
         const storage::EnvironmentFacts environment = environments.value(*owner->environment);

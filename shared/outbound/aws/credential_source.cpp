@@ -160,7 +160,7 @@ HttpsRequest localRequest(const QUrl &url, CredentialSource::Clock::time_point u
 {
     HttpsRequest request{.url = url};
     request.timeout = timeLeft(until, localTimeout);
-    request.largestAnswer = largestCredentials;
+    request.maxResponseSize = largestCredentials;
     request.mayBePlain = true;
     request.isDirect = true;
     return request;
@@ -276,7 +276,7 @@ HttpsRequest CredentialSource::stsRequest(Clock::time_point until) const
     request.caPem = m_settings.caPem;
     request.caSetting = m_settings.caSetting;
     request.timeout = timeLeft(until, stsTimeout);
-    request.largestAnswer = largestCredentials;
+    request.maxResponseSize = largestCredentials;
     request.mayBePlain = !m_settings.credentials.stsEndpoint.isEmpty();
     request.headers = {{"Content-Type", "application/x-www-form-urlencoded"}};
     return request;

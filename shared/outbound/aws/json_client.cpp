@@ -72,7 +72,7 @@ Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &
     request.timeout =
         std::max(std::chrono::milliseconds(1),
                  std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()));
-    request.largestAnswer = call.largestAnswer;
+    request.maxResponseSize = call.maxResponseSize;
     request.stop = call.stop;
     request.mayBePlain = !m_settings.endpoint.isEmpty();
     // Each call needs a new signature, because signatures expire after a few minutes.

@@ -23,7 +23,7 @@ struct Call
     QString region = {};
     /// Limit for everything, including the search for credentials.
     std::chrono::milliseconds timeout{10'000};
-    qint64 largestAnswer = 64 * 1024;
+    qint64 maxResponseSize = 64 * 1024;
     std::stop_token stop = {};
 };
 

@@ -28,7 +28,7 @@ struct Run
 
 /// Answers as version 0.1.0, which has no `fresh_login_seconds`, no `reveal_ttl_seconds`, no dry
 /// run and no groups.
-ScriptedResponse oldAnswer(const ScriptedRequest &asked)
+ScriptedResponse oldResponse(const ScriptedRequest &asked)
 {
     const QByteArray path = asked.target.mid(8).split('?').first();
     const QByteArray workflow =
@@ -90,7 +90,7 @@ ScriptedResponse refusingNewer(const ScriptedRequest &asked)
         return {.status = 201, .body = R"({"id":")" + workflowId + "\"}"};
     if (path == "environments/" + workflowId)
         return {.body = R"({"name":"live","id":")" + workflowId + "\"}"};
-    return path.endsWith("/roles") ? ScriptedResponse{.body = "[]"} : oldAnswer(asked);
+    return path.endsWith("/roles") ? ScriptedResponse{.body = "[]"} : oldResponse(asked);
 }
 
 qsizetype versionCalls(const ScriptedHttpServer &server)
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
     void anOlderServerHasAConfigurationToo()
     {
-        const ScriptedHttpServer server(oldAnswer);
+        const ScriptedHttpServer server(oldResponse);
         const Run exported = run(server, {u"export"_s});
         QVERIFY2(exported.exitCode == 0, exported.error.constData());
         QVERIFY2(!exported.out.contains("fresh_login"), exported.out.constData());
@@ -156,7 +156,7 @@ private Q_SLOTS:
     void anOlderServerGetsNoPartOfAFile()
     {
         QFETCH(const QByteArray, text);
-        const ScriptedHttpServer server(oldAnswer);
+        const ScriptedHttpServer server(oldResponse);
         const QString file = writeFile(m_dir.path(), u"new.yaml"_s, "roles: [{name: r}]\n" + text);
         const Run refused = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, file});
         QVERIFY2(refused.error.contains("too old for "_ba + QTest::currentDataTag()),
@@ -301,7 +301,7 @@ private Q_SLOTS:
                                                     ? oldRequest()
                                                     : R"({"warnings":["changed_since"]})"_ba};
             if (!asked.target.endsWith("requests/" + workflowId))
-                return oldAnswer(asked);
+                return oldResponse(asked);
             return ScriptedResponse{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
                                             "\"," + oldRequest().trimmed().sliced(1)};
         });
@@ -342,7 +342,7 @@ private Q_SLOTS:
             return asked.target.contains("/policies")
                        ? ScriptedResponse{.body =
                                               R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
-                       : oldAnswer(asked);
+                       : oldResponse(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
         QVERIFY2(linted.error.contains("Could not check which policies"), linted.error.constData());

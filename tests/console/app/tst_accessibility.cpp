@@ -319,7 +319,7 @@ private Q_SLOTS:
     {
         const auto fail = [](QObject *context, const client::PeopleCallback<void> &done) {
             QTimer::singleShot(0, context, [done] {
-                done(client::noAnswer(client::ApiError::unreachable(u"it is away"_s)));
+                done(client::apiFailure(client::ApiError::unreachable(u"it is away"_s)));
             });
         };
         console::ConfirmDialog dialog({.title = u"Do it?"_s, .action = u"Do it"_s}, fail);

@@ -112,7 +112,7 @@ private Q_SLOTS:
     void aLongTextIsCutBeforeItsColumnGoes()
     {
         const ColumnNeed column{.usual = 100, .whole = 100};
-        const ColumnNeed longText{.least = 60, .usual = 400, .whole = 350};
+        const ColumnNeed longText{.min = 60, .usual = 400, .whole = 350};
         QVERIFY(columnsWithoutRoom({column, column, column, longText}, 450).empty());
         RowTableModel<api::ConsideredPolicy> model(consideredPolicyColumns());
         TableFilterModel filter(model);

@@ -109,7 +109,7 @@ private Q_SLOTS:
         auto *login = m_fixture->dialog<console::LoginDialog>();
         auto *begin = ConsoleFixture::child<QPushButton>(login, u"withProvider"_s);
         ConsoleFixture::click(begin);
-        auto *timeout = login->findChild<QTimer *>(u"browserPatience"_s);
+        auto *timeout = login->findChild<QTimer *>(u"browserTimeout"_s);
         QVERIFY(timeout->isActive());
         QCOMPARE(timeout->intervalAsDuration(), std::chrono::minutes(10));
         timeout->start(0);

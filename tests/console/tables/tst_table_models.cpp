@@ -1,7 +1,7 @@
 // Table models with filtering, sorting and export.
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 #include "console/identity/known_values.h"
 #include "console/pages/records.h"
 #include "console/requests/considered_policy_columns.h"
@@ -267,7 +267,7 @@ private Q_SLOTS:
     void spareWidthGoesToCutTexts()
     {
         const std::vector<ColumnNeed> needs{{.usual = 100, .whole = 300, .isName = true},
-                                            {.least = 60, .usual = 100, .whole = 400},
+                                            {.min = 60, .usual = 100, .whole = 400},
                                             {.usual = 100, .whole = 50}};
         const auto widths = [&](int room) { return sharedWidths(needs, room); };
         // The short text is whole, and the name gets more of the rest.

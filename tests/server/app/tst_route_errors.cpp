@@ -379,10 +379,10 @@ void TestRouteErrors::requestIdIsEchoed()
 /// Clients retry a call after a 503, but not after a 500.
 void TestRouteErrors::shortMemoryMayPass()
 {
-    const core::Error told = app::faultAnswer(std::bad_alloc(), {});
+    const core::Error told = app::faultResponse(std::bad_alloc(), {});
     QCOMPARE(told.code, core::ErrorCode::Unavailable);
     QVERIFY(told.retryAfterSeconds >= 1);
-    QCOMPARE(app::faultAnswer(std::runtime_error("x"), {}).code, core::ErrorCode::Internal);
+    QCOMPARE(app::faultResponse(std::runtime_error("x"), {}).code, core::ErrorCode::Internal);
 }
 
 void TestRouteErrors::cleanupTestCase()

@@ -120,7 +120,7 @@ private Q_SLOTS:
         QFETCH(QStringList, pointers);
         const ProjectEnvironment sent{project.isNull() ? std::nullopt : std::optional(project),
                                       given(environment)};
-        const auto completed = completeBelonging(sent, location(u"pay/prod/db"_s), claims);
+        const auto completed = completeProjectEnvironment(sent, location(u"pay/prod/db"_s), claims);
         QCOMPARE(completed.has_value(), pointers.isEmpty());
         if (completed) {
             QCOMPARE(*completed, (ProjectEnvironment{pay, u"prod"_s}));
@@ -136,8 +136,8 @@ private Q_SLOTS:
     void leavesUnclaimedPlacesAlone()
     {
         const ProjectEnvironment sent{shop, u"x"_s};
-        QCOMPARE(*completeBelonging(sent, location(u"a"_s), {}), sent);
-        QCOMPARE(*completeBelonging({}, location(u"a"_s), {}), ProjectEnvironment{});
+        QCOMPARE(*completeProjectEnvironment(sent, location(u"a"_s), {}), sent);
+        QCOMPARE(*completeProjectEnvironment({}, location(u"a"_s), {}), ProjectEnvironment{});
     }
 
     void wantsNamedWhatDecides_data()
@@ -179,7 +179,7 @@ private Q_SLOTS:
         for (const ProjectEnvironment &sent :
              {ProjectEnvironment{}, ProjectEnvironment{shop, u"dev"_s},
               ProjectEnvironment{shop, u"prod"_s}}) {
-            const auto completed = completeBelonging(sent, where, given);
+            const auto completed = completeProjectEnvironment(sent, where, given);
             if (pointers.isEmpty()) {
                 QVERIFY(completed ||
                         completed.error().code == sb::core::ErrorCode::EnvironmentMismatch);
@@ -241,9 +241,9 @@ private Q_SLOTS:
             project = Project{.id = stored == u"other"_s ? shop : pay,
                               .status = stored == u"archived"_s ? ProjectStatus::Archived
                                                                 : ProjectStatus::Active};
-        const auto checked =
-            checkBelonging({hasProject ? std::optional(pay) : std::nullopt, given(environment)},
-                           project, {u"dev"_s, u"prod"_s});
+        const auto checked = checkProjectEnvironment(
+            {hasProject ? std::optional(pay) : std::nullopt, given(environment)}, project,
+            {u"dev"_s, u"prod"_s});
         QCOMPARE(checked.has_value(), pointer.isNull());
         if (!checked)
             QCOMPARE(checked.error().details.at(0).pointer, pointer);

@@ -37,7 +37,7 @@ private Q_SLOTS:
     void theRangeDoublesUpToItsBound()
     {
         FixedRandom random(1'000'000);
-        client::Backoff backoff(random, {.first = 100ms, .most = 350ms});
+        client::Backoff backoff(random, {.first = 100ms, .max = 350ms});
         QCOMPARE(backoff.next(), std::chrono::milliseconds(1'000'000 % 101));
         QCOMPARE(backoff.next(), std::chrono::milliseconds(1'000'000 % 201));
         QCOMPARE(backoff.next(), std::chrono::milliseconds(1'000'000 % 351));
@@ -49,7 +49,7 @@ private Q_SLOTS:
     void theWholeRangeIsDrawn()
     {
         crypto::SystemRandom random;
-        client::Backoff backoff(random, {.first = 1000ms, .most = 1000ms});
+        client::Backoff backoff(random, {.first = 1000ms, .max = 1000ms});
         auto least = 1000ms;
         auto most = 0ms;
         for (int i = 0; i < 1000; ++i) {
@@ -65,7 +65,7 @@ private Q_SLOTS:
     void whatTheServerAsksForIsKept()
     {
         FixedRandom random(7);
-        client::Backoff backoff(random, {.first = 100ms, .most = 100ms});
+        client::Backoff backoff(random, {.first = 100ms, .max = 100ms});
         QCOMPARE(backoff.next(5), 5007ms);
     }
 };

@@ -33,7 +33,7 @@ ScriptedResponse streamOf(const QByteArray &text)
 struct Follower
 {
     explicit Follower(const QUrl &server)
-        : stream(http, server, random, {.first = 20ms, .most = 100ms})
+        : stream(http, server, random, {.first = 20ms, .max = 100ms})
     {
         stream.setToken(core::SecretBytes::copyOf(std::string_view("token")));
         QObject::connect(&stream, &EventStream::changed, &stream,

@@ -234,11 +234,11 @@ private Q_SLOTS:
         });
         HttpClient client({});
         HttpRequest request = requestTo(server);
-        request.largestAnswer = 99'999;
+        request.maxResponseSize = 99'999;
         const auto refused = exchange(client, request);
         QVERIFY(!refused.has_value());
         QCOMPARE(refused.error().kind, ApiError::Kind::Malformed);
-        request.largestAnswer = 100'000;
+        request.maxResponseSize = 100'000;
         QVERIFY(exchange(client, request).has_value());
     }
 

@@ -15,7 +15,7 @@ using aws::CredentialSource;
 
 namespace {
 
-const QByteArray stsAnswer =
+const QByteArray stsResponse =
     "<AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>ASIAROLE</AccessKeyId>"
     "<SecretAccessKey>of the role</SecretAccessKey><SessionToken>session</SessionToken>"
     "<Expiration>2099-01-01T00:00:00Z</Expiration></Credentials></AssumeRoleResult>"
@@ -127,7 +127,7 @@ private Q_SLOTS:
                                 "2%3Arole%2Fbroker&RoleSessionName=sb-agent&ExternalId=7%207" &&
                 request.header("authorization").contains("Credential=AKIDBASE/") &&
                 request.header("authorization").contains("/eu-central-1/sts/aws4_request");
-            return {.status = isGood ? 200 : 403, .body = isGood ? stsAnswer : ""_ba};
+            return {.status = isGood ? 200 : 403, .body = isGood ? stsResponse : ""_ba};
         });
         const auto found = credentialsFrom(settingsFor(u"pay"_s, sts.url()));
         QVERIFY2(found, qPrintable(found ? QString() : found.error().message));

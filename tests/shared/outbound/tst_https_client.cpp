@@ -152,14 +152,14 @@ private Q_SLOTS:
             },
             identity().configuration);
         HttpsRequest request = requestTo(server, u"/body"_s);
-        request.largestAnswer = 10'000;
+        request.maxResponseSize = 10'000;
         QCOMPARE(clientForThisMachine().get(request).error().code, ErrorCode::PayloadTooLarge);
-        request.largestAnswer = 30'000;
+        request.maxResponseSize = 30'000;
         QCOMPARE(clientForThisMachine().get(request)->body.size(), qsizetype(20'000));
         QCOMPARE(clientForThisMachine().get(requestTo(server, u"/head"_s)).error().code,
                  ErrorCode::PayloadTooLarge);
         // A call that needs only the status ignores the size of the body.
-        request.largestAnswer = 10'000;
+        request.maxResponseSize = 10'000;
         request.wantsBody = false;
         QCOMPARE(clientForThisMachine().get(request)->status, 200);
     }

@@ -54,7 +54,7 @@ QJsonObject treeJson(const ArgocdApp &app)
     return {{u"nodes"_s, nodes}};
 }
 
-ScriptedResponse argoAnswer(const QJsonObject &object)
+ScriptedResponse argoResponse(const QJsonObject &object)
 {
     return {.headers = {{"Content-Type", "application/json"}},
             .body = QJsonDocument(object).toJson(QJsonDocument::Compact)};
@@ -141,7 +141,7 @@ ScriptedResponse ArgocdServer::answerWell(const ScriptedRequest &request) const
                 items.append(appJson(name, app));
         }
         // ArgoCD returns null for an empty list.
-        return argoAnswer({{u"items"_s, items.isEmpty() ? QJsonValue() : QJsonValue(items)}});
+        return argoResponse({{u"items"_s, items.isEmpty() ? QJsonValue() : QJsonValue(items)}});
     }
     const QStringList rest = url.path().mid(prefix.size() + 1).split(u'/');
     const auto app = m_apps.find(rest.value(0));
@@ -153,8 +153,8 @@ ScriptedResponse ArgocdServer::answerWell(const ScriptedRequest &request) const
     if (app->second.isBroken)
         return {.status = 500, .body = R"({"error":"cannot build the tree"})"};
     if (rest.value(1) == u"resource-tree")
-        return argoAnswer(treeJson(app->second));
-    return argoAnswer(appJson(app->first, app->second));
+        return argoResponse(treeJson(app->second));
+    return argoResponse(appJson(app->first, app->second));
 }
 
 } // namespace sb::test

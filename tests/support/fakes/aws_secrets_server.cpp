@@ -13,7 +13,7 @@ const QString current = u"AWSCURRENT"_s;
 const QString previous = u"AWSPREVIOUS"_s;
 constexpr qsizetype largestValue = 65'536;
 
-ScriptedResponse awsAnswer(const QJsonObject &body, int status = 200)
+ScriptedResponse awsResponse(const QJsonObject &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/x-amz-json-1.1"}},
@@ -22,7 +22,7 @@ ScriptedResponse awsAnswer(const QJsonObject &body, int status = 200)
 
 ScriptedResponse awsRefusal(const QString &type, const QString &message = {}, int status = 400)
 {
-    return awsAnswer({{u"__type"_s, type}, {u"message"_s, message}}, status);
+    return awsResponse({{u"__type"_s, type}, {u"message"_s, message}}, status);
 }
 
 QJsonArray tagList(const QJsonObject &tags)
@@ -247,7 +247,7 @@ ScriptedResponse AwsSecretsServer::create(const QJsonObject &body)
     const auto version = known->second.versions.find(token);
     const QByteArray value = body["SecretString"_L1].toString().toUtf8();
     if (version != known->second.versions.end() && version->second.value == value)
-        return awsAnswer({{u"VersionId"_s, token}});
+        return awsResponse({{u"VersionId"_s, token}});
     return awsRefusal(u"ResourceExistsException"_s);
 }
 
@@ -266,7 +266,7 @@ ScriptedResponse AwsSecretsServer::get(const QString &name, const Secret &secret
         answer[u"SecretBinary"_s] = QString::fromLatin1(version.value.toBase64());
     else
         answer[u"SecretString"_s] = QString::fromUtf8(version.value);
-    return awsAnswer(answer);
+    return awsResponse(answer);
 }
 
 ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &secret) const
@@ -288,7 +288,7 @@ ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &s
         answer[u"PrimaryRegion"_s] = secret.primaryRegion;
     if (secret.isDeleted)
         answer[u"DeletedDate"_s] = 1.76e9;
-    return awsAnswer(answer);
+    return awsResponse(answer);
 }
 
 /// Returns pages of two secrets. Of the filters, it knows `name` and `tag-key`.
@@ -318,7 +318,7 @@ ScriptedResponse AwsSecretsServer::list(const QJsonObject &body) const
         answer[u"NextToken"_s] = QString::number(from + pageSize);
     }
     answer[u"SecretList"_s] = found;
-    return awsAnswer(answer);
+    return awsResponse(answer);
 }
 
 ScriptedResponse AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
@@ -333,7 +333,7 @@ ScriptedResponse AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
         return awsRefusal(u"InvalidParameterException"_s);
     const auto known = secret.versions.find(id);
     if (known != secret.versions.end())
-        return known->second.value == version.value ? awsAnswer({{u"VersionId"_s, id}})
+        return known->second.value == version.value ? awsResponse({{u"VersionId"_s, id}})
                                                     : awsRefusal(u"ResourceExistsException"_s);
     const bool isFirst = secret.versions.empty();
     secret.versions[id] = std::move(version);
@@ -342,7 +342,7 @@ ScriptedResponse AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
         label(secret, id, each.toString());
     if (isFirst || labels.isEmpty())
         label(secret, id, current);
-    return awsAnswer({{u"VersionId"_s, id}});
+    return awsResponse({{u"VersionId"_s, id}});
 }
 
 ScriptedResponse AwsSecretsServer::moveLabel(Secret &secret, const QJsonObject &body)
@@ -358,7 +358,7 @@ ScriptedResponse AwsSecretsServer::moveLabel(Secret &secret, const QJsonObject &
         secret.versions.at(from).labels.removeOne(moved);
     else
         label(secret, to, moved);
-    return awsAnswer({});
+    return awsResponse({});
 }
 
 } // namespace sb::test

@@ -14,7 +14,7 @@ namespace sb::test {
 
 namespace {
 
-ScriptedResponse kubeAnswer(const QJsonObject &body, int status = 200)
+ScriptedResponse kubeResponse(const QJsonObject &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/json"}},
@@ -23,12 +23,12 @@ ScriptedResponse kubeAnswer(const QJsonObject &body, int status = 200)
 
 ScriptedResponse kubeRefusal(int status, const QString &message, const QJsonObject &details = {})
 {
-    return kubeAnswer({{u"kind"_s, u"Status"_s},
-                       {u"status"_s, u"Failure"_s},
-                       {u"message"_s, message},
-                       {u"details"_s, details},
-                       {u"code"_s, status}},
-                      status);
+    return kubeResponse({{u"kind"_s, u"Status"_s},
+                         {u"status"_s, u"Failure"_s},
+                         {u"message"_s, message},
+                         {u"details"_s, details},
+                         {u"code"_s, status}},
+                        status);
 }
 
 /// A page is asked for with a text that is too old. The answer has a new one for the same page.
@@ -36,10 +36,10 @@ ScriptedResponse expiredPage(const ScriptedRequest &request)
 {
     const QUrlQuery query(QUrl(QString::fromLatin1(request.target)));
     const QString next = u'+' + query.queryItemValue(u"continue"_s, QUrl::FullyDecoded);
-    return kubeAnswer({{u"kind"_s, u"Status"_s},
-                       {u"metadata"_s, QJsonObject{{u"continue"_s, next}}},
-                       {u"reason"_s, u"Expired"_s}},
-                      410);
+    return kubeResponse({{u"kind"_s, u"Status"_s},
+                         {u"metadata"_s, QJsonObject{{u"continue"_s, next}}},
+                         {u"reason"_s, u"Expired"_s}},
+                        410);
 }
 
 QMap<QString, QByteArray> valuesIn(const QJsonObject &object)
@@ -218,7 +218,7 @@ ScriptedResponse KubernetesServer::perform(const ScriptedRequest &request)
     static const QRegularExpression form(
         u"\\A/api/v1/(?:namespaces/([^/]+)/)?secrets(?:/([^/?]+))?(?:\\?.*)?\\z"_s);
     if (request.target == "/api")
-        return kubeAnswer({{u"kind"_s, u"APIVersions"_s}});
+        return kubeResponse({{u"kind"_s, u"APIVersions"_s}});
     const auto match = form.match(QString::fromLatin1(request.target));
     if (!request.target.startsWith("/api"))
         return {.status = 404, .body = "404 page not found\n"};
@@ -233,7 +233,7 @@ ScriptedResponse KubernetesServer::perform(const ScriptedRequest &request)
     if (!m_objects.contains(ref))
         return kubeRefusal(404, u"secrets \"%1\" not found"_s.arg(match.captured(2)));
     if (request.method == "GET")
-        return kubeAnswer(m_objects.at(ref));
+        return kubeResponse(m_objects.at(ref));
     if (request.method != "PATCH" ||
         request.header("content-type") != "application/merge-patch+json")
         return kubeRefusal(415, u"unsupported media type"_s);
@@ -247,7 +247,7 @@ ScriptedResponse KubernetesServer::create(const QString &nameSpace, const Script
     if (m_objects.contains(ref))
         return kubeRefusal(409, u"secrets already exists"_s);
     store(ref, body, managerOf(request));
-    return kubeAnswer(m_objects.at(ref), 201);
+    return kubeResponse(m_objects.at(ref), 201);
 }
 
 ScriptedResponse KubernetesServer::patch(const QString &ref, const ScriptedRequest &request)
@@ -263,7 +263,7 @@ ScriptedResponse KubernetesServer::patch(const QString &ref, const ScriptedReque
                            {{u"causes"_s, QJsonArray{QJsonObject{{u"field"_s, u"data"_s}}}}});
     if (after != before)
         store(ref, after, managerOf(request));
-    return kubeAnswer(m_objects.at(ref));
+    return kubeResponse(m_objects.at(ref));
 }
 
 /// Returns pages with up to `limit` Secrets, only their metadata.
@@ -291,9 +291,9 @@ ScriptedResponse KubernetesServer::list(const QString &nameSpace,
         items.removeLast();
         metadata[u"continue"_s] = QString::number(from + pageSize);
     }
-    return kubeAnswer({{u"kind"_s, u"PartialObjectMetadataList"_s},
-                       {u"metadata"_s, metadata},
-                       {u"items"_s, items}});
+    return kubeResponse({{u"kind"_s, u"PartialObjectMetadataList"_s},
+                         {u"metadata"_s, metadata},
+                         {u"items"_s, items}});
 }
 
 } // namespace sb::test

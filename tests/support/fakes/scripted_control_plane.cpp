@@ -23,14 +23,14 @@ QString textOf(const QByteArray &bytes)
     return QString::fromLatin1(bytes.toBase64());
 }
 
-ScriptedResponse jsonAnswer(int status, const QJsonObject &body)
+ScriptedResponse jsonResponse(int status, const QJsonObject &body)
 {
     return {.status = status, .body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
 ScriptedResponse refusal(int status, const QString &code)
 {
-    return jsonAnswer(status, {{u"error"_s, code}, {u"message"_s, u"scripted"_s}});
+    return jsonResponse(status, {{u"error"_s, code}, {u"message"_s, u"scripted"_s}});
 }
 
 QByteArray decoded(const QJsonObject &object, const QString &member)
@@ -226,7 +226,7 @@ ScriptedResponse ScriptedControlPlane::answer(const ScriptedRequest &request)
         return dek();
     if (path[0] == "secrets") {
         m_reports.push_back(QJsonDocument::fromJson(request.body).object());
-        return jsonAnswer(200, {});
+        return jsonResponse(200, {});
     }
     if (path[0] == "wraps")
         return path.size() == 2 ? wrap(request, QUuid(QString::fromLatin1(path[1])))
@@ -264,7 +264,7 @@ ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &wish)
                         {u"claim_expires_at"_s, QString::fromLatin1(core::toTextT9(end))}};
     if (job.write)
         claimed.insert(u"earlier_write"_s, *job.write);
-    return jsonAnswer(200, claimed);
+    return jsonResponse(200, claimed);
 }
 
 ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job &job,
@@ -281,8 +281,9 @@ ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job
     }
     if (verb == "renew") {
         const core::Timestamp end{core::SystemClock().now().micros + m_lease.count() * 1000};
-        return jsonAnswer(200, {{u"claim_id"_s, core::toText(job.claimId)},
-                                {u"claim_expires_at"_s, QString::fromLatin1(core::toTextT9(end))}});
+        return jsonResponse(200,
+                            {{u"claim_id"_s, core::toText(job.claimId)},
+                             {u"claim_expires_at"_s, QString::fromLatin1(core::toTextT9(end))}});
     }
     if (verb == "release") {
         job.claimId = {};
@@ -325,7 +326,7 @@ ScriptedResponse ScriptedControlPlane::wrap(const ScriptedRequest &request, cons
             return refusal(500, u"internal_error"_s);
         body.insert(u"sealed"_s, envelopeJson(wrap.sealed.value_or(*fresh)));
     }
-    return jsonAnswer(200, body);
+    return jsonResponse(200, body);
 }
 
 ScriptedResponse ScriptedControlPlane::dek()
@@ -336,10 +337,10 @@ ScriptedResponse ScriptedControlPlane::dek()
     const QByteArray wrapped(drawn.view().data(), static_cast<qsizetype>(drawn.size()));
     const QByteArray plain(key.view().data(), static_cast<qsizetype>(key.size()));
     m_deks[wrapped] = std::move(key);
-    return jsonAnswer(201, {{u"algorithm"_s, crypto::dekAlgorithm},
-                            {u"plaintext"_s, textOf(plain)},
-                            {u"ciphertext"_s, textOf(wrapped)},
-                            {u"kms_key_id"_s, u"local:scripted"_s}});
+    return jsonResponse(201, {{u"algorithm"_s, crypto::dekAlgorithm},
+                              {u"plaintext"_s, textOf(plain)},
+                              {u"ciphertext"_s, textOf(wrapped)},
+                              {u"kms_key_id"_s, u"local:scripted"_s}});
 }
 
 ScriptedResponse ScriptedControlPlane::post(const ScriptedRequest &request)
@@ -359,14 +360,14 @@ ScriptedResponse ScriptedControlPlane::post(const ScriptedRequest &request)
     if (!value)
         return refusal(400, u"invalid_field"_s);
     if (body.value(u"key_name"_s).toString().isEmpty())
-        return jsonAnswer(
+        return jsonResponse(
             400,
             {{u"error"_s, u"invalid_field"_s},
              {u"errors"_s, QJsonArray{QJsonObject{{u"pointer"_s, u"/key_name"_s},
                                                   {u"detail"_s, u"a key must not be empty"_s}}}}});
     job->posted[body.value(u"key_name"_s).toString()] =
         QByteArray(value->view().data(), static_cast<qsizetype>(value->size()));
-    return jsonAnswer(201, {});
+    return jsonResponse(201, {});
 }
 
 ScriptedControlPlane::Job *ScriptedControlPlane::heldBy(const ScriptedRequest &request)

@@ -14,7 +14,7 @@ const QByteArray ScriptedProvider::clientSecret = "s3cret with a + and a %"_ba;
 
 namespace {
 
-ScriptedResponse providerAnswer(const QJsonObject &object, int status = 200)
+ScriptedResponse providerResponse(const QJsonObject &object, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/json"}},
@@ -94,7 +94,7 @@ ScriptedResponse ScriptedProvider::answer(const ScriptedRequest &request)
     const QUrl target = QUrl::fromEncoded(request.target);
     ScriptedResponse answer{.status = 404};
     if (target.path() == "/.well-known/openid-configuration"_L1)
-        answer = providerAnswer(metadata());
+        answer = providerResponse(metadata());
     else if (target.path() == "/keys"_L1)
         answer = {.headers = {{"Content-Type", "application/json"}}, .body = m_signer->keySet()};
     else if (target.path() == "/authorize"_L1)
@@ -102,7 +102,7 @@ ScriptedResponse ScriptedProvider::answer(const ScriptedRequest &request)
     else if (target.path() == "/token"_L1)
         answer = exchange(request);
     else if (target.path() == "/userinfo"_L1 && request.header("authorization") == "Bearer access")
-        answer = providerAnswer(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
+        answer = providerResponse(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
     answer.delay = m_manners.delay;
     return answer;
 }
@@ -135,7 +135,7 @@ ScriptedResponse ScriptedProvider::authorize(const QUrlQuery &query)
 ScriptedResponse ScriptedProvider::exchange(const ScriptedRequest &request)
 {
     if (request.header("authorization") != basicLogin())
-        return providerAnswer({{u"error"_s, u"invalid_client"_s}}, 401);
+        return providerResponse({{u"error"_s, u"invalid_client"_s}}, 401);
     const QUrlQuery form(QString::fromLatin1(request.body));
     if (itemIn(form, u"grant_type"_s) == "refresh_token"_L1)
         return refresh(itemIn(form, u"refresh_token"_s));
@@ -147,7 +147,7 @@ ScriptedResponse ScriptedProvider::exchange(const ScriptedRequest &request)
     if (m_manners.refusesCodes || known == m_codes.constEnd() ||
         known->redirectUrl != itemIn(form, u"redirect_uri"_s) ||
         known->challenge.toLatin1() != challenge)
-        return providerAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
+        return providerResponse({{u"error"_s, u"invalid_grant"_s}}, 400);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     QJsonObject claims{{u"iss"_s, issuer()},
                        {u"aud"_s, clientId},
@@ -164,16 +164,16 @@ ScriptedResponse ScriptedProvider::exchange(const ScriptedRequest &request)
                        {u"id_token"_s, QString::fromLatin1(token)}};
     if (m_manners.givesRefreshTokens)
         tokens.insert(u"refresh_token"_s, newRefreshToken());
-    return providerAnswer(tokens);
+    return providerResponse(tokens);
 }
 
 ScriptedResponse ScriptedProvider::refresh(const QString &token)
 {
     if (!m_manners.refreshError.isEmpty())
-        return providerAnswer({{u"error"_s, m_manners.refreshError}}, 400);
+        return providerResponse({{u"error"_s, m_manners.refreshError}}, 400);
     if (!m_refreshTokens.remove(token))
-        return providerAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
-    return providerAnswer(
+        return providerResponse({{u"error"_s, u"invalid_grant"_s}}, 400);
+    return providerResponse(
         {{u"access_token"_s, u"access"_s}, {u"refresh_token"_s, newRefreshToken()}});
 }
 

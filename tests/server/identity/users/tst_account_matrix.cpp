@@ -124,8 +124,8 @@ private:
     /// Everything that decides who can get into the accounts, and what they can do.
     QString waysIn();
     void checkRoute(const http::Route &route);
-    void checkAnswer(const http::Route &route, const QString &held, const Target &target,
-                     const Reply &reply);
+    void checkResponse(const http::Route &route, const QString &held, const Target &target,
+                       const Reply &reply);
 
     ProviderFixture m_fixture;
     BrokerFixture &m_broker = m_fixture.broker();
@@ -165,8 +165,8 @@ QString TestAccountMatrix::waysIn()
         m_targets.front().userId + "'");
 }
 
-void TestAccountMatrix::checkAnswer(const http::Route &route, const QString &held,
-                                    const Target &target, const Reply &reply)
+void TestAccountMatrix::checkResponse(const http::Route &route, const QString &held,
+                                      const Target &target, const Reply &reply)
 {
     const QByteArray what = titleOf(route) + " on " + target.name + " with only " +
                             held.toLatin1() + ": " + QByteArray::number(reply.status) + " " +
@@ -199,7 +199,7 @@ void TestAccountMatrix::checkRoute(const http::Route &route)
     }
     const std::vector<Reply> replies = m_broker.http->sendAll(calls);
     for (std::size_t at = 0; at < replies.size(); ++at)
-        checkAnswer(route, cases[at].first, *cases[at].second, replies[at]);
+        checkResponse(route, cases[at].first, *cases[at].second, replies[at]);
     QVERIFY2(waysIn() == before, titleOf(route).constData());
 
     // The same call works with all permissions, so the refusals above had the right reason.

@@ -61,7 +61,7 @@ template <typename T> PeopleCallback<T> withoutValue(PeopleCallback<void> callba
 {
     return [callback = std::move(callback)](ApiResult<T> answer) {
         if (!answer)
-            return callback(noAnswer(answer));
+            return callback(apiFailure(answer));
         callback({});
     };
 }

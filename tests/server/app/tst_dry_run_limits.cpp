@@ -22,7 +22,7 @@ QByteArray dryRunBody(const handlers::DryRunParts &parts, const http::Request &r
 
 } // namespace
 
-class TestDryRunHandler : public QObject
+class TestDryRunLimits : public QObject
 {
     Q_OBJECT
 
@@ -88,5 +88,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestDryRunHandler)
-#include "tst_dry_run_handler.moc"
+QTEST_GUILESS_MAIN(TestDryRunLimits)
+#include "tst_dry_run_limits.moc"

@@ -1,4 +1,4 @@
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/dashboard_stats.h"
 
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"

@@ -77,7 +77,7 @@ QByteArray textOf(const QUuid &id)
 
 } // namespace
 
-class TestRequestHandler : public QObject
+class TestRequestRoutes : public QObject
 {
     Q_OBJECT
 
@@ -97,7 +97,7 @@ private Q_SLOTS:
     void revealOverTheWire();
 };
 
-void TestRequestHandler::submitShowsTheRequest()
+void TestRequestRoutes::submitShowsTheRequest()
 {
     HandlerFixture fixture;
     const auto made = fixture.handle(
@@ -140,7 +140,7 @@ void TestRequestHandler::submitShowsTheRequest()
     QVERIFY(object.value(u"created_at"_s).toString().endsWith(u'Z'));
 }
 
-void TestRequestHandler::valuesOfEveryKindArrive()
+void TestRequestRoutes::valuesOfEveryKindArrive()
 {
     HandlerFixture fixture;
     QVERIFY(fixture.handle(
@@ -160,7 +160,7 @@ void TestRequestHandler::valuesOfEveryKindArrive()
     QCOMPARE(twice.error().code, ErrorCode::InvalidValue);
 }
 
-void TestRequestHandler::nullMembersCountAsAbsent()
+void TestRequestRoutes::nullMembersCountAsAbsent()
 {
     HandlerFixture fixture;
     const auto made = fixture.handle(
@@ -170,7 +170,7 @@ void TestRequestHandler::nullMembersCountAsAbsent()
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
 }
 
-void TestRequestHandler::badBodies_data()
+void TestRequestRoutes::badBodies_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<ErrorCode>("code");
@@ -195,7 +195,7 @@ void TestRequestHandler::badBodies_data()
         << patchBody(R"(,"key_values":{"A":"1","A":"2"})") << ErrorCode::InvalidJson;
 }
 
-void TestRequestHandler::badBodies()
+void TestRequestRoutes::badBodies()
 {
     QFETCH(QByteArray, body);
     QFETCH(ErrorCode, code);
@@ -210,14 +210,14 @@ void TestRequestHandler::badBodies()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestHandler::identityIsThatOfTheCredential_data()
+void TestRequestRoutes::identityIsThatOfTheCredential_data()
 {
     QTest::addColumn<bool>("own");
     QTest::newRow("own") << true;
     QTest::newRow("another's") << false;
 }
 
-void TestRequestHandler::identityIsThatOfTheCredential()
+void TestRequestRoutes::identityIsThatOfTheCredential()
 {
     QFETCH(bool, own);
     HandlerFixture fixture;
@@ -252,7 +252,7 @@ void TestRequestHandler::identityIsThatOfTheCredential()
     QVERIFY(check(fixture.handle(Method::Get, paths::requestWraps, list)));
 }
 
-void TestRequestHandler::decisions()
+void TestRequestRoutes::decisions()
 {
     HandlerFixture fixture;
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aPatch());
@@ -287,7 +287,7 @@ void TestRequestHandler::decisions()
              ErrorCode::NotFound);
 }
 
-void TestRequestHandler::listFiltersAndPages()
+void TestRequestRoutes::listFiltersAndPages()
 {
     HandlerFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
@@ -342,7 +342,7 @@ void TestRequestHandler::listFiltersAndPages()
     QVERIFY(second->headers.empty());
 }
 
-void TestRequestHandler::badQueries_data()
+void TestRequestRoutes::badQueries_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QString>("value");
@@ -356,7 +356,7 @@ void TestRequestHandler::badQueries_data()
     QTest::newRow("may_decide") << u"may_decide"_s << u"1"_s;
 }
 
-void TestRequestHandler::badQueries()
+void TestRequestRoutes::badQueries()
 {
     QFETCH(QString, name);
     QFETCH(QString, value);
@@ -369,7 +369,7 @@ void TestRequestHandler::badQueries()
     QCOMPARE(refused.error().details.at(0).pointer, name);
 }
 
-void TestRequestHandler::explainAndTimeline()
+void TestRequestRoutes::explainAndTimeline()
 {
     HandlerFixture fixture;
     const QUuid id =
@@ -425,7 +425,7 @@ void TestRequestHandler::explainAndTimeline()
              ErrorCode::NotFound);
 }
 
-void TestRequestHandler::revealOverTheWire()
+void TestRequestRoutes::revealOverTheWire()
 {
     HandlerFixture fixture;
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
@@ -456,5 +456,5 @@ void TestRequestHandler::revealOverTheWire()
     QCOMPARE(list.at(0).toObject().value(u"consumed"_s).toBool(), true);
 }
 
-QTEST_GUILESS_MAIN(TestRequestHandler)
-#include "tst_request_handler.moc"
+QTEST_GUILESS_MAIN(TestRequestRoutes)
+#include "tst_request_routes.moc"
