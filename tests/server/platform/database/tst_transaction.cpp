@@ -228,6 +228,7 @@ void TestTransaction::partsOfAnotherAreUndoneAlone()
 
 void TestTransaction::aFailedPartCanUndoAll()
 {
+    // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): the analyzer does not follow exceptions
     const int before = projects();
     {
         EnclosingTransaction whole(connection(), storage::FailedPart::UndoesAll);
