@@ -2,6 +2,7 @@
 // workflows.
 #pragma once
 
+#include "server/platform/database/transaction.h"
 #include "server/policies/policy_lint.h"
 
 #include <vector>

@@ -8,6 +8,7 @@
 #include "server/platform/rest/routes.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
+#include "shared/contract/browser_routes.h"
 
 namespace sb::handlers {
 
