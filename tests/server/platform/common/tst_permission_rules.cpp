@@ -1,4 +1,5 @@
 #include "server/platform/common/permission_rules.h"
+#include "server/requests/request_permissions.h"
 #include "shared/model/permission.h"
 
 #include <QTest>

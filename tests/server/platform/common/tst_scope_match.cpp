@@ -1,4 +1,5 @@
 #include "server/platform/common/scope_match.h"
+#include "server/requests/access_request.h"
 
 #include <QFile>
 #include <QJsonArray>
