@@ -18,7 +18,9 @@
 #include "shared/api/role.h"
 #include "shared/api/scim_token.h"
 #include "shared/api/second_factor.h"
+#include "shared/api/secret_details.h"
 #include "shared/api/signed_in_user.h"
+#include "shared/api/store.h"
 #include "shared/api/user_identity.h"
 #include "shared/api/user_session.h"
 #include "shared/api/workflow.h"
@@ -65,7 +67,9 @@ QJsonObject objectSchemas()
         {u"CreatedApiToken"_s, answerWithSecretSchema<api::ApiToken>()},
         {u"CreatedScimToken"_s, answerWithSecretSchema<api::ScimToken>()},
         {u"CreatedUser"_s, answerSchema<api::User>()},
+        {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},
         {u"DiscoveredSecret"_s, answerSchema<api::DiscoveredSecret>()},
+        {u"DiscoveryResult"_s, answerSchema<api::DiscoveryResult>()},
         {u"DryRun"_s, answerSchema<api::DryRun>()},
         {u"DryRunAnswer"_s, answerSchema<api::DryRunResponse>()},
         {u"DryRunCall"_s, creationSchema<api::DryRunCall>()},
@@ -76,6 +80,7 @@ QJsonObject objectSchemas()
         {u"EnvironmentInput"_s, creationSchema<api::Environment>()},
         {u"EnvironmentTarget"_s, answerSchema<api::EnvironmentTarget>()},
         {u"EnvironmentTypeEdit"_s, changeSchema<api::EnvironmentTypeEdit>()},
+        {u"EnvironmentWatch"_s, answerSchema<api::EnvironmentWatch>()},
         {u"Explanation"_s, answerSchema<api::Explanation>()},
         {u"GitopsAppMapping"_s, answerSchema<api::GitopsAppMapping>()},
         {u"GitopsAppMappingInput"_s, creationSchema<api::WrittenGitopsAppMapping>()},
@@ -87,6 +92,8 @@ QJsonObject objectSchemas()
         {u"Emergency"_s, answerSchema<api::Emergency>()},
         {u"GroupVotes"_s, answerSchema<api::GroupVotes>()},
         {u"Job"_s, answerSchema<api::Job>()},
+        {u"KeyChange"_s, answerSchema<api::KeyChange>()},
+        {u"KeyChanges"_s, answerSchema<api::KeyChanges>()},
         {u"KmsStatus"_s, answerSchema<api::KmsStatus>()},
         {u"LintFinding"_s, answerSchema<api::LintFinding>()},
         {u"Location"_s, answerSchema<api::Location>()},
@@ -100,7 +107,9 @@ QJsonObject objectSchemas()
         {u"ProjectInput"_s, creationSchema<api::Project>()},
         {u"ProjectStatusEdit"_s, changeSchema<api::Project>()},
         {u"Quorum"_s, answerSchema<api::Quorum>()},
+        {u"RequestDraft"_s, creationSchema<api::RequestDraft>()},
         {u"RequestHistory"_s, answerSchema<api::RequestHistory>()},
+        {u"RequestPreview"_s, answerSchema<api::RequestPreview>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedTokens>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},
@@ -109,8 +118,17 @@ QJsonObject objectSchemas()
         {u"ScimToken"_s, answerSchema<api::ScimToken>()},
         {u"ScimTokenInput"_s, creationSchema<api::ScimToken>()},
         {u"SecondFactor"_s, answerSchema<api::SecondFactor>()},
+        {u"SecretDetails"_s, answerSchema<api::SecretDetails>()},
+        {u"SecretDueEdit"_s, changeSchema<api::SecretDueEdit>()},
+        {u"SecretHistoryEntry"_s, answerSchema<api::SecretHistoryEntry>()},
+        {u"SecretKey"_s, answerSchema<api::SecretKey>()},
+        {u"SecretWatchEdit"_s, changeSchema<api::SecretDetails>()},
         {u"SignedInUser"_s, answerSchema<api::SignedInUser>()},
+        {u"Store"_s, answerSchema<api::Store>()},
+        {u"StoreAgent"_s, answerSchema<api::StoreAgent>()},
+        {u"StoreDiscoveryEdit"_s, changeSchema<api::Store>()},
         {u"TimelineEvent"_s, answerSchema<api::TimelineEvent>()},
+        {u"Undo"_s, answerSchema<api::Undo>()},
         {u"User"_s, answerSchema<api::User>()},
         {u"UserEdit"_s, changeSchema<api::UserEdit>()},
         {u"UserIdentity"_s, answerSchema<api::UserIdentity>()},

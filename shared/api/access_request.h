@@ -3,6 +3,7 @@
 
 #include "shared/api/asked_value.h"
 #include "shared/api/emergency.h"
+#include "shared/api/key_changes.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
 
@@ -142,6 +143,28 @@ struct UndoPreview
     }
 };
 
+/// The executed undo of a change.
+struct Undo
+{
+    static constexpr QLatin1StringView schemaName{"Undo"};
+
+    core::Timestamp at = {};
+    /// These three are only for callers who may see the undo.
+    std::optional<QUuid> requestId = {};
+    std::optional<QUuid> requesterId = {};
+    QString requesterName = {};
+
+    bool operator==(const Undo &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("at", &Undo::at).readable(),
+                         field("request_id", &Undo::requestId).readableIfSet(),
+                         field("requester_id", &Undo::requesterId).readableIfSet(),
+                         field("requester_name", &Undo::requesterName).readableIfSet()};
+    }
+};
+
 struct AccessRequest
 {
     QUuid id = {};
@@ -158,6 +181,8 @@ struct AccessRequest
     QString targetProviderType = {};
     QJsonObject targetProviderConfig = {};
     QString targetSecretRef = {};
+    /// Unset in answers of servers up to version 0.3.0.
+    std::optional<QUuid> secretId = {};
     /// An empty list in a read request means all keys of the secret.
     QStringList targetKeys = {};
     /// Keys whose values the agent makes, each with the `length` and `alphabet` of its value.
@@ -168,10 +193,16 @@ struct AccessRequest
     std::optional<QUuid> undoesId = {};
     /// Its `version_before`, `version_after` and `executed_at`.
     QJsonObject undone = {};
+    /// Set once an undo of this patch is executed.
+    std::optional<Undo> undo = {};
+    /// For a patch: the due date of the secret once the patch is executed.
+    std::optional<core::Timestamp> dueAt = {};
     AskedValues askedValues = {};
     /// The prefix of the provider's configuration and `targetSecretRef`, joined by a slash.
     QString effectiveRef = {};
     std::optional<QString> kvMount = {};
+    /// `kvMount` was the default mount of the store at the submission.
+    bool isDefaultMount = false;
     std::optional<QString> clusterName = {};
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
@@ -234,6 +265,11 @@ struct AccessRequest
     std::optional<bool> mayCorrect = {};
     std::optional<bool> mayComment = {};
     std::optional<bool> mayUndo = {};
+    /// The caller may open the page of the secret. Not set in lists.
+    std::optional<bool> maySeeSecret = {};
+    /// While the request is open: for its voters, and for callers who may list the secret. After it
+    /// is executed: for all, if the agent has reported the keys. Not set in lists.
+    std::optional<KeyChanges> keyChanges = {};
     /// Codes for the voters. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
     QStringList warningTexts = {};
@@ -299,14 +335,18 @@ struct AccessRequest
                 .readable()
                 .requiredToCreate()
                 .ofLength(1, 1024),
+            field("secret_id", &R::secretId).readableIfSet(),
             field("target_keys", &R::targetKeys).readable(),
             field("generated_values", &R::generatedValues).readableIfSet(),
             field("removed_keys", &R::removedKeys).readableIfSet(),
             field("undoes_id", &R::undoesId).readableIfSet(),
             field("undone", &R::undone).readableIfSet(),
+            field("undo", &R::undo).readableIfSet().computed(),
+            field("due_at", &R::dueAt).readableIfSet().creatable(),
             field("asked_values", &R::askedValues).readableIfSet(),
             field("effective_ref", &R::effectiveRef),
             field("kv_mount", &R::kvMount),
+            field("is_default_mount", &R::isDefaultMount),
             field("cluster_name", &R::clusterName).readableIfSet().creatable().ofLength(0, 253),
             field("project_id", &R::projectId),
             field("environment", &R::environment).creatable(),
@@ -350,6 +390,8 @@ struct AccessRequest
             field("may_correct", &R::mayCorrect).readableIfSet().computed(),
             field("may_comment", &R::mayComment).readableIfSet().computed(),
             field("may_undo", &R::mayUndo).readableIfSet().computed(),
+            field("may_see_secret", &R::maySeeSecret).readableIfSet().computed(),
+            field("key_changes", &R::keyChanges).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),
             field("warning_texts", &R::warningTexts).readableIfSet().computed(),
             field("progress_text", &R::progressText).readableIfSet().computed(),

@@ -26,6 +26,8 @@ struct AgentStore
     QString clusterName = {};
     /// Why its jobs wait, for example because Vault is sealed. Empty if it works.
     QString trouble = {};
+    /// The mount that the agent uses for a job that names none.
+    QString defaultMount = {};
 
     bool operator==(const AgentStore &) const = default;
 
@@ -33,7 +35,8 @@ struct AgentStore
     {
         return FieldList{field("provider_type", &AgentStore::providerType).readable(),
                          field("cluster_name", &AgentStore::clusterName).readableIfSet(),
-                         field("trouble", &AgentStore::trouble).readableIfSet()};
+                         field("trouble", &AgentStore::trouble).readableIfSet(),
+                         field("default_mount", &AgentStore::defaultMount).readableIfSet()};
     }
 };
 

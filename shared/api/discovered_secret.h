@@ -16,6 +16,7 @@ constexpr WordTable<SecretStatus, 2> wordsOf(SecretStatus)
 struct DiscoveredSecret
 {
     QUuid id = {};
+    /// Empty for a store without a name.
     QString clusterName = {};
     QString providerType = {};
     /// The full reference, kvPrefix included.
@@ -34,6 +35,13 @@ struct DiscoveredSecret
     std::optional<core::Timestamp> updatedAtSource = {};
     core::Timestamp firstSeenAt = {};
     core::Timestamp lastSeenAt = {};
+    /// When its version has last changed, except by an undo or a mere removal.
+    std::optional<core::Timestamp> changedAt = {};
+    std::optional<core::Timestamp> dueAt = {};
+    /// When a change outside the broker was last noticed.
+    std::optional<core::Timestamp> changedOutsideAt = {};
+    /// In a search with keys: the first keys that contain one of its words.
+    QStringList matchingKeys = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -44,7 +52,7 @@ struct DiscoveredSecret
         using Secret = DiscoveredSecret;
         return FieldList{
             field("id", &Secret::id).readable(),
-            field("cluster_name", &Secret::clusterName).readable().titled("cluster"),
+            field("cluster_name", &Secret::clusterName).readable().titled("store"),
             field("provider_type", &Secret::providerType).readable().titled("provider"),
             field("secret_ref", &Secret::secretRef).readable().titled("ref"),
             field("provider_config", &Secret::providerConfig)
@@ -59,7 +67,11 @@ struct DiscoveredSecret
             field("created_at_source", &Secret::createdAtSource).readableIfSet().titled("created"),
             field("updated_at_source", &Secret::updatedAtSource).readableIfSet().titled("updated"),
             field("first_seen_at", &Secret::firstSeenAt).readable(),
-            field("last_seen_at", &Secret::lastSeenAt).readable()};
+            field("last_seen_at", &Secret::lastSeenAt).readable(),
+            field("changed_at", &Secret::changedAt).readableIfSet(),
+            field("due_at", &Secret::dueAt).readableIfSet().computed(),
+            field("changed_outside_at", &Secret::changedOutsideAt).readableIfSet(),
+            field("matching_keys", &Secret::matchingKeys).readableIfSet().computed()};
     }
 };
 

@@ -24,6 +24,33 @@ constexpr WordTable<JobStatus, 5> wordsOf(JobStatus)
              {JobStatus::Expired, u"expired"}}};
 }
 
+/// What a discovery has found.
+struct DiscoveryResult
+{
+    static constexpr QLatin1StringView schemaName{"DiscoveryResult"};
+
+    int found = 0;
+    /// Those of `found` that were not listed as present before.
+    int added = 0;
+    /// Secrets that this discovery has marked as missing.
+    int missing = 0;
+    /// The number of places that the agent may not list.
+    int notListed = 0;
+    /// Says all of this in sentences.
+    QString text = {};
+
+    bool operator==(const DiscoveryResult &) const = default;
+
+    static constexpr auto fields()
+    {
+        using R = DiscoveryResult;
+        return FieldList{field("found", &R::found).readable(), field("added", &R::added).readable(),
+                         field("missing", &R::missing).readable(),
+                         field("not_listed", &R::notListed).readable(),
+                         field("text", &R::text).readable()};
+    }
+};
+
 struct Job
 {
     QUuid id = {};
@@ -39,10 +66,10 @@ struct Job
     std::optional<QUuid> requestId = {};
     /// The secret and the requester of the access request, if the caller may see it.
     QString secretRef = {};
+    /// Also set for the discovery of one secret.
+    std::optional<QUuid> secretId = {};
     QString requesterName = {};
     QUuid correlationId = {};
-    /// Place that a patch changes (domain::locationText). Other jobs have none.
-    std::optional<QString> location = {};
     /// The last agent that claimed the job. Kept after the lease expires, until another agent
     /// claims it.
     std::optional<QUuid> claimedBy = {};
@@ -65,6 +92,11 @@ struct Job
     /// An agent's message about a job that has not failed, for example why it waits or which keys
     /// it left out.
     QString note = {};
+    /// Set for a discovery that has succeeded and reported its secrets.
+    std::optional<DiscoveryResult> result = {};
+    /// The server has started this discovery for a store or for one secret. Its failure is no
+    /// alert.
+    bool isAutomatic = false;
     std::optional<core::Timestamp> finishedAt = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
@@ -85,8 +117,8 @@ struct Job
                          field("payload", &Job::payload),
                          field("request_id", &Job::requestId).readableIfSet(),
                          field("secret_ref", &Job::secretRef).readableIfSet().computed(),
+                         field("secret_id", &Job::secretId).readableIfSet(),
                          field("requester_name", &Job::requesterName).readableIfSet().computed(),
-                         field("location", &Job::location),
                          field("claimed_by", &Job::claimedBy).readableIfSet(),
                          field("claim_id", &Job::claimId),
                          field("claimed_at", &Job::claimedAt),
@@ -101,6 +133,8 @@ struct Job
                          field("write_mark", &Job::writeMark),
                          field("error", &Job::error).readableIfSet(),
                          field("note", &Job::note).readableIfSet(),
+                         field("result", &Job::result).readableIfSet(),
+                         field("is_automatic", &Job::isAutomatic).readable(),
                          field("finished_at", &Job::finishedAt),
                          field("created_at", &Job::createdAt).readable(),
                          field("updated_at", &Job::updatedAt).readable()};

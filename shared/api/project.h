@@ -68,6 +68,29 @@ struct EnvironmentTarget
     }
 };
 
+/// What the server watches for the secrets of an environment.
+struct EnvironmentWatch
+{
+    static constexpr QLatin1StringView schemaName{"EnvironmentWatch"};
+
+    /// A secret is due this long after its last change. 0: only secrets with a date come due.
+    std::int64_t maxAgeSeconds = 0;
+    bool outsideChanges = false;
+    /// As in a workflow. URLs are redacted for callers who may not edit the environment.
+    QStringList notificationChannels = {};
+
+    bool operator==(const EnvironmentWatch &) const = default;
+
+    static constexpr auto fields()
+    {
+        using W = EnvironmentWatch;
+        return FieldList{
+            field("max_age_seconds", &W::maxAgeSeconds).readable().optionalToChange(),
+            field("outside_changes", &W::outsideChanges).readable().optionalToChange(),
+            field("notification_channels", &W::notificationChannels).readable().optionalToChange()};
+    }
+};
+
 struct Environment
 {
     QUuid id = {};
@@ -75,6 +98,8 @@ struct Environment
     QString name = {};
     Word<EnvironmentType> type = EnvironmentType::Other;
     std::vector<EnvironmentTarget> targets = {};
+    /// Unset if nothing is watched.
+    std::optional<EnvironmentWatch> watch = {};
     /// Counts edits. Answers have it as their ETag.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
@@ -91,6 +116,7 @@ struct Environment
             field("name", &Environment::name).readable().requiredToCreate().ofLength(1, 200),
             field("type", &Environment::type).readable().creatable(),
             field("targets", &Environment::targets).readable().refusedToCreate().changeable(),
+            field("watch", &Environment::watch).readableIfSet().computed(),
             field("revision", &Environment::revision),
             field("created_at", &Environment::createdAt).readable(),
             field("updated_at", &Environment::updatedAt).readable()};

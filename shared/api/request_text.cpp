@@ -63,4 +63,9 @@ QString requestUrl(const QString &pagesUrl, const QUuid &id)
     return pagesUrl.isEmpty() ? QString() : pagesUrl + u"/requests/"_s + core::toText(id);
 }
 
+QString secretUrl(const QString &pagesUrl, const QUuid &id)
+{
+    return pagesUrl.isEmpty() ? QString() : pagesUrl + u"/secrets/"_s + core::toText(id);
+}
+
 } // namespace sb::api

@@ -24,5 +24,7 @@ namespace sb::api {
 
 /// Returns the address of a request's page. Empty if `pagesUrl` is empty.
 [[nodiscard]] QString requestUrl(const QString &pagesUrl, const QUuid &id);
+/// The same for the page of a secret.
+[[nodiscard]] QString secretUrl(const QString &pagesUrl, const QUuid &id);
 
 } // namespace sb::api

@@ -65,6 +65,14 @@ const std::vector<Feature> &newerFeatures()
          {wantedValues, requestValues, requestLinks, "/key_values/{key}/ask"}},
         {"0.4.0", "declining to enter a value", {requestDecline}},
         {"0.4.0", "removing texts from a request", {requestRedact}},
+        {"0.4.0", "the list of stores", {stores, store, storeDiscovery, storeDefaultMount}},
+        {"0.4.0",
+         "the keys and the history of a secret",
+         {secretDetails, secretHistory, secretRefresh, requestsPreview, "secret_id", "open",
+          "with_keys"}},
+        {"0.4.0",
+         "due dates and changes outside",
+         {environmentWatch, secretDue, secretWatch, "/due_at", "due_before", "changed_outside"}},
     };
     return features;
 }

@@ -18,7 +18,7 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
     static constexpr auto texts = std::to_array<std::pair<QStringView, QStringView>>({
         {u"no_live_agent", u"No online agent can carry this out."},
         {u"no_agent_for_store",
-         u"No agent may carry this out. Its cluster is misspelt, is missing, or has no agent yet."},
+         u"No agent may carry this out. Its store is misspelt, is missing, or has no agent yet."},
         {u"earlier_change_waits", u"An earlier change of this secret still waits for an agent. "
                                   u"This one is written after it."},
         {u"no_generating_agent",
@@ -46,6 +46,9 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"This request replaces the whole secret. None of its keys stays."},
         {u"access_not_allowed", u"The workflow does not allow access for this time."},
         {u"unseen_secret", u"No agent has seen this secret. Check its name, unless it is new."},
+        {u"similar_key", u"A new key looks like one that the secret has. Check its spelling."},
+        {u"absent_key", u"The secret does not have one of the keys. Check its spelling."},
+        {u"changed_outside", u"This secret was changed outside Secret Broker."},
         {u"values_missing", u"Nobody can approve before all values are entered."},
         {u"value_from_link", u"A value came through a link. Anybody who had the link could have "
                              u"entered it, also the requester."},

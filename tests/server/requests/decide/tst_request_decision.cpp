@@ -64,9 +64,6 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     QCOMPARE(job.scopeProvider, u"file"_s);
     QCOMPARE(job.scopeCluster, u"eu"_s);
     QCOMPARE(job.correlationId, id);
-    QCOMPARE(job.location, QString(u"file\x1f"
-                                   u"eu\x1f\x1f"
-                                   u"app/db"_s));
     QCOMPARE(job.payload.value(u"request_id"_s).toString(), id.toString(QUuid::WithoutBraces));
     QCOMPARE(job.payload.value(u"target_provider_type"_s).toString(), u"file"_s);
     QCOMPARE(job.payload.value(u"target_provider_config"_s), QJsonValue(QJsonObject{}));

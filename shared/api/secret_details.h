@@ -1,0 +1,240 @@
+// All that the server knows about one secret. Names and times, never values.
+#pragma once
+
+#include "shared/api/access_request.h"
+#include "shared/api/location.h"
+
+namespace sb::api {
+
+/// `Unknown`: only a request has named the secret.
+enum class SecretState { Present, Missing, Unknown };
+/// Where the due date comes from. `None`: nothing gives the secret a date.
+enum class DueSource { None, Never, OwnDate, Store, Age };
+/// `Unknown`: an agent may have written the values.
+enum class HistoryKind { Changed, Read, Undone, ChangedOutside, Unknown };
+
+constexpr WordTable<SecretState, 3> wordsOf(SecretState)
+{
+    return {{{SecretState::Present, u"present"},
+             {SecretState::Missing, u"missing"},
+             {SecretState::Unknown, u"unknown"}}};
+}
+
+constexpr WordTable<DueSource, 5> wordsOf(DueSource)
+{
+    return {{{DueSource::None, u"none"},
+             {DueSource::Never, u"never"},
+             {DueSource::OwnDate, u"own_date"},
+             {DueSource::Store, u"store"},
+             {DueSource::Age, u"age"}}};
+}
+
+constexpr WordTable<HistoryKind, 5> wordsOf(HistoryKind)
+{
+    return {{{HistoryKind::Changed, u"changed"},
+             {HistoryKind::Read, u"read"},
+             {HistoryKind::Undone, u"undone"},
+             {HistoryKind::ChangedOutside, u"changed_outside"},
+             {HistoryKind::Unknown, u"unknown"}}};
+}
+
+struct SecretKey
+{
+    static constexpr QLatin1StringView schemaName{"SecretKey"};
+
+    QString name = {};
+    /// When a request has last set the key.
+    std::optional<core::Timestamp> lastSetAt = {};
+
+    bool operator==(const SecretKey &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("name", &SecretKey::name).readable(),
+                         field("last_set_at", &SecretKey::lastSetAt).readableIfSet()};
+    }
+};
+
+/// The texts have placeholders like the `progress_text` of a request.
+struct SecretDetails
+{
+    /// Differs from the ID in the call if the secret had two.
+    QUuid id = {};
+    Location location = {};
+    /// The environment that claims the secret, with its project.
+    std::optional<QUuid> projectId = {};
+    QString projectName = {};
+    std::optional<QString> environment = {};
+    std::optional<Word<EnvironmentType>> environmentType = {};
+    Word<SecretState> state = SecretState::Unknown;
+    QJsonObject labels = {};
+    QString version = {};
+    std::optional<core::Timestamp> lastSeenAt = {};
+    /// By name. Empty if they are not known.
+    std::vector<SecretKey> keys = {};
+    std::optional<core::Timestamp> keysKnownAt = {};
+    /// Says since when the keys are known, or why they are not.
+    QString keysText = {};
+    /// An agent is asked for the keys. Read again in a few seconds.
+    bool isRefreshing = false;
+    std::optional<core::Timestamp> changedAt = {};
+    std::optional<core::Timestamp> dueAt = {};
+    Word<DueSource> dueSource = DueSource::None;
+    /// Says when the secret is due, and why. Empty without a date or rule.
+    QString dueText = {};
+    std::optional<core::Timestamp> changedOutsideAt = {};
+    /// False if changes outside are ignored for this secret, whatever its environment watches.
+    bool outsideChanges = true;
+    /// Who must approve a change, and a read.
+    QString changeApprovalText = {};
+    QString readApprovalText = {};
+    bool mayRequest = false;
+    /// The caller may set the due date, and switch `outsideChanges`.
+    bool mayEdit = false;
+    /// The address of the secret's page. Empty if the server has no pages or no public address.
+    QString url = {};
+    /// The answer that a client read, for display.
+    QJsonObject source = {};
+
+    bool operator==(const SecretDetails &) const = default;
+
+    static constexpr auto fields()
+    {
+        using S = SecretDetails;
+        return FieldList{field("id", &S::id).readable(),
+                         field("location", &S::location).readable(),
+                         field("project_id", &S::projectId).readableIfSet(),
+                         field("project_name", &S::projectName).readableIfSet(),
+                         field("environment", &S::environment).readableIfSet(),
+                         field("environment_type", &S::environmentType).readableIfSet(),
+                         field("state", &S::state).readable(),
+                         field("labels", &S::labels).readable(),
+                         field("version", &S::version).readableIfSet(),
+                         field("last_seen_at", &S::lastSeenAt).readableIfSet(),
+                         field("keys", &S::keys).readable(),
+                         field("keys_known_at", &S::keysKnownAt).readableIfSet(),
+                         field("keys_text", &S::keysText).readable(),
+                         field("is_refreshing", &S::isRefreshing).readable(),
+                         field("changed_at", &S::changedAt).readableIfSet(),
+                         field("due_at", &S::dueAt).readableIfSet(),
+                         field("due_source", &S::dueSource).readable(),
+                         field("due_text", &S::dueText).readableIfSet(),
+                         field("changed_outside_at", &S::changedOutsideAt).readableIfSet(),
+                         field("outside_changes", &S::outsideChanges).readable().changeable(),
+                         field("change_approval_text", &S::changeApprovalText).readable(),
+                         field("read_approval_text", &S::readApprovalText).readable(),
+                         field("may_request", &S::mayRequest).readable(),
+                         field("may_edit", &S::mayEdit).readable(),
+                         field("url", &S::url).readableIfSet()};
+    }
+};
+
+/// The body that sets when a secret is due. Without a member, the store's date or the environment's
+/// rule counts again.
+struct SecretDueEdit
+{
+    std::optional<core::Timestamp> dueAt = {};
+    bool neverDue = false;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("due_at", &SecretDueEdit::dueAt).optionalToChange(),
+                         field("never_due", &SecretDueEdit::neverDue).optionalToChange()};
+    }
+};
+
+/// An executed request, or a change outside the broker.
+struct SecretHistoryEntry
+{
+    QUuid id = {};
+    Word<HistoryKind> kind = HistoryKind::Changed;
+    /// When the agent has finished, or when the change outside was noticed.
+    core::Timestamp at = {};
+    /// One sentence of plain text, such as `Bo changed “A” and “B”.`
+    QString text = {};
+    /// The rest is only for requests.
+    std::optional<QUuid> requestId = {};
+    QString requesterName = {};
+    QString requesterEmail = {};
+    QStringList keys = {};
+    QString justification = {};
+    /// Plain text, such as `Approved by Ada and Cy.`
+    QString approvalText = {};
+    std::optional<Undo> undo = {};
+    bool mayUndo = false;
+    /// The answer that a client read, for display.
+    QJsonObject source = {};
+
+    bool operator==(const SecretHistoryEntry &) const = default;
+
+    static constexpr auto fields()
+    {
+        using E = SecretHistoryEntry;
+        return FieldList{field("id", &E::id).readable(),
+                         field("kind", &E::kind).readable(),
+                         field("at", &E::at).readable(),
+                         field("text", &E::text).readable(),
+                         field("request_id", &E::requestId).readableIfSet(),
+                         field("requester_name", &E::requesterName).readableIfSet(),
+                         field("requester_email", &E::requesterEmail).readableIfSet(),
+                         field("keys", &E::keys).readableIfSet(),
+                         field("justification", &E::justification).readableIfSet(),
+                         field("approval_text", &E::approvalText).readableIfSet(),
+                         field("undo", &E::undo).readableIfSet(),
+                         field("may_undo", &E::mayUndo).readable()};
+    }
+};
+
+/// A request that is not sent yet, without its values.
+struct RequestDraft
+{
+    Word<RequestType> type = RequestType::Patch;
+    QString targetProviderType = {};
+    QJsonObject targetProviderConfig = {};
+    QString targetSecretRef = {};
+    std::optional<QString> clusterName = {};
+    QStringList targetKeys = {};
+    /// Those of `targetKeys` that a patch removes.
+    QStringList removedKeys = {};
+
+    bool operator==(const RequestDraft &) const = default;
+
+    static constexpr auto fields()
+    {
+        using D = RequestDraft;
+        return FieldList{field("type", &D::type).creatable(),
+                         field("target_provider_type", &D::targetProviderType).requiredToCreate(),
+                         field("target_provider_config", &D::targetProviderConfig).creatable(),
+                         field("target_secret_ref", &D::targetSecretRef).requiredToCreate(),
+                         field("cluster_name", &D::clusterName).creatable(),
+                         field("target_keys", &D::targetKeys).creatable(),
+                         field("removed_keys", &D::removedKeys).creatable()};
+    }
+};
+
+/// What a requester should know before they send a draft.
+struct RequestPreview
+{
+    /// Unset if no discovery or request has named the secret.
+    std::optional<QUuid> secretId = {};
+    /// All keys of the secret, if they are known.
+    QStringList secretKeys = {};
+    KeyChanges keyChanges = {};
+    /// As in a request, but only those about the secret and its keys.
+    QStringList warnings = {};
+    QStringList warningTexts = {};
+
+    bool operator==(const RequestPreview &) const = default;
+
+    static constexpr auto fields()
+    {
+        using P = RequestPreview;
+        return FieldList{field("secret_id", &P::secretId).readableIfSet(),
+                         field("secret_keys", &P::secretKeys).readable(),
+                         field("key_changes", &P::keyChanges).readable(),
+                         field("warnings", &P::warnings).readable(),
+                         field("warning_texts", &P::warningTexts).readable()};
+    }
+};
+
+} // namespace sb::api

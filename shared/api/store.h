@@ -1,0 +1,94 @@
+// The secret stores that agents have reported.
+#pragma once
+
+#include "shared/api/agent.h"
+
+namespace sb::api {
+
+/// An agent that serves a store.
+struct StoreAgent
+{
+    static constexpr QLatin1StringView schemaName{"StoreAgent"};
+
+    QUuid id = {};
+    QString name = {};
+    Word<AgentStatus> status = AgentStatus::Active;
+    /// Empty if the agent reports none.
+    QString defaultMount = {};
+    QString trouble = {};
+
+    bool operator==(const StoreAgent &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("id", &StoreAgent::id).readable(),
+                         field("name", &StoreAgent::name).readable(),
+                         field("status", &StoreAgent::status).readable(),
+                         field("default_mount", &StoreAgent::defaultMount).readableIfSet(),
+                         field("trouble", &StoreAgent::trouble).readableIfSet()};
+    }
+};
+
+struct Store
+{
+    QUuid id = {};
+    QString providerType = {};
+    /// The `cluster_name` of its requests and secrets. Empty for a store without a name.
+    QString name = {};
+    /// The first 50 by name, without revoked ones.
+    std::vector<StoreAgent> agents = {};
+    int agentCount = 0;
+    /// Why none of its online agents can use the store. Empty if one can.
+    QString trouble = {};
+    /// Secrets that are present.
+    int secretCount = 0;
+    /// The mount of requests that name none. Empty while it is not known, and for types without
+    /// mounts.
+    QString defaultMount = {};
+    /// Another default that all agents report now. It counts once an administrator confirms it.
+    QString reportedMount = {};
+    /// Says what is wrong with the default mount, and what to do. Empty if nothing is.
+    QString mountNote = {};
+    /// Whether the server starts a discovery every hour.
+    bool autoDiscover = true;
+    /// The end of the last discovery that succeeded.
+    std::optional<core::Timestamp> lastDiscoveryAt = {};
+    /// Why the last discovery failed, which places it could not list, or why none can run.
+    QString discoveryNote = {};
+    core::Timestamp createdAt = {};
+    /// The answer that a client read, for display.
+    QJsonObject source = {};
+
+    bool operator==(const Store &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("id", &Store::id).readable(),
+                         field("provider_type", &Store::providerType).readable().titled("provider"),
+                         field("name", &Store::name).readable(),
+                         field("agents", &Store::agents).readable().computed(),
+                         field("agent_count", &Store::agentCount).readable().computed(),
+                         field("trouble", &Store::trouble).readableIfSet().computed(),
+                         field("secret_count", &Store::secretCount).readable().computed(),
+                         field("default_mount", &Store::defaultMount).readableIfSet(),
+                         field("reported_mount", &Store::reportedMount).readableIfSet().computed(),
+                         field("mount_note", &Store::mountNote).readableIfSet().computed(),
+                         field("auto_discover", &Store::autoDiscover).readable().changeable(),
+                         field("last_discovery_at", &Store::lastDiscoveryAt).readableIfSet(),
+                         field("discovery_note", &Store::discoveryNote).readableIfSet(),
+                         field("created_at", &Store::createdAt).readable()};
+    }
+};
+
+/// The body that confirms the `reported_mount` of a store.
+struct DefaultMountEdit
+{
+    QString defaultMount = {};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("default_mount", &DefaultMountEdit::defaultMount).changeable()};
+    }
+};
+
+} // namespace sb::api
