@@ -1,7 +1,7 @@
 #include "server/commands/commands.h"
 #include "server/commands/service_settings.h"
 #include "server/notifications/webhook_signature.h"
-#include "server/policies/notification_channel.h"
+#include "server/platform/channels/notification_channel.h"
 #include "shared/core/base64_text.h"
 
 namespace sb::app {

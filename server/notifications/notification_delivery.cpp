@@ -1,7 +1,7 @@
 #include "server/notifications/notification_delivery.h"
 
+#include "server/platform/channels/notification_channel.h"
 #include "server/platform/database/storage_error.h"
-#include "server/policies/notification_channel.h"
 
 #include <QLoggingCategory>
 

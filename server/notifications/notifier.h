@@ -4,7 +4,7 @@
 #include "server/notifications/mail_client.h"
 #include "server/notifications/notification.h"
 #include "server/notifications/notification_text.h"
-#include "server/policies/notification_channel.h"
+#include "server/platform/channels/notification_channel.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/outbound/https_client.h"
 

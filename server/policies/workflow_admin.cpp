@@ -1,6 +1,7 @@
 #include "server/policies/workflow_admin.h"
 
 #include "server/identity/roles/role_repository.h"
+#include "server/platform/channels/gone_channel_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/change_record.h"
 #include "server/policies/policy_rule_repository.h"
@@ -29,20 +30,13 @@ QString workflowResource(const QUuid &id)
 }
 
 /// Redacts the channels, because a reader of the audit trail could post to their full URLs.
-QJsonArray channelRecord(const QStringList &channels)
-{
-    QJsonArray record;
-    for (const QString &text : channels)
-        record.append(domain::redactedText(text));
-    return record;
-}
-
 QJsonObject recordOf(const Workflow &workflow)
 {
     QJsonObject record = changeableRecordOf(workflow);
     record.insert(u"name"_s, workflow.name);
     record.insert(u"description"_s, workflow.description);
-    record.insert(u"notification_channels"_s, channelRecord(workflow.notificationChannels));
+    record.insert(u"notification_channels"_s,
+                  QJsonArray::fromStringList(domain::redactedTexts(workflow.notificationChannels)));
     return record;
 }
 
@@ -150,13 +144,9 @@ WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &fault : validateMails(written, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
-    for (const QString &channel :
-         storage::workflows::resumeChannels(tx, written.notificationChannels))
+    for (const QString &channel : storage::goneChannels::resume(tx, written.notificationChannels))
         written.warnings.push_back(
-            {.code = api::LintCode::ChannelNotServed,
-             .detail =
-                 u"%1 received no notifications since it answered 410 or 404 (gone). It receives "
-                 "them again from now on."_s.arg(domain::redactedText(channel))});
+            {.code = api::LintCode::ChannelNotServed, .detail = domain::resumedText(channel)});
     return written;
 }
 

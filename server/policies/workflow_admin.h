@@ -2,10 +2,10 @@
 // requests.
 #pragma once
 
+#include "server/platform/channels/notification_channel.h"
 #include "server/platform/common/key_page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/policies/notification_channel.h"
 #include "server/policies/policy_findings.h"
 
 namespace sb::services {

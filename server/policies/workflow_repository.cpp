@@ -151,15 +151,4 @@ std::optional<QUuid> workflows::holdDefault(Transaction &tx)
     return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
 }
 
-QStringList workflows::resumeChannels(Transaction &tx, const QStringList &channels)
-{
-    static const QString forget =
-        u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;
-
-    QStringList taken;
-    for (const Row &row : tx.query(forget, {jsonText(channels)}))
-        taken.append(row.text("channel"_L1));
-    return taken;
-}
-
 } // namespace sb::storage

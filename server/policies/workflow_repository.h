@@ -45,8 +45,6 @@ void remove(Transaction &tx, const QUuid &id);
 
 /// Returns the default workflow. No other transaction can set a default until this one ends.
 [[nodiscard]] std::optional<QUuid> holdDefault(Transaction &tx);
-/// Resumes messages to these channels. Returns the channels that had been left out.
-QStringList resumeChannels(Transaction &tx, const QStringList &channels);
 
 } // namespace workflows
 

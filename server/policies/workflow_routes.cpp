@@ -1,5 +1,5 @@
+#include "server/platform/channels/notification_channel.h"
 #include "server/platform/rest/routes.h"
-#include "server/policies/notification_channel.h"
 #include "server/policies/routes.h"
 #include "server/policies/workflow_admin.h"
 

@@ -1,7 +1,7 @@
 #include "server/policies/workflow_rules.h"
 
+#include "server/platform/channels/notification_channel.h"
 #include "server/platform/common/name_rules.h"
-#include "server/policies/notification_channel.h"
 
 using namespace Qt::StringLiterals;
 

@@ -1,4 +1,4 @@
-#include "server/policies/notification_channel.h"
+#include "server/platform/channels/notification_channel.h"
 
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/name_rules.h"
@@ -130,6 +130,12 @@ QStringList validateChannels(const QStringList &texts, const ChannelCapabilities
     return faults;
 }
 
+QString resumedText(const QString &channel)
+{
+    return u"%1 received no notifications since it answered 410 or 404 (gone). It receives them "
+           "again from now on."_s.arg(redactedText(channel));
+}
+
 QString textOf(const NotificationChannel &channel)
 {
     return toWord(channel.kind) + u':' + channel.address;
@@ -147,6 +153,13 @@ QString redactedText(const QString &text)
 {
     const auto channel = notificationChannelFrom(text, {});
     return channel ? redactedText(*channel) : u"?"_s;
+}
+
+QStringList redactedTexts(QStringList texts)
+{
+    for (QString &text : texts)
+        text = redactedText(text);
+    return texts;
 }
 
 } // namespace sb::domain

@@ -1,4 +1,4 @@
-#include "server/policies/notification_channel.h"
+#include "server/platform/channels/notification_channel.h"
 
 #include <QTest>
 

@@ -1,4 +1,4 @@
-// Channels that receive a workflow's events: `webhook:<url>`, `slack:<url>`, `teams:<url>` or
+// Channels of a workflow or of a watch: `webhook:<url>`, `slack:<url>`, `teams:<url>` or
 // `email:<address>`. `email:requester` and `email:approvers` stand for the users involved in a
 // request.
 #pragma once
@@ -34,7 +34,7 @@ struct NotificationChannel
 /// The network address is checked later, when the server connects.
 core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
                                                           const QString &pointer);
-/// Reads all channels of a workflow: at most 20, no duplicates. Returns one detail per error.
+/// Reads a list of channels: at most 20, no duplicates. Returns one detail per error.
 core::Result<std::vector<NotificationChannel>> notificationChannelsFrom(const QStringList &texts,
                                                                         const QString &pointer);
 
@@ -47,13 +47,16 @@ struct ChannelCapabilities
 
 /// Returns one sentence for each channel that the server cannot deliver to. URLs are redacted.
 QStringList validateChannels(const QStringList &texts, const ChannelCapabilities &means);
+/// Returns the sentence for a channel that was gone and is used again.
+QString resumedText(const QString &channel);
 
 /// Returns the channel as `<kind>:<address>`.
 QString textOf(const NotificationChannel &channel);
 /// Returns the text with only the scheme and host of a URL. Used for the audit trail and for users
-/// who may not edit workflows: the path of an incoming webhook allows posting to it.
+/// who may not edit the channel: the path of an incoming webhook allows posting to it.
 QString redactedText(const NotificationChannel &channel);
 /// Returns `?` for an invalid channel.
 QString redactedText(const QString &text);
+QStringList redactedTexts(QStringList texts);
 
 } // namespace sb::domain
