@@ -42,6 +42,7 @@ bool allowsDryRun(const http::Route &route)
         paths::environment,
         paths::environmentTargets,
         paths::environmentType,
+        paths::environmentWatch,
         paths::gitopsAppMappings,
         paths::gitopsAppMapping,
     };

@@ -150,6 +150,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                              .isSubject = config.providerLogin.externalIdClaim == "sub"_L1}),
       userAdmin(unitOfWork, random, fingerprints, services::endRequestsOfDisabled),
       userDetailsAdmin(unitOfWork, config.providerLogin.client.issuer, accountRulesFrom(config)),
+      environmentAdmin(unitOfWork, channelCapabilitiesFrom(config.notifications)),
       workflowAdmin(unitOfWork, channelCapabilitiesFrom(config.notifications)),
       submission(unitOfWork, kms, requestQuery, askCapabilitiesFrom(config)),
       comments(unitOfWork, askCapabilitiesFrom(config).hasMailServer),

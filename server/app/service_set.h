@@ -161,7 +161,7 @@ struct ServiceSet
     services::GrantAdmin grantAdmin{unitOfWork};
 
     services::ProjectAdmin projectAdmin{unitOfWork};
-    services::EnvironmentAdmin environmentAdmin{unitOfWork};
+    services::EnvironmentAdmin environmentAdmin;
     services::WorkflowAdmin workflowAdmin;
     services::PolicyAdmin policyAdmin{unitOfWork};
     services::AgentEnrollment enrollment{unitOfWork, random, &failedAttempts};

@@ -81,6 +81,7 @@ QJsonObject objectSchemas()
         {u"EnvironmentTarget"_s, answerSchema<api::EnvironmentTarget>()},
         {u"EnvironmentTypeEdit"_s, changeSchema<api::EnvironmentTypeEdit>()},
         {u"EnvironmentWatch"_s, answerSchema<api::EnvironmentWatch>()},
+        {u"EnvironmentWatchEdit"_s, replacementSchema<api::EnvironmentWatch>()},
         {u"Explanation"_s, answerSchema<api::Explanation>()},
         {u"GitopsAppMapping"_s, answerSchema<api::GitopsAppMapping>()},
         {u"GitopsAppMappingInput"_s, creationSchema<api::WrittenGitopsAppMapping>()},

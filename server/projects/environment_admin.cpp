@@ -1,5 +1,6 @@
 #include "server/projects/environment_admin.h"
 
+#include "server/platform/channels/gone_channel_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/prefix_lint.h"
@@ -46,15 +47,30 @@ QJsonObject recordOf(const EnvironmentTarget &target)
     return record;
 }
 
+/// The full URL of a channel allows posting to it.
+api::EnvironmentWatch redacted(api::EnvironmentWatch watch)
+{
+    watch.notificationChannels = domain::redactedTexts(watch.notificationChannels);
+    return watch;
+}
+
 QJsonObject recordOf(const Environment &environment)
 {
     QJsonArray targets;
     for (const EnvironmentTarget &target : environment.targets)
         targets.append(recordOf(target));
-    return {{u"name"_s, environment.name},
-            {u"project_id"_s, environment.projectId.toString(QUuid::WithoutBraces)},
-            {u"type"_s, environment.type.text()},
-            {u"targets"_s, targets}};
+    QJsonObject record{{u"name"_s, environment.name},
+                       {u"project_id"_s, environment.projectId.toString(QUuid::WithoutBraces)},
+                       {u"type"_s, environment.type.text()},
+                       {u"targets"_s, targets}};
+    if (environment.watch)
+        record.insert(u"watch"_s, changeableRecordOf(redacted(*environment.watch)));
+    return record;
+}
+
+QStringList channelsOf(const Environment &environment)
+{
+    return environment.watch ? environment.watch->notificationChannels : QStringList();
 }
 
 core::Failure noSuchEnvironment()
@@ -80,6 +96,14 @@ bool maySee(const domain::CallContext &call, const Environment &environment)
 {
     return domain::maySeeEnvironment(domain::scopesOf(call.actor), environment.projectId,
                                      environment.name);
+}
+
+Environment shownTo(const domain::CallContext &call, Environment environment)
+{
+    if (environment.watch &&
+        !domain::checkMayEditEnvironment(call.actor, environment.projectId, environment.name))
+        environment.watch = redacted(*environment.watch);
+    return environment;
 }
 
 } // namespace
@@ -121,7 +145,10 @@ EnvironmentAdmin::list(const domain::CallContext &call, const std::optional<QUui
 {
     const auto scopes = domain::scopesOf(call.actor);
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Environment>> {
-        return storage::environments::page(tx, scopes, projectId, page);
+        auto found = storage::environments::page(tx, scopes, projectId, page);
+        for (Environment &environment : found.items)
+            environment = shownTo(call, std::move(environment));
+        return found;
     });
 }
 
@@ -131,7 +158,7 @@ Result<Environment> EnvironmentAdmin::get(const domain::CallContext &call, const
         auto environment = storage::environments::find(tx, id);
         if (!environment || !maySee(call, *environment))
             return noSuchEnvironment();
-        return std::move(*environment);
+        return shownTo(call, std::move(*environment));
     });
 }
 
@@ -244,6 +271,45 @@ Result<Environment> EnvironmentAdmin::setType(const domain::CallContext &call, c
         AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
                                        recordOf(*current), recordOf(after));
         return MaybeAudited<Environment>{.value = std::move(after), .events = {std::move(event)}};
+    });
+}
+
+api::WrittenEnvironment EnvironmentAdmin::withSavedWatch(Transaction &tx,
+                                                         Environment environment) const
+{
+    QStringList faults = domain::validateChannels(channelsOf(environment), m_means);
+    for (const QString &channel : storage::goneChannels::resume(tx, channelsOf(environment)))
+        faults.append(domain::resumedText(channel));
+    api::WrittenEnvironment written{std::move(environment), {}};
+    for (const QString &fault : std::as_const(faults))
+        written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
+    return written;
+}
+
+Result<api::WrittenEnvironment> EnvironmentAdmin::setWatch(const domain::CallContext &call,
+                                                           const QUuid &id,
+                                                           const domain::WatchEdit &edit,
+                                                           const domain::RevisionMatch &match) const
+{
+    using Written = MaybeAudited<api::WrittenEnvironment>;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Written> {
+        const auto current = toEdit(tx, call, id, match);
+        if (!current)
+            return failure(current);
+        const auto watch = domain::editedWatch(current->watch, edit);
+        if (!watch)
+            return failure(watch);
+        if (*watch == current->watch)
+            return Written{.value = withSavedWatch(tx, *current),
+                           .whyNone = AuditExemption::Outbox};
+        storage::environments::setWatch(tx, id, *watch);
+        const Environment after = storage::environments::find(tx, id).value();
+        AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
+                                       recordOf(*current), recordOf(after));
+        // Two URLs on the same host look the same after redaction.
+        if (channelsOf(*current) != channelsOf(after))
+            event.metadata.insert(u"notification_channels_changed"_s, true);
+        return Written{.value = withSavedWatch(tx, after), .events = {std::move(event)}};
     });
 }
 

@@ -1,9 +1,11 @@
 // Administration of environments and the locations that they claim.
 #pragma once
 
+#include "server/platform/channels/notification_channel.h"
 #include "server/platform/common/key_page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/watch_rules.h"
 #include "shared/api/project.h"
 
 namespace sb::services {
@@ -11,7 +13,10 @@ namespace sb::services {
 class EnvironmentAdmin
 {
 public:
-    explicit EnvironmentAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    /// `means` lists the kinds of notifications that this server can send.
+    EnvironmentAdmin(const UnitOfWork &unitOfWork, const domain::ChannelCapabilities &means)
+        : m_unitOfWork(unitOfWork), m_means(means)
+    {}
 
     /// Returns InvalidValue for an invalid name or an unknown project, and Conflict when the
     /// project already has this name. Returns MissingPermission unless a `project.edit` grant
@@ -43,6 +48,10 @@ public:
     [[nodiscard]] core::Result<api::Environment> setType(const domain::CallContext &call,
                                                          const QUuid &id, api::EnvironmentType type,
                                                          const domain::RevisionMatch &match) const;
+    /// Returns InvalidValue, NotFound, MissingPermission or PreconditionFailed.
+    [[nodiscard]] core::Result<api::WrittenEnvironment>
+    setWatch(const domain::CallContext &call, const QUuid &id, const domain::WatchEdit &edit,
+             const domain::RevisionMatch &match) const;
 
 private:
     /// Returns the current environment and locks its row. Returns NotFound, MissingPermission or
@@ -56,8 +65,12 @@ private:
     checkClaims(storage::Transaction &tx, const domain::CallContext &call,
                 const api::Environment &environment,
                 const std::vector<api::EnvironmentTarget> &targets) const;
+    /// Adds the warnings about the watch. Channels whose receiver was gone are used again.
+    [[nodiscard]] api::WrittenEnvironment withSavedWatch(storage::Transaction &tx,
+                                                         api::Environment environment) const;
 
     const UnitOfWork &m_unitOfWork;
+    domain::ChannelCapabilities m_means;
 };
 
 } // namespace sb::services

@@ -22,13 +22,18 @@ const QString selectClaim = u"SELECT e.project_id, e.name, e.type, "_s +
 /// Selects the targets of an environment as one array, in a fixed order.
 const QString selectEnvironment = u"SELECT "_s + columnsOf<Environment>(u"e"_s) + uR"(,
            coalesce((SELECT jsonb_agg(t ORDER BY t.provider_type, t.secret_ref_prefix, t.cluster_name, t.kv_mount)
-                     FROM environment_targets t WHERE t.environment_id = e.id), '[]'::jsonb) AS targets
-    FROM environments e )"_s;
+                     FROM environment_targets t WHERE t.environment_id = e.id), '[]'::jsonb) AS targets,
+           w.max_age_seconds, w.outside_changes, w.notification_channels
+    FROM environments e LEFT JOIN environment_watches w ON w.environment_id = e.id )"_s;
+
+const QString raiseRevision = u"UPDATE environments SET revision = revision + 1 WHERE id = ?"_s;
 
 Environment environmentFrom(const Row &row)
 {
     auto environment = objectFrom<Environment>(row);
     readColumn(row, "targets"_L1, environment.targets);
+    if (!row.isNull("max_age_seconds"_L1))
+        environment.watch = objectFrom<api::EnvironmentWatch>(row);
     return environment;
 }
 
@@ -185,6 +190,26 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
     tx.execute(changeType, {api::toWord(type), id});
 }
 
+void environments::setWatch(Transaction &tx, const QUuid &id,
+                            const std::optional<api::EnvironmentWatch> &watch)
+{
+    static const QString deleteWatch =
+        u"DELETE FROM environment_watches WHERE environment_id = ?"_s;
+    static const QString storeWatch = uR"(
+        INSERT INTO environment_watches (environment_id, max_age_seconds, outside_changes, notification_channels)
+        VALUES (?, ?, ?, ?::jsonb)
+        ON CONFLICT (environment_id) DO UPDATE
+        SET max_age_seconds = excluded.max_age_seconds, outside_changes = excluded.outside_changes,
+            notification_channels = excluded.notification_channels)"_s;
+
+    tx.execute(raiseRevision, {id});
+    if (watch)
+        tx.execute(storeWatch, {id, watch->maxAgeSeconds, watch->outsideChanges,
+                                jsonText(watch->notificationChannels)});
+    else
+        tx.execute(deleteWatch, {id});
+}
+
 void environments::lockClaims(Transaction &tx)
 {
     static const QString lockTargets =
@@ -196,8 +221,6 @@ void environments::lockClaims(Transaction &tx)
 void environments::replaceTargets(Transaction &tx, const QUuid &id,
                                   const std::vector<EnvironmentTarget> &targets)
 {
-    static const QString raiseRevision =
-        u"UPDATE environments SET revision = revision + 1 WHERE id = ?"_s;
     static const QString deleteTargets =
         u"DELETE FROM environment_targets WHERE environment_id = ?"_s;
     static const QString insertTarget = uR"(

@@ -1,4 +1,4 @@
-// Tables environments and environment_targets.
+// Tables environments, environment_targets and environment_watches.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -29,7 +29,7 @@ namespace environments {
 [[nodiscard]] std::optional<api::Environment> find(Transaction &tx, const QUuid &id);
 /// Locks the row until the transaction ends.
 [[nodiscard]] std::optional<api::Environment> findForUpdate(Transaction &tx, const QUuid &id);
-/// Sorted by project and name.
+/// Sorted by project and name. Leaves out their watches.
 [[nodiscard]] std::vector<api::Environment> listAll(Transaction &tx);
 /// Lists the environments that at least one scope admits, of one project if `projectId` is
 /// given. Sort keys: project, name.
@@ -42,7 +42,9 @@ namespace environments {
 /// this name.
 [[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment);
 void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
-/// Also deletes its targets.
+/// Increases the revision.
+void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::EnvironmentWatch> &watch);
+/// Also deletes its targets and its watch.
 void remove(Transaction &tx, const QUuid &id);
 /// Serializes changes of targets until the transaction ends.
 void lockClaims(Transaction &tx);

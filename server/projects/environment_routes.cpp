@@ -28,12 +28,26 @@ Response environmentPage(const services::EnvironmentAdmin &environments, const R
     return respondWithPage(request, orRefuse(environments.list(request.call, projectId, page)));
 }
 
+domain::WatchEdit watchEditFrom(const Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    const auto sent = orRefuse(api::replacementFrom<api::EnvironmentWatch>(body.root()));
+    const codec::ObjectReader reader(body.root());
+    const auto ifSent = [&](const QString &name, const auto &value) {
+        return reader.has(name) ? std::optional(value) : std::nullopt;
+    };
+    return {.maxAgeSeconds = ifSent(u"max_age_seconds"_s, sent.maxAgeSeconds),
+            .outsideChanges = ifSent(u"outside_changes"_s, sent.outsideChanges),
+            .notificationChannels = ifSent(u"notification_channels"_s, sent.notificationChannels)};
+}
+
 } // namespace
 
 void addEnvironmentRoutes(Routes &routes, const services::EnvironmentAdmin &environments)
 {
-    // The type and the locations of an environment decide which policy a request gets, so each edit
-    // needs a fresh login. The service also checks that the permission covers the environment.
+    // The type and the locations of an environment decide which policy a request gets, and its
+    // watch who hears of changes. So each edit needs a fresh login. The service also checks that
+    // the permission covers the environment.
     const Route edit{.permission = permissions::projectEdit, .needsFreshLogin = true};
 
     routes.get(paths::projectEnvironments, paged, [&](const Request &request) {
@@ -80,6 +94,13 @@ void addEnvironmentRoutes(Routes &routes, const services::EnvironmentAdmin &envi
         orRefuse(checkType(type));
         return respondReplaced(request,
                                orRefuse(environments.setType(request.call, id, type, match)));
+    });
+
+    routes.put(paths::environmentWatch, edit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto match = orRefuse(ifMatchOf(request));
+        return respondWith(
+            orRefuse(environments.setWatch(request.call, id, watchEditFrom(request), match)));
     });
 }
 

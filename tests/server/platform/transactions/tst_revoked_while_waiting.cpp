@@ -201,6 +201,7 @@ void TestRevokedWhileWaiting::addPlaces()
     add("PUT", "/api/v1/environments/{id}/targets", {environment},
         {{u"targets"_s, QJsonArray{target}}});
     add("PUT", "/api/v1/environments/{id}/type", {environment}, {{u"type"_s, u"uat"_s}});
+    add("PUT", "/api/v1/environments/{id}/watch", {environment}, {{u"outside_changes"_s, true}});
     add("DELETE", "/api/v1/environments/{id}", {environment});
     const QString endpoints = u"/api/v1/argocd-endpoints"_s;
     const QString mappings = u"/api/v1/gitops-app-mappings"_s;

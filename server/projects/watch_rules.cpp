@@ -1,0 +1,62 @@
+#include "server/projects/watch_rules.h"
+
+#include "server/platform/channels/notification_channel.h"
+#include "shared/api/workflow.h"
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+using api::EnvironmentWatch;
+using core::ErrorCode;
+using core::failure;
+
+namespace {
+
+/// An environment gets at most one message a day about what is due.
+constexpr std::int64_t minAgeSeconds = 24 * 3600;
+
+core::Result<QStringList> checkChannels(const QStringList &texts)
+{
+    const QString pointer = u"/notification_channels"_s;
+    const auto channels = notificationChannelsFrom(texts, pointer);
+    if (!channels)
+        return failure(channels);
+    QStringList checked;
+    for (const NotificationChannel &channel : *channels) {
+        if (channel.address == "requester"_L1 || channel.address == "approvers"_L1)
+            return failure(ErrorCode::InvalidValue,
+                           u"A watch has no requester and no approvers. Name an address, such as "
+                           "“email:team@example.org”."_s,
+                           u"%1/%2"_s.arg(pointer).arg(checked.size()));
+        checked.append(textOf(channel));
+    }
+    return checked;
+}
+
+} // namespace
+
+core::Result<std::optional<EnvironmentWatch>>
+editedWatch(const std::optional<EnvironmentWatch> &current, const WatchEdit &edit)
+{
+    EnvironmentWatch watch = current.value_or(EnvironmentWatch());
+    watch.outsideChanges = edit.outsideChanges.value_or(watch.outsideChanges);
+    if (const auto age = edit.maxAgeSeconds) {
+        if (*age != 0 && (*age < minAgeSeconds || *age > api::maxTtlSeconds))
+            return failure(ErrorCode::InvalidValue,
+                           u"must be 0, or from %1 seconds (1 day) to %2 seconds (100 years)"_s
+                               .arg(minAgeSeconds)
+                               .arg(api::maxTtlSeconds),
+                           u"/max_age_seconds"_s);
+        watch.maxAgeSeconds = *age;
+    }
+    if (edit.notificationChannels) {
+        const auto channels = checkChannels(*edit.notificationChannels);
+        if (!channels)
+            return failure(channels);
+        watch.notificationChannels = *channels;
+    }
+    return watch == EnvironmentWatch() ? std::nullopt : std::optional(watch);
+}
+
+} // namespace sb::domain
