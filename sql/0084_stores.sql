@@ -15,7 +15,12 @@ CREATE TABLE stores (
 
 -- Nobody has agreed that these are listed every hour.
 INSERT INTO stores (provider_type, name, auto_discover)
-SELECT provider_type, name, false FROM known_stores UNION SELECT provider_type, cluster_name, false FROM secrets;
+SELECT k.provider_type, k.name, false FROM known_stores k
+WHERE k.name <> '' OR EXISTS (SELECT FROM agents a, jsonb_array_elements(a.stores) AS listed (store)
+                              WHERE a.status <> 'revoked' AND listed.store ->> 'provider_type' = k.provider_type
+                                AND sb_store_name(listed.store, a.scope_clusters) = '')
+UNION
+SELECT provider_type, cluster_name, false FROM secrets;
 
 -- The agents of each store, with what they report about it. A name that no agent reports has the agents that would get its jobs.
 CREATE VIEW store_agents AS

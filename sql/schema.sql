@@ -97,12 +97,18 @@ CREATE TABLE access_requests (
     removed_keys jsonb DEFAULT '[]'::jsonb NOT NULL,
     undoes_id uuid,
     undone jsonb DEFAULT '{}'::jsonb NOT NULL,
+    secret_id uuid NOT NULL,
+    is_default_mount boolean DEFAULT false NOT NULL,
+    undone_by_id uuid,
+    due_at timestamp with time zone,
+    key_results jsonb,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
     CONSTRAINT access_requests_type_check CHECK ((type = ANY (ARRAY['patch'::text, 'read'::text])))
 );
 ALTER TABLE ONLY access_requests ALTER COLUMN effective_ref SET (n_distinct=-0.1);
+ALTER TABLE ONLY access_requests ALTER COLUMN secret_id SET (n_distinct=-0.1);
 
 CREATE FUNCTION sb_all_voters(request access_requests) RETURNS SETOF uuid
     LANGUAGE plpgsql STABLE
@@ -125,33 +131,46 @@ CREATE FUNCTION sb_approvals(request access_requests) RETURNS integer[]
 CREATE FUNCTION sb_changed_since(r access_requests, left_version text, left_at timestamp with time zone) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path TO '$user', 'public'
-    AS $$ BEGIN
-        RETURN (
-            WITH later AS (
-                SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after FROM access_requests n
-                WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.target_provider_type = r.target_provider_type
-                  AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
-                  AND n.finished_at > left_at AND (n.status = 'executed' OR n.outcome = 'unknown')),
-            writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE),
-            seen (version) AS (
-                SELECT version_before FROM later
-                UNION
-                SELECT s.version FROM secrets s
-                WHERE s.provider_type = r.target_provider_type AND s.secret_ref = r.effective_ref
-                  AND (s.cluster_name = r.cluster_name) IS NOT FALSE AND (s.kv_mount = r.kv_mount) IS NOT FALSE
-                  AND s.last_seen_at > left_at)
-            SELECT EXISTS (SELECT FROM writes w
-                           WHERE jsonb_exists_any(w.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
-                              OR w.target_provider_config @> '{"wholeValue": true}'
-                              OR r.target_provider_config @> '{"wholeValue": true}')
-                OR EXISTS (SELECT FROM seen
-                           WHERE seen.version NOT IN ('', left_version)
-                             AND NOT EXISTS (SELECT FROM writes w WHERE w.version_after = seen.version))
-                OR EXISTS (SELECT FROM access_requests n
-                           WHERE n.effective_ref = r.effective_ref AND n.undoes_id IN (r.id, r.undoes_id)
-                             AND n.undone ->> 'version_after' = left_version
-                             AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
-    END $$;
+    AS $$ DECLARE
+    same uuid[] := sb_same_secrets(r.secret_id);
+BEGIN
+    RETURN (
+        WITH later AS (
+            SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after FROM access_requests n
+            WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND n.finished_at > left_at
+              AND (n.status = 'executed' OR n.outcome = 'unknown')),
+        writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE),
+        seen (version) AS (
+            SELECT version_before FROM later
+            UNION
+            SELECT s.version FROM secrets s WHERE s.id = ANY (same) AND s.known_since > left_at)
+        SELECT EXISTS (SELECT FROM writes w
+                       WHERE jsonb_exists_any(w.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
+                          OR w.target_provider_config @> '{"wholeValue": true}'
+                          OR r.target_provider_config @> '{"wholeValue": true}')
+            OR EXISTS (SELECT FROM seen
+                       WHERE seen.version NOT IN ('', left_version)
+                         AND NOT EXISTS (SELECT FROM writes w WHERE w.version_after = seen.version))
+            OR EXISTS (SELECT FROM access_requests n
+                       WHERE n.secret_id = ANY (same) AND n.undoes_id IN (r.id, r.undoes_id)
+                         AND n.undone ->> 'version_after' = left_version
+                         AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
+END $$;
+
+CREATE FUNCTION sb_default_mount(provider text, store text) RETURNS text
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+    mount text;
+BEGIN
+    SELECT s.default_mount INTO mount FROM stores s WHERE s.provider_type = provider AND s.name = store;
+    IF FOUND OR store = '' OR NOT EXISTS (SELECT FROM stores s WHERE s.provider_type = provider AND s.default_mount IS NOT NULL) THEN
+        RETURN mount;
+    END IF;
+    RETURN (SELECT s.default_mount FROM stores s
+            WHERE s.provider_type = provider AND s.name = (
+                SELECT sb_store_name(sb_store_for(a.stores, a.scope_clusters, provider, store, 'read'), a.scope_clusters)
+                FROM agents a WHERE a.stores IS NOT NULL AND sb_serves(a, provider, store) ORDER BY a.created_at LIMIT 1));
+END $$;
 
 CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURNS jsonb
     LANGUAGE plpgsql STABLE
@@ -222,24 +241,22 @@ CREATE FUNCTION sb_groups_by_grants(request access_requests, voter uuid) RETURNS
 CREATE FUNCTION sb_guard_further_look() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
-        ending timestamptz;
-    BEGIN
-        SELECT a.ends_at INTO ending
-        FROM request_accesses a JOIN access_requests f ON f.id = a.request_id
-        WHERE a.request_id = NEW.access_request_id AND NOT a.is_stopped AND a.ends_at > clock_timestamp()
-          AND NEW.type = 'read' AND NEW.access_seconds IS NULL
-          AND (f.requester_id, f.target_provider_type, f.target_provider_config, f.effective_ref, f.kv_mount, f.cluster_name,
-               f.project_id, f.environment, f.environment_type, f.is_owned) IS NOT DISTINCT FROM
-              (NEW.requester_id, NEW.target_provider_type, NEW.target_provider_config, NEW.effective_ref, NEW.kv_mount, NEW.cluster_name,
-               NEW.project_id, NEW.environment, NEW.environment_type, NEW.is_owned)
-          AND (f.target_keys = '[]' OR (NEW.target_keys <> '[]' AND f.target_keys @> NEW.target_keys))
-        FOR SHARE OF a;
-        IF NOT FOUND THEN
-            RETURN NULL;
-        END IF;
-        NEW.expires_at := least(NEW.expires_at, ending);
-        RETURN NEW;
-    END $$;
+    ending timestamptz;
+BEGIN
+    SELECT a.ends_at INTO ending
+    FROM request_accesses a JOIN access_requests f ON f.id = a.request_id
+    WHERE a.request_id = NEW.access_request_id AND NOT a.is_stopped AND a.ends_at > clock_timestamp()
+      AND NEW.type = 'read' AND NEW.access_seconds IS NULL AND sb_secret_id(f.secret_id) = sb_secret_id(NEW.secret_id)
+      AND (f.requester_id, f.project_id, f.environment, f.environment_type, f.is_owned) IS NOT DISTINCT FROM
+          (NEW.requester_id, NEW.project_id, NEW.environment, NEW.environment_type, NEW.is_owned)
+      AND (f.target_keys = '[]' OR (NEW.target_keys <> '[]' AND f.target_keys @> NEW.target_keys))
+    FOR SHARE OF a;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    NEW.expires_at := least(NEW.expires_at, ending);
+    RETURN NEW;
+END $$;
 
 CREATE FUNCTION sb_has_unnamed_store(provider text) RETURNS boolean
     LANGUAGE plpgsql STABLE
@@ -247,6 +264,21 @@ CREATE FUNCTION sb_has_unnamed_store(provider text) RETURNS boolean
     AS $$ BEGIN
         RETURN EXISTS (SELECT FROM known_stores k WHERE k.provider_type = provider AND k.name = '');
     END $$;
+
+CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+    same uuid[] := sb_same_secrets(wanted, true);
+BEGIN
+    RETURN EXISTS (SELECT FROM sync_jobs j WHERE j.secret_id = ANY (same) AND j.finished_at IS NULL AND j.job_type = 'patch'
+                                             AND (j.status = 'claimed' OR j.handed_out));
+END $$;
+
+CREATE FUNCTION sb_is_beside_unnamed_store(provider text, store text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN sb_has_unnamed_store(provider) AND EXISTS (SELECT FROM known_stores k WHERE k.provider_type = provider AND k.name = store);
+END $$;
 
 CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
     LANGUAGE plpgsql STABLE
@@ -267,6 +299,18 @@ CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
         RETURN EXISTS (SELECT FROM workflow_definitions w WHERE w.emergency_role_id = wanted)
             OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted);
     END $$;
+
+CREATE FUNCTION sb_is_in_discovered_place(provider text, store text, mount text, ref text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN EXISTS (
+        SELECT FROM stores st JOIN discoveries d ON d.store_id = st.id
+        WHERE st.provider_type = provider
+          AND (st.name = store OR store = '' AND NOT EXISTS (SELECT FROM stores o WHERE o.provider_type = provider AND o.name = ''))
+          AND d.kv_mount IS NOT DISTINCT FROM mount AND d.labels = '{}' AND starts_with(ref, d.prefix)
+          AND NOT EXISTS (SELECT FROM jsonb_array_elements_text(d.not_listed) AS closed (place)
+                          WHERE closed.place = ref OR right(closed.place, 1) = '/' AND starts_with(ref, closed.place)));
+END $$;
 
 CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
@@ -321,6 +365,20 @@ CREATE FUNCTION sb_keep_which_votes_counted() RETURNS trigger
         END IF;
         RETURN NULL;
     END $$;
+
+CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN (
+        SELECT jsonb_object_agg(name, sb_us(set_at))
+        FROM (SELECT named.name, max(n.finished_at) AS set_at
+              FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
+                  SELECT r.target_keys, r.removed_keys, r.finished_at FROM access_requests r
+                  WHERE r.secret_id = one.id AND r.status = 'executed' AND r.type = 'patch' ORDER BY r.finished_at DESC LIMIT 200) AS n
+              CROSS JOIN LATERAL jsonb_array_elements_text(n.target_keys) AS named (name)
+              WHERE (keys IS NULL OR jsonb_exists(keys, named.name)) AND NOT jsonb_exists(n.removed_keys, named.name)
+              GROUP BY named.name) AS times);
+END $$;
 
 CREATE FUNCTION sb_lacks_values(request access_requests) RETURNS boolean
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
@@ -521,17 +579,17 @@ CREATE FUNCTION sb_refuse_change() RETURNS trigger
 CREATE FUNCTION sb_requester_has_access(r access_requests, keys text[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path TO '$user', 'public'
-    AS $$ BEGIN
-        RETURN EXISTS (
-            SELECT FROM access_requests f
-            WHERE f.access_seconds IS NOT NULL AND f.requester_id = r.requester_id AND f.effective_ref = r.effective_ref
-              AND f.target_provider_type = r.target_provider_type
-              AND (f.cluster_name = r.cluster_name) IS NOT FALSE AND (f.kv_mount = r.kv_mount) IS NOT FALSE
-              AND (f.target_keys = '[]' OR jsonb_exists_any(f.target_keys, keys)
-                   OR r.target_provider_config @> '{"wholeValue": true}' OR f.target_provider_config @> '{"wholeValue": true}')
-              AND coalesce(sb_access_runs(f.id), f.status = 'approved' OR f.status = 'executed' AND EXISTS (
-                      SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now())));
-    END $$;
+    AS $$ DECLARE
+    same uuid[] := sb_same_secrets(r.secret_id);
+BEGIN
+    RETURN EXISTS (
+        SELECT FROM access_requests f
+        WHERE f.access_seconds IS NOT NULL AND f.requester_id = r.requester_id AND f.secret_id = ANY (same)
+          AND (f.target_keys = '[]' OR jsonb_exists_any(f.target_keys, keys)
+               OR r.target_provider_config @> '{"wholeValue": true}' OR f.target_provider_config @> '{"wholeValue": true}')
+          AND coalesce(sb_access_runs(f.id), f.status = 'approved' OR f.status = 'executed' AND EXISTS (
+              SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now())));
+END $$;
 
 CREATE FUNCTION sb_rights_of_login(session_id uuid, token_id uuid) RETURNS TABLE(token_permissions jsonb, grant_id uuid, role_id uuid, role_name text, permissions jsonb, scope jsonb, ends_at timestamp with time zone)
     LANGUAGE plpgsql
@@ -560,11 +618,23 @@ CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TA
         GROUP BY g.user_id;
     END $$;
 
+CREATE FUNCTION sb_same_secrets(wanted uuid, in_any_store boolean DEFAULT false) RETURNS uuid[]
+    LANGUAGE plpgsql STABLE
+    SET enable_seqscan TO 'off'
+    AS $$ BEGIN
+    RETURN ARRAY(
+        SELECT o.id FROM secrets s JOIN secrets o ON o.provider_type = s.provider_type AND o.secret_ref = s.secret_ref
+        WHERE s.id = wanted AND (o.kv_mount = s.kv_mount) IS NOT FALSE
+          AND CASE WHEN in_any_store OR o.cluster_name = s.cluster_name THEN true
+                   WHEN o.cluster_name <> '' AND s.cluster_name <> '' THEN false
+                   ELSE NOT sb_is_beside_unnamed_store(s.provider_type, o.cluster_name || s.cluster_name) END);
+END $$;
+
 CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS boolean
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
     SELECT scope = '{}'::jsonb OR (
-        (request.kv_mount IS NULL OR jsonb_exists(scope, 'kv_mount')
+        (request.kv_mount IS NULL OR request.is_default_mount OR jsonb_exists(scope, 'kv_mount')
          OR (request.is_owned AND jsonb_exists_any(scope, '{project_id,environment,environment_type}')))
         AND scope <@ jsonb_strip_nulls(jsonb_object(ARRAY[
             'project_id', request.project_id::text,
@@ -575,11 +645,57 @@ CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS bo
                                       THEN scope ->> 'secret_ref_prefix' END,
             'cluster_name', nullif(request.cluster_name, ''),
             'kv_mount', nullif(request.kv_mount, '')])))
-    $$;
+$$;
 
 CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT sha256(convert_to(scope::text, 'UTF8')) $$;
+
+CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+    s secrets;
+    same uuid[];
+    facts jsonb;
+BEGIN
+    SELECT * INTO s FROM secrets WHERE id = wanted;
+    IF s.merged_into IS NOT NULL THEN
+        SELECT * INTO s FROM secrets WHERE id = s.merged_into;
+    END IF;
+    facts := jsonb_build_object('is_refreshing', EXISTS (
+        SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
+                                  AND j.created_at > now() - interval '1 minute'));
+    IF s.status <> 'present' AND (s.missing_at IS NOT NULL OR sb_is_in_discovered_place(s.provider_type, s.cluster_name, s.kv_mount, s.secret_ref)) THEN
+        same := sb_same_secrets(s.id);
+        facts := facts || jsonb_build_object('is_unseen', NOT EXISTS (SELECT FROM secrets o WHERE o.id = ANY (same) AND o.status = 'present'));
+    END IF;
+    IF num_nonnulls(s.key_names, s.missing_at, s.changed_outside_at) = 0 THEN
+        RETURN facts;
+    END IF;
+    same := coalesce(same, sb_same_secrets(s.id));
+    IF s.changed_outside_at IS NOT NULL THEN
+        facts := facts || jsonb_build_object('is_changed_outside', NOT EXISTS (
+            SELECT FROM access_requests n WHERE n.secret_id = ANY (same) AND n.created_at > s.changed_outside_at AND n.status = 'executed'));
+    END IF;
+    -- A write whose result no agent has told makes the knowledge worthless.
+    IF EXISTS (SELECT FROM access_requests n WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND n.finished_at > s.known_since
+                                               AND (n.status = 'executed' OR n.outcome = 'unknown')) THEN
+        RETURN facts;
+    ELSIF s.missing_at IS NOT NULL THEN
+        RETURN facts || jsonb_build_object('is_absent', true, 'known_at', sb_us(s.known_until),
+                                           'gone_at', CASE WHEN s.status = 'missing' THEN sb_us(s.missing_at) END);
+    ELSIF s.key_names IS NULL THEN
+        RETURN facts;
+    END IF;
+    RETURN facts || jsonb_build_object('form', s.form, 'key_names', s.key_names, 'key_count', s.key_count,
+                                       'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
+END $$;
+
+CREATE FUNCTION sb_secret_id(wanted uuid) RETURNS uuid
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN (SELECT coalesce(s.merged_into, s.id) FROM secrets s WHERE s.id = wanted);
+END $$;
 
 CREATE TABLE agents (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
@@ -749,6 +865,15 @@ CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT 'epoch'::timestamptz + us * interval '1 microsecond' $$;
 
+CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET "TimeZone" TO 'UTC'
+    AS $$ BEGIN
+    RETURN (SELECT jsonb_build_object('request_id', r.id, 'at', r.finished_at, 'requester_id', u.id,
+                                      'requester_name', coalesce(nullif(u.display_name, ''), u.email))
+            FROM access_requests r JOIN users u ON u.id = r.requester_id WHERE r.id = undo_id);
+END $$;
+
 CREATE FUNCTION sb_us(t timestamp with time zone) RETURNS bigint
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $$ SELECT (extract(epoch FROM t) * 1000000)::bigint $$;
@@ -864,6 +989,131 @@ CREATE UNLOGGED TABLE call_rates (
     refilled_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE secrets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    cluster_name text NOT NULL,
+    provider_type text NOT NULL,
+    secret_ref text NOT NULL,
+    provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
+    labels jsonb DEFAULT '{}'::jsonb NOT NULL,
+    version text,
+    checksum text,
+    created_at_source timestamp with time zone,
+    updated_at_source timestamp with time zone,
+    status text DEFAULT 'present'::text NOT NULL,
+    first_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    last_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    kv_mount text GENERATED ALWAYS AS (NULLIF((provider_config ->> 'kvMount'::text), ''::text)) STORED,
+    excused_at timestamp with time zone,
+    merged_into uuid,
+    is_discovered boolean DEFAULT true NOT NULL,
+    known_since timestamp with time zone DEFAULT now() NOT NULL,
+    known_until timestamp with time zone DEFAULT now() NOT NULL,
+    missing_at timestamp with time zone,
+    changed_at timestamp with time zone,
+    own_due_at timestamp with time zone,
+    never_due boolean DEFAULT false NOT NULL,
+    expires_at_source timestamp with time zone,
+    outside_changes boolean DEFAULT true NOT NULL,
+    changed_outside_at timestamp with time zone,
+    form text,
+    key_names text,
+    key_count integer,
+    keys_known_at timestamp with time zone,
+    search_text text GENERATED ALWAYS AS (lower(((((((secret_ref || ' '::text) || cluster_name) || ' '::text) || COALESCE((provider_config ->> 'kvMount'::text), ''::text)) || ' '::text) || provider_type))) STORED,
+    search_keys text GENERATED ALWAYS AS (COALESCE((' '::text || lower(key_names)), ''::text)) STORED,
+    CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
+    CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
+);
+
+CREATE TABLE stores (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    provider_type text NOT NULL,
+    name text NOT NULL,
+    default_mount text,
+    default_mount_since timestamp with time zone,
+    auto_discover boolean DEFAULT true NOT NULL,
+    last_discovery_at timestamp with time zone,
+    discovery_note text DEFAULT ''::text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE VIEW completed_secrets AS
+ SELECT s.id,
+    s.provider_type,
+    s.secret_ref,
+    st.name AS cluster_name,
+    st.default_mount AS kv_mount
+   FROM (stores st
+     JOIN secrets s ON (((s.provider_type = st.provider_type) AND (s.cluster_name = st.name) AND (s.kv_mount IS NULL) AND (s.merged_into IS NULL))))
+  WHERE (st.default_mount IS NOT NULL)
+UNION ALL
+ SELECT s.id,
+    s.provider_type,
+    s.secret_ref,
+    st.name AS cluster_name,
+    COALESCE(s.kv_mount, st.default_mount) AS kv_mount
+   FROM (( SELECT stores.provider_type,
+            min(stores.name) AS name,
+            min(stores.default_mount) AS default_mount
+           FROM stores
+          GROUP BY stores.provider_type
+         HAVING
+                CASE
+                    WHEN ((count(*) = 1) AND (min(stores.name) <> ''::text)) THEN (NOT sb_has_unnamed_store(stores.provider_type))
+                    ELSE NULL::boolean
+                END) st
+     JOIN secrets s ON (((s.provider_type = st.provider_type) AND (s.cluster_name = ''::text) AND (s.merged_into IS NULL))));
+
+CREATE TABLE discoveries (
+    store_id uuid NOT NULL,
+    kv_mount text,
+    prefix text NOT NULL,
+    labels jsonb NOT NULL,
+    not_listed jsonb NOT NULL,
+    started_at timestamp with time zone NOT NULL,
+    finished_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE environment_targets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    environment_id uuid NOT NULL,
+    provider_type text NOT NULL,
+    cluster_name text,
+    kv_mount text,
+    secret_ref_prefix text NOT NULL
+);
+
+CREATE TABLE environment_watches (
+    environment_id uuid NOT NULL,
+    max_age_seconds bigint DEFAULT 0 NOT NULL,
+    outside_changes boolean DEFAULT false NOT NULL,
+    notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT environment_watches_max_age_seconds_check CHECK ((max_age_seconds >= 0))
+);
+
+CREATE VIEW secret_environments AS
+ SELECT DISTINCT ON (s.id) s.id AS secret_id,
+    t.environment_id
+   FROM (environment_targets t
+     JOIN secrets s ON (((s.secret_ref ~>=~ t.secret_ref_prefix) AND (s.secret_ref ~<~ (t.secret_ref_prefix || repeat(chr(1114111), 2))))))
+  WHERE ((s.provider_type = t.provider_type) AND ((t.cluster_name IS NULL) OR (t.cluster_name = s.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = s.kv_mount)) AND (s.status <> 'unknown'::text))
+  ORDER BY s.id, (length(t.secret_ref_prefix)) DESC, (num_nonnulls(t.cluster_name, t.kv_mount)) DESC, (t.cluster_name IS NULL);
+
+CREATE VIEW due_secrets AS
+ SELECT dated.secret_id,
+    dated.environment_id,
+    dated.due_at
+   FROM ( SELECT s.id AS secret_id,
+            e.environment_id,
+            COALESCE(s.own_due_at, s.expires_at_source, (COALESCE(s.changed_at, s.first_seen_at) + ((NULLIF(w.max_age_seconds, 0))::double precision * '00:00:01'::interval))) AS due_at
+           FROM ((secrets s
+             LEFT JOIN secret_environments e ON ((e.secret_id = s.id)))
+             LEFT JOIN environment_watches w USING (environment_id))
+          WHERE ((s.status = 'present'::text) AND (NOT s.never_due))) dated
+  WHERE (dated.due_at IS NOT NULL);
+
 CREATE TABLE emergencies (
     request_id uuid NOT NULL,
     user_id uuid NOT NULL,
@@ -874,15 +1124,6 @@ CREATE TABLE emergencies (
     reviewed_at timestamp with time zone,
     CONSTRAINT emergencies_check CHECK ((reviewer_id <> user_id)),
     CONSTRAINT emergencies_check1 CHECK ((num_nulls(reviewer_id, review_comment, reviewed_at) = ANY (ARRAY[0, 3])))
-);
-
-CREATE TABLE environment_targets (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    environment_id uuid NOT NULL,
-    provider_type text NOT NULL,
-    cluster_name text,
-    kv_mount text,
-    secret_ref_prefix text NOT NULL
 );
 
 CREATE TABLE environments (
@@ -1099,6 +1340,17 @@ CREATE TABLE open_asks (
     CONSTRAINT open_asks_check CHECK (((user_id IS NULL) OR (link_hash IS NULL)))
 );
 
+CREATE TABLE outside_changes (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    secret_id uuid NOT NULL,
+    environment_id uuid,
+    kind text NOT NULL,
+    job_id uuid NOT NULL,
+    noticed_at timestamp with time zone DEFAULT now() NOT NULL,
+    is_told boolean DEFAULT false NOT NULL,
+    CONSTRAINT outside_changes_kind_check CHECK ((kind = ANY (ARRAY['changed'::text, 'appeared'::text, 'gone'::text])))
+);
+
 CREATE TABLE policy_rules (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     name text NOT NULL,
@@ -1279,25 +1531,6 @@ CREATE TABLE secret_wraps (
     CONSTRAINT secret_wraps_check1 CHECK (((consumed_at IS NOT NULL) OR ((consumed_by_agent IS NULL) AND (consumed_by_user IS NULL))))
 );
 
-CREATE TABLE secrets (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    cluster_name text NOT NULL,
-    provider_type text NOT NULL,
-    secret_ref text NOT NULL,
-    provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
-    labels jsonb DEFAULT '{}'::jsonb NOT NULL,
-    version text,
-    checksum text,
-    created_at_source timestamp with time zone,
-    updated_at_source timestamp with time zone,
-    status text DEFAULT 'present'::text NOT NULL,
-    first_seen_at timestamp with time zone DEFAULT now() NOT NULL,
-    last_seen_at timestamp with time zone DEFAULT now() NOT NULL,
-    kv_mount text GENERATED ALWAYS AS (NULLIF((provider_config ->> 'kvMount'::text), ''::text)) STORED,
-    excused_at timestamp with time zone,
-    CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text])))
-);
-
 CREATE TABLE security_keys (
     id bytea NOT NULL,
     totp_secret_id uuid NOT NULL,
@@ -1330,6 +1563,45 @@ CREATE UNLOGGED TABLE signing_secrets (
     used_at timestamp with time zone NOT NULL
 );
 
+CREATE VIEW store_agents AS
+ WITH named AS (
+         SELECT s.id AS store_id,
+            a.id AS agent_id,
+            listed.store AS report
+           FROM ((agents a
+             CROSS JOIN LATERAL jsonb_array_elements(a.stores) listed(store))
+             JOIN stores s ON (((s.provider_type = (listed.store ->> 'provider_type'::text)) AND (s.name = sb_store_name(listed.store, a.scope_clusters)))))
+          WHERE ((a.status <> 'revoked'::text) AND ((a.scope_providers IS NULL) OR (s.provider_type = ANY (a.scope_providers))))
+        )
+ SELECT named.store_id,
+    named.agent_id,
+    named.report
+   FROM named
+UNION ALL
+ SELECT s.id AS store_id,
+    a.id AS agent_id,
+    sb_store_for(a.stores, a.scope_clusters, s.provider_type, s.name, 'read'::text) AS report
+   FROM (( SELECT stores.id,
+            stores.provider_type,
+            stores.name,
+            stores.default_mount,
+            stores.default_mount_since,
+            stores.auto_discover,
+            stores.last_discovery_at,
+            stores.discovery_note,
+            stores.created_at
+           FROM stores
+          WHERE ((stores.name <> ''::text) AND (NOT (stores.id IN ( SELECT named.store_id
+                   FROM named))))
+         OFFSET 0) s
+     JOIN agents a ON (((a.stores IS NOT NULL) AND sb_serves(a.*, s.provider_type, s.name))))
+UNION ALL
+ SELECT s.id AS store_id,
+    a.id AS agent_id,
+    '{}'::jsonb AS report
+   FROM (stores s
+     JOIN agents a ON (((a.stores IS NULL) AND (a.last_seen_at > (now() - '1 day'::interval)) AND sb_serves(a.*, s.provider_type, NULLIF(s.name, ''::text)))));
+
 CREATE TABLE sync_jobs (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     job_type text NOT NULL,
@@ -1341,7 +1613,6 @@ CREATE TABLE sync_jobs (
     payload jsonb DEFAULT '{}'::jsonb NOT NULL,
     request_id uuid,
     correlation_id uuid NOT NULL,
-    location text,
     claimed_by uuid,
     claim_id uuid,
     claimed_at timestamp with time zone,
@@ -1365,6 +1636,10 @@ CREATE TABLE sync_jobs (
     claim_records boolean DEFAULT false NOT NULL,
     found_secret boolean DEFAULT false NOT NULL,
     required_ability text,
+    is_automatic boolean DEFAULT false NOT NULL,
+    listing jsonb,
+    result jsonb,
+    secret_id uuid,
     CONSTRAINT sync_jobs_agent_scope_check CHECK ((jsonb_typeof(agent_scope) = 'object'::text)),
     CONSTRAINT sync_jobs_job_type_check CHECK ((job_type = ANY (ARRAY['patch'::text, 'read'::text, 'discover'::text]))),
     CONSTRAINT sync_jobs_status_check CHECK ((status = ANY (ARRAY['queued'::text, 'claimed'::text, 'succeeded'::text, 'failed'::text, 'expired'::text])))
@@ -1502,6 +1777,9 @@ ALTER TABLE ONLY emergencies
 ALTER TABLE ONLY environment_targets
     ADD CONSTRAINT environment_targets_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY environment_watches
+    ADD CONSTRAINT environment_watches_pkey PRIMARY KEY (environment_id);
+
 ALTER TABLE ONLY environments
     ADD CONSTRAINT environments_pkey PRIMARY KEY (id);
 
@@ -1552,6 +1830,9 @@ ALTER TABLE ONLY open_asks
 
 ALTER TABLE ONLY open_asks
     ADD CONSTRAINT open_asks_pkey PRIMARY KEY (request_id, key_name);
+
+ALTER TABLE ONLY outside_changes
+    ADD CONSTRAINT outside_changes_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY policy_rules
     ADD CONSTRAINT policy_rules_pkey PRIMARY KEY (id);
@@ -1622,9 +1903,6 @@ ALTER TABLE ONLY secret_wraps
 ALTER TABLE ONLY secrets
     ADD CONSTRAINT secrets_pkey PRIMARY KEY (id);
 
-ALTER TABLE ONLY secrets
-    ADD CONSTRAINT secrets_place UNIQUE NULLS NOT DISTINCT (cluster_name, provider_type, secret_ref, kv_mount);
-
 ALTER TABLE ONLY security_keys
     ADD CONSTRAINT security_keys_first_challenge_key UNIQUE (first_challenge);
 
@@ -1636,6 +1914,12 @@ ALTER TABLE ONLY sessions
 
 ALTER TABLE ONLY signing_secrets
     ADD CONSTRAINT signing_secrets_pkey PRIMARY KEY (fingerprint);
+
+ALTER TABLE ONLY stores
+    ADD CONSTRAINT stores_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY stores
+    ADD CONSTRAINT stores_provider_type_name_key UNIQUE (provider_type, name);
 
 ALTER TABLE ONLY sync_jobs
     ADD CONSTRAINT sync_jobs_pkey PRIMARY KEY (id);
@@ -1682,19 +1966,21 @@ CREATE INDEX access_requests_by_requester ON access_requests USING btree (reques
 
 CREATE INDEX access_requests_by_requester_and_status ON access_requests USING btree (requester_id, status, created_at DESC, id DESC);
 
+CREATE INDEX access_requests_by_secret ON access_requests USING btree (secret_id, created_at);
+
 CREATE INDEX access_requests_by_status ON access_requests USING btree (status, created_at DESC, id DESC);
 
 CREATE INDEX access_requests_by_type ON access_requests USING btree (type, created_at DESC, id DESC);
 
-CREATE INDEX access_requests_changes ON access_requests USING btree (effective_ref, created_at) WHERE ((type = 'patch'::text) AND (status = 'executed'::text));
+CREATE INDEX access_requests_done ON access_requests USING btree (secret_id, finished_at) WHERE ((status = 'executed'::text) OR (outcome = 'unknown'::text));
 
 CREATE INDEX access_requests_newest ON access_requests USING btree (created_at DESC, id DESC);
 
-CREATE INDEX access_requests_open ON access_requests USING btree (effective_ref) WHERE ((type = 'patch'::text) AND (status = ANY (ARRAY['pending'::text, 'approved'::text])));
+CREATE INDEX access_requests_open ON access_requests USING btree (secret_id) WHERE ((type = 'patch'::text) AND (status = ANY (ARRAY['pending'::text, 'approved'::text])));
 
 CREATE INDEX access_requests_to_expire ON access_requests USING btree (expires_at) WHERE (status = ANY (ARRAY['pending'::text, 'approved'::text]));
 
-CREATE INDEX access_requests_with_access ON access_requests USING btree (requester_id, effective_ref) WHERE (access_seconds IS NOT NULL);
+CREATE INDEX access_requests_with_access ON access_requests USING btree (requester_id, secret_id) WHERE (access_seconds IS NOT NULL);
 
 CREATE INDEX agents_by_creation ON agents USING btree (created_at, id);
 
@@ -1719,6 +2005,10 @@ CREATE INDEX audit_events_in_order ON audit_events USING btree (xid, seq);
 CREATE INDEX audit_events_newest ON audit_events USING btree (occurred_at DESC, id DESC);
 
 CREATE INDEX call_rates_by_end ON call_rates USING btree (refilled_at);
+
+CREATE UNIQUE INDEX discoveries_once ON discoveries USING btree (store_id, md5(((((COALESCE(kv_mount, ''::text) || '
+'::text) || prefix) || '
+'::text) || (labels)::text)));
 
 CREATE INDEX emergencies_open ON emergencies USING btree (request_id) WHERE (reviewed_at IS NULL);
 
@@ -1765,6 +2055,10 @@ CREATE UNIQUE INDEX notification_outbox_once ON notification_outbox USING btree 
 CREATE INDEX notification_outbox_reminders ON notification_outbox USING btree (actor_id) WHERE ((event = 'waiting'::text) AND (finished_at IS NULL));
 
 CREATE INDEX open_asks_by_user ON open_asks USING btree (user_id) WHERE (user_id IS NOT NULL);
+
+CREATE INDEX outside_changes_by_secret ON outside_changes USING btree (secret_id, noticed_at);
+
+CREATE INDEX outside_changes_to_tell ON outside_changes USING btree (job_id) WHERE (NOT is_told);
 
 CREATE UNIQUE INDEX policy_rules_by_look ON policy_rules USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
 
@@ -1814,7 +2108,11 @@ CREATE INDEX secrets_by_place ON secrets USING btree (provider_type, secret_ref)
 
 CREATE INDEX secrets_by_ref ON secrets USING btree (secret_ref text_pattern_ops);
 
-CREATE INDEX secrets_in_order ON secrets USING btree (cluster_name, secret_ref, id) INCLUDE (kv_mount);
+CREATE INDEX secrets_in_order ON secrets USING btree (cluster_name, secret_ref, id) INCLUDE (kv_mount, provider_type) WHERE (status <> 'unknown'::text);
+
+CREATE UNIQUE INDEX secrets_place ON secrets USING btree (cluster_name, provider_type, secret_ref, kv_mount) NULLS NOT DISTINCT WHERE (merged_into IS NULL);
+
+CREATE INDEX secrets_without_mount ON secrets USING btree (provider_type, cluster_name) WHERE ((kv_mount IS NULL) AND (merged_into IS NULL));
 
 CREATE INDEX security_keys_of_secret ON security_keys USING btree (totp_secret_id);
 
@@ -1832,7 +2130,7 @@ CREATE INDEX sync_jobs_by_discover_target ON sync_jobs USING btree (discover_tar
 
 CREATE INDEX sync_jobs_by_request ON sync_jobs USING btree (request_id) WHERE (request_id IS NOT NULL);
 
-CREATE INDEX sync_jobs_by_secret ON sync_jobs USING btree (split_part(location, ''::text, 4), created_at) WHERE ((finished_at IS NULL) AND (location IS NOT NULL));
+CREATE INDEX sync_jobs_by_secret ON sync_jobs USING btree (secret_id, created_at) WHERE ((finished_at IS NULL) AND (job_type = 'patch'::text));
 
 CREATE INDEX sync_jobs_by_status ON sync_jobs USING btree (status, created_at DESC, id DESC);
 
@@ -1846,7 +2144,7 @@ CREATE INDEX sync_jobs_leases ON sync_jobs USING btree (claim_expires_at) WHERE 
 
 CREATE INDEX sync_jobs_newest ON sync_jobs USING btree (created_at DESC, id DESC);
 
-CREATE UNIQUE INDEX sync_jobs_one_claim_per_location ON sync_jobs USING btree (location) WHERE ((status = 'claimed'::text) AND (job_type = 'patch'::text));
+CREATE UNIQUE INDEX sync_jobs_one_claim_per_secret ON sync_jobs USING btree (secret_id) WHERE ((status = 'claimed'::text) AND (job_type = 'patch'::text));
 
 CREATE UNIQUE INDEX sync_jobs_one_live_per_discover_target ON sync_jobs USING btree (discover_target) WHERE (status = ANY (ARRAY['queued'::text, 'claimed'::text]));
 
@@ -1949,6 +2247,9 @@ ALTER TABLE ONLY approvals
 ALTER TABLE ONLY argocd_endpoints
     ADD CONSTRAINT argocd_endpoints_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE SET NULL;
 
+ALTER TABLE ONLY discoveries
+    ADD CONSTRAINT discoveries_store_id_fkey FOREIGN KEY (store_id) REFERENCES stores(id) ON DELETE CASCADE;
+
 ALTER TABLE ONLY emergencies
     ADD CONSTRAINT emergencies_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
 
@@ -1960,6 +2261,9 @@ ALTER TABLE ONLY emergencies
 
 ALTER TABLE ONLY environment_targets
     ADD CONSTRAINT environment_targets_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY environment_watches
+    ADD CONSTRAINT environment_watches_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY environments
     ADD CONSTRAINT environments_project_id_fkey FOREIGN KEY (project_id) REFERENCES projects(id) ON DELETE CASCADE;
@@ -1996,6 +2300,12 @@ ALTER TABLE ONLY open_asks
 
 ALTER TABLE ONLY open_asks
     ADD CONSTRAINT open_asks_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id);
+
+ALTER TABLE ONLY outside_changes
+    ADD CONSTRAINT outside_changes_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY outside_changes
+    ADD CONSTRAINT outside_changes_secret_id_fkey FOREIGN KEY (secret_id) REFERENCES secrets(id);
 
 ALTER TABLE ONLY policy_rules
     ADD CONSTRAINT policy_rules_workflow_id_fkey FOREIGN KEY (workflow_id) REFERENCES workflow_definitions(id) ON DELETE RESTRICT;

@@ -1,6 +1,7 @@
 #include "server/agents/agent_lifecycle.h"
 
 #include "server/agents/job_repository.h"
+#include "server/agents/store_reports.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/agent_secret.h"
 #include "shared/crypto/sha256.h"
@@ -75,9 +76,14 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
 Result<void> AgentLifecycle::heartbeat(const domain::CallContext &call,
                                        const storage::Heartbeat &beat) const
 {
-    const auto seen = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-        return Unaudited<bool>{AuditExemption::LastSeen,
-                               storage::agents::heartbeat(tx, call.actor.id, beat)};
+    using Beat = storage::agents::Beat;
+    const auto seen = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const Beat taken = storage::agents::heartbeat(tx, call.actor.id, beat);
+        return MaybeAudited<bool>{.value = taken != Beat::Rejected,
+                                  .events = taken == Beat::OtherStores
+                                                ? takeReportedStores(tx, call.actor.id)
+                                                : std::vector<AuditEvent>(),
+                                  .whyNone = AuditExemption::LastSeen};
     });
     if (!seen)
         return failure(seen);

@@ -3,6 +3,7 @@
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/location.h"
 #include "shared/api/object_json.h"
+#include "shared/api/provider_types.h"
 
 #include <QJsonObject>
 
@@ -25,18 +26,24 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString cluster = reader.text(u"cluster_name").value_or(QString());
     const QString paused = reader.text(u"paused").value_or(QString());
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
+    const QString mount = api::findProviderOption(type, u"kvMount")
+                              ? reader.text(u"default_mount").value_or(QString())
+                              : QString();
     const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
     if (type.size() > maxTypeLength)
         reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);
+    if (const QString fault = mount.isEmpty() ? QString() : domain::validateMountPath(mount);
+        !fault.isEmpty())
+        reader.fault(reader.pointerTo(u"default_mount"), fault);
     if (const auto read = reader.finish(); !read)
         api::passOn(outer, read);
     QJsonObject store{{u"provider_type"_s, type}};
     for (const auto &[name, text] :
          {std::pair(u"cluster_name"_s, cluster), std::pair(u"paused"_s, paused),
-          std::pair(u"trouble"_s, trouble)}) {
+          std::pair(u"trouble"_s, trouble), std::pair(u"default_mount"_s, mount)}) {
         if (!text.isEmpty())
             store.insert(name, text);
     }
@@ -68,6 +75,7 @@ QStringList abilitiesFrom(ObjectReader &reader)
     // The later abilities build on these two.
     if (told.contains(words[0]) && told.contains(words[1]))
         words << u"remove"_s << u"undo"_s;
+    words << u"inspect"_s << u"discover_unnamed"_s;
     for (const QString &word : told) {
         if (words.contains(word) && !known.contains(word))
             known.append(word);

@@ -156,17 +156,26 @@ void agents::keepPublicKey(Transaction &tx, const QUuid &id)
     tx.execute(keep, {id});
 }
 
-bool agents::heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat)
+agents::Beat agents::heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat)
 {
+    // The subquery sees the row as it was before. A store's trouble makes no difference.
     static const QString storeBeat = uR"(
-        UPDATE agents
+        UPDATE agents a
         SET last_seen_at = now(), status = 'active', agent_version = coalesce(?, agent_version),
             stores = ?::jsonb, abilities = ?::jsonb
-        WHERE id = ? AND status <> 'revoked')"_s;
-    return tx.execute(storeBeat,
-                      {beat.version,
-                       beat.stores ? std::optional(jsonText(*beat.stores)) : std::nullopt,
-                       jsonText(beat.abilities), id}) == 1;
+        WHERE id = ? AND status <> 'revoked'
+        RETURNING (SELECT CASE WHEN earlier.stores IS NOT DISTINCT FROM a.stores THEN false
+                               ELSE ARRAY(SELECT jsonb_array_elements(earlier.stores) - 'trouble' - 'paused')
+                                    <> ARRAY(SELECT jsonb_array_elements(a.stores) - 'trouble' - 'paused') END
+                   FROM agents earlier WHERE earlier.id = a.id) AS has_other_stores)"_s;
+
+    const auto row =
+        tx.queryRow(storeBeat, {beat.version,
+                                beat.stores ? std::optional(jsonText(*beat.stores)) : std::nullopt,
+                                jsonText(beat.abilities), id});
+    if (!row)
+        return Beat::Rejected;
+    return row->flag("has_other_stores"_L1) ? Beat::OtherStores : Beat::Same;
 }
 
 void agents::revoke(Transaction &tx, const QUuid &id)

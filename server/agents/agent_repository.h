@@ -101,9 +101,15 @@ namespace agents {
                                 const QByteArray &usedSecretHash);
 /// The agent has replaced its secret itself, and keeps its key.
 void keepPublicKey(Transaction &tx, const QUuid &id);
-/// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns
-/// false for a revoked or unknown agent.
-[[nodiscard]] bool heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat);
+enum class Beat {
+    /// The agent is revoked or unknown.
+    Rejected,
+    Same,
+    /// It reports other stores or default mounts than before.
+    OtherStores,
+};
+/// Sets last_seen_at to now, makes a stale agent active and stores what it reports.
+[[nodiscard]] Beat heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat);
 void revoke(Transaction &tx, const QUuid &id);
 /// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
 [[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id);

@@ -11,7 +11,14 @@ namespace {
 
 const QString jobColumns = columnsOf<api::Job>(u"j"_s);
 
-const QString selectJob = u"SELECT "_s + jobColumns + u" FROM sync_jobs j "_s;
+const QString selectJob = u"SELECT "_s + jobColumns + u", j.result FROM sync_jobs j "_s;
+
+api::Job jobWithResultFrom(const Row &row)
+{
+    auto job = objectFrom<api::Job>(row);
+    readColumn(row, "result"_L1, job.result);
+    return job;
+}
 
 /// Ends with `j.request_id =`.
 const QString selectLeasedJob = selectJob + uR"(
@@ -45,8 +52,9 @@ const QString isForMe = uR"(
                    u"coalesce(c.scope_cluster, c.payload ->> 'cluster_name')"_s, u"c.job_type"_s);
 
 /// Whether job `other` changes the secret that agent `me` would change for job `c`. Two names can
-/// lead to one store, and so can a name and none.
-const QString isSameSecret = mayBeSameSecret + u" AND ("_s + mayBeSameStore + uR"(
+/// lead to one store.
+const QString isSameSecret = changesSecret.arg(u"sb_same_secrets(c.secret_id, true)"_s) + uR"(
+    AND (other.secret_id = c.secret_id OR other.secret_id = ANY (sb_same_secrets(c.secret_id))
          OR (SELECT (other.scope_cluster = ANY (me.scope_clusters)) IS NOT FALSE
                     AND sb_store_for(me.stores, me.scope_clusters, c.scope_provider, other.scope_cluster, 'patch')
                         IS NOT DISTINCT FROM sb_store_for(me.stores, me.scope_clusters, c.scope_provider, c.scope_cluster, 'patch')
@@ -71,7 +79,7 @@ const QString isReady = uR"(
 /// A lapsed claim comes first. It is counted here if it was never used (idle_claims). A used one
 /// was counted at its first use. Otherwise the oldest job of all lanes that the agent serves is
 /// taken. SKIP LOCKED lets concurrent claims pass each other, and the unique index on claimed
-/// locations makes the final decision. The agent's row is locked against revocation, and read again
+/// secrets makes the final decision. The agent's row is locked against revocation, and read again
 /// after one. Nothing is locked while there is no job for the agent.
 QString claimStatement()
 {
@@ -160,13 +168,12 @@ void jobs::insert(Transaction &tx, const api::Job &job)
                 job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.correlationId});
 }
 
-bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
-                           std::chrono::milliseconds recent)
+bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule)
 {
     static const QString insertScheduledJob = uR"(
-        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, payload, correlation_id,
-                               discover_target)
-        SELECT ?::uuid, ?, ?::jsonb, ?, ?, ?::jsonb, ?::uuid, new.target
+        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload, correlation_id,
+                               secret_id, is_automatic, required_ability, discover_target)
+        SELECT ?::uuid, ?, ?::jsonb, ?, ?, ?::uuid, ?::jsonb, ?::uuid, ?::uuid, ?::boolean, ?, new.target
         FROM (VALUES (?::text)) AS new (target)
         WHERE NOT EXISTS (SELECT FROM sync_jobs j
                           WHERE j.discover_target = new.target
@@ -175,14 +182,16 @@ bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const QString &
 
     return tx.execute(insertScheduledJob,
                       {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
-                       job.scopeCluster, jsonText(job.payload), job.correlationId, target,
-                       recent.count()}) == 1;
+                       job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.correlationId,
+                       job.secretId, job.isAutomatic, schedule.requiredAbility, schedule.target,
+                       schedule.recent.count()}) == 1;
 }
 
 std::optional<api::Job> jobs::find(Transaction &tx, const QUuid &id)
 {
     static const QString findJob = selectJob + u"WHERE j.id = ?"_s;
-    return objectFrom<api::Job>(tx.queryRow(findJob, {id}));
+    const auto row = tx.queryRow(findJob, {id});
+    return row ? std::optional(jobWithResultFrom(*row)) : std::nullopt;
 }
 
 std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)
@@ -237,7 +246,10 @@ domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
                                           {"after_time", afterTime},
                                           {"after_id", afterId},
                                           page.limit + 1});
-    return pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
+    auto found = pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
+    for (std::size_t at = 0; at < found.items.size(); ++at)
+        readColumn(rows[at], "result"_L1, found.items[at].result);
+    return found;
 }
 
 std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
@@ -305,20 +317,29 @@ jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUui
                                  const QUuid &claimId, const WriteRecord &record)
 {
     static const QString keepRecord = uR"(
-        UPDATE sync_jobs
-        SET write_version = ?, write_mark = nullif(?, ''), handed_out = true, claim_records = true,
-            attempts = attempts + (NOT claim_used)::integer, claim_used = true, found_secret = found_secret OR ?
-        WHERE id = ? AND job_type = 'patch' AND status = 'claimed' AND claimed_by = ? AND claim_id = ?
-          AND claim_expires_at > now()
-        RETURNING found_secret)"_s;
+        WITH held AS (
+            SELECT id, found_secret AND :creates AS is_deleted FROM sync_jobs
+            WHERE id = ? AND job_type = 'patch' AND status = 'claimed' AND claimed_by = ? AND claim_id = ? AND claim_expires_at > now()
+            FOR NO KEY UPDATE),
+        recorded AS (
+            UPDATE sync_jobs j
+            SET write_version = ?, write_mark = nullif(?, ''), handed_out = true, claim_records = true,
+                attempts = attempts + (NOT claim_used)::integer, claim_used = true, found_secret = found_secret OR ?
+            FROM held WHERE j.id = held.id AND NOT held.is_deleted)
+        SELECT is_deleted FROM held)"_s;
+
     // A null text would count as no record.
     const QString version = record.version.isEmpty() ? u""_s : record.version;
-    const auto row = tx.queryRow(
-        keepRecord, {version, record.mark, record.exists.value_or(false), jobId, agentId, claimId});
+    const auto row = tx.queryRow(keepRecord, {{"creates", !record.exists.value_or(true)},
+                                              jobId,
+                                              agentId,
+                                              claimId,
+                                              version,
+                                              record.mark,
+                                              record.exists.value_or(false)});
     if (!row)
         return Recorded::ClaimLost;
-    const bool creates = !record.exists.value_or(true);
-    return creates && row->flag("found_secret"_L1) ? Recorded::Deleted : Recorded::Yes;
+    return row->flag("is_deleted"_L1) ? Recorded::Deleted : Recorded::Yes;
 }
 
 void jobs::settleWrite(Transaction &tx, const QUuid &jobId)

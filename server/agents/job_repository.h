@@ -17,19 +17,18 @@
 
 namespace sb::storage {
 
-/// SQL condition: job `other` has yet to change a secret with the same name as job `c`, and the two
-/// name no different mounts. Their stores are not compared. See `domain::locationText` for the
-/// parts, and 0079_unfinished_changes.sql for the index.
-inline const QString mayBeSameSecret = QStringLiteral(uR"(
-    other.finished_at IS NULL AND other.location IS NOT NULL
-    AND split_part(other.location, E'\x1f', 4) = split_part(c.location, E'\x1f', 4)
-    AND other.scope_provider = c.scope_provider
-    AND (nullif(split_part(other.location, E'\x1f', 3), '') = nullif(split_part(c.location, E'\x1f', 3), '')) IS NOT FALSE)");
+/// SQL condition: job `other` has yet to change a secret with one of the IDs in the array %1.
+inline const QString changesSecret = QStringLiteral(
+    "other.secret_id = ANY (%1) AND other.finished_at IS NULL AND other.job_type = 'patch'");
 
-/// SQL condition: jobs `other` and `c` name the same store, or one names none and may get any.
-inline const QString mayBeSameStore = QStringLiteral(uR"(
-    (other.scope_cluster IS NOT DISTINCT FROM c.scope_cluster
-     OR ((other.scope_cluster IS NULL OR c.scope_cluster IS NULL) AND NOT sb_has_unnamed_store(c.scope_provider))))");
+/// What a discovery that repeats is for.
+struct Schedule
+{
+    QString target = {};
+    /// No job is inserted if one for the target was created within this time.
+    std::chrono::milliseconds recent{0};
+    std::optional<QString> requiredAbility = {};
+};
 
 /// Agent that claims a job, with the limits for claiming a lapsed job again.
 struct Claimer
@@ -74,11 +73,10 @@ namespace jobs {
 /// Inserts a queued discovery with the id, scopes, payload and correlation id of `job`. The job of
 /// a request is inserted with its approval (requests::approveAtQuorum).
 void insert(Transaction &tx, const api::Job &job);
-/// Same for a scheduled discovery. Inserts nothing if a job for the target is queued or
-/// claimed, or was created within `recent`. Returns whether the job was inserted. The database
-/// decides between two servers.
-[[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
-                                   std::chrono::milliseconds recent);
+/// Same for a discovery that repeats. Inserts nothing while a job for the target is queued or
+/// claimed. Returns whether the job was inserted. The database decides between two servers.
+[[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule);
+
 [[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<api::Job> findForUpdate(Transaction &tx, const QUuid &id);
 /// Locks the job's request, if it has one, and then the job.
@@ -100,7 +98,7 @@ void insert(Transaction &tx, const api::Job &job);
 /// - No patch of its secret that became due earlier waits. That one would overwrite this change
 ///   later. Patches for the same time go by their approval.
 /// - Its request is approved and not overdue, and the requester is not disabled.
-/// Of two concurrent claims for one location, one fails with a unique violation (StorageError)
+/// Of two concurrent claims for one secret, one fails with a unique violation (StorageError)
 /// and can be repeated. The values of the request are kept for at least the time that its workflow
 /// allows for claimed jobs.
 [[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
@@ -127,7 +125,8 @@ enum class Recorded {
     Yes,
     /// There is no live lease under this claim.
     ClaimLost,
-    /// The agent would create a secret that an earlier claim has found. Roll back.
+    /// The agent would create a secret that the approvers or an earlier claim have known to exist.
+    /// Nothing is recorded.
     Deleted,
 };
 /// Stores what an agent records before it writes, like a use of the claim.

@@ -382,6 +382,7 @@ void Application::Parts::startSweepers()
     addJobRecovery(all, set.jobQueue, times.jobsRecovery);
     addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);
     addInventorySweepers(all, m_unitOfWork, times.secretsStaleAfter, times.secretsStale);
+    addStoreSweeper(all, m_unitOfWork, times.discover);
     addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets, times.discover);
     addHousekeeping(all, m_unitOfWork);
     all.list.push_back(std::make_unique<sweepers::SigningSecretWatch>(

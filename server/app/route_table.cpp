@@ -124,10 +124,14 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     addAgentRoutes(routes, set.agents);
     addAgentSecretRoutes(routes, set.enrollment);
     addKmsRoutes(routes, set.kmsRewrap);
+    addStoreRoutes(routes, set.storeAdmin);
     addSecretRoutes(routes, set.secretInventory);
+    addSecretPageRoutes(routes, set.secretPages, set.config.pagesUrl);
+    addSecretHistoryRoutes(routes, set.unitOfWork);
+    addPreviewRoutes(routes, set.unitOfWork);
     addClaimRoutes(routes, set.jobQueue, set.idleAgents);
     addAgentWrapRoutes(routes, set.wrapExchange);
-    addDiscoveryRoutes(routes, set.secretInventory);
+    addDiscoveryRoutes(routes, set.unitOfWork);
     if (set.config.gitops.enabled) {
         addArgocdEndpointRoutes(routes, set.argocdEndpoints, set.applicationDiscovery);
         addGitopsRoutes(routes, set.gitopsMappings, set.gitopsStatus);

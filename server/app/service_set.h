@@ -44,6 +44,8 @@
 #include "server/identity/users/user_admin.h"
 #include "server/identity/users/user_details_admin.h"
 #include "server/inventory/secret_inventory.h"
+#include "server/inventory/secret_pages.h"
+#include "server/inventory/store_admin.h"
 #include "server/maintenance/kms_rewrap.h"
 #include "server/maintenance/readiness.h"
 #include "server/middleware/admission.h"
@@ -167,7 +169,9 @@ struct ServiceSet
     services::AgentEnrollment enrollment{unitOfWork, random, &failedAttempts};
     services::AgentLifecycle agents{unitOfWork};
     services::AuditQuery auditQuery{unitOfWork};
+    services::StoreAdmin storeAdmin{unitOfWork};
     services::SecretInventory secretInventory{unitOfWork};
+    services::SecretPages secretPages{unitOfWork};
 
     services::RequestQuery requestQuery{unitOfWork};
     services::OverviewQuery overviewQuery{unitOfWork, clock};

@@ -161,6 +161,8 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
               FROM (SELECT * FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) AS ahead
               WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
                 AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)
+                AND )"_s + isOfSecret +
+                                      uR"(
                 AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
                 AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
               ORDER BY xid, seq
@@ -175,6 +177,7 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                              {"actor", filter.actor},
                                              {"action", filter.action},
                                              {"resource", filter.resource},
+                                             {"secret", filter.secretId},
                                              {"correlation_id", filter.correlationId},
                                              {"since", filter.since},
                                              {"until", filter.until},

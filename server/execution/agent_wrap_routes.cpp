@@ -1,6 +1,6 @@
 // Transfer of secret values between server and agent (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
-#include "server/execution/claim_header.h"
+#include "server/agents/claim_header.h"
 #include "server/execution/routes.h"
 #include "server/execution/wrap_exchange.h"
 #include "server/platform/rest/body_schema.h"

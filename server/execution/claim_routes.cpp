@@ -1,10 +1,11 @@
 // Calls with which an agent claims, renews, releases and completes jobs (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
 #include "server/agents/agent_report.h"
-#include "server/execution/claim_header.h"
+#include "server/agents/claim_header.h"
 #include "server/execution/idle_agents.h"
 #include "server/execution/job_queue.h"
 #include "server/execution/routes.h"
+#include "server/platform/common/failure_reason.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/rest/routes.h"
 
@@ -51,6 +52,30 @@ QByteArray claimJson(const services::ClaimFilter &wish, const api::Job &job)
     return json.take();
 }
 
+/// The names of keys are as the store has them. Too many of them count as none.
+std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView member)
+{
+    constexpr qsizetype maxKeys = 1000;
+    const auto object = outer.object(member);
+    if (!object)
+        return std::nullopt;
+    ObjectReader reader(*object, Strictness::Lenient);
+    reader.require(u"exists");
+    domain::SecretState state{
+        .exists = reader.boolean(u"exists").value_or(false),
+        .version = domain::failureReason(reader.text(u"version").value_or(QString())),
+        .form = reader.text(u"form").value_or(QString()),
+        .keys = reader.textList(u"keys")};
+    if (!state.form.isEmpty() &&
+        !QStringList{u"keys"_s, u"text"_s, u"binary"_s}.contains(state.form))
+        reader.fault(reader.pointerTo(u"form"), u"must be keys, text or binary"_s);
+    if (const auto read = reader.finish(); !read)
+        api::passOn(outer, read);
+    if (!state.exists || (state.keys && state.keys->size() > maxKeys))
+        state.keys.reset();
+    return state;
+}
+
 services::JobOutcome outcomeFrom(const Request &request)
 {
     const auto body = orRefuse(request.jsonObject());
@@ -62,7 +87,9 @@ services::JobOutcome outcomeFrom(const Request &request)
                                  .versionBefore =
                                      reader.text(u"version_before").value_or(QString()),
                                  .versionAfter = reader.text(u"version_after").value_or(QString()),
-                                 .wroteNothing = reader.boolean(u"wrote_nothing").value_or(false)};
+                                 .wroteNothing = reader.boolean(u"wrote_nothing").value_or(false),
+                                 .secretBefore = stateAt(reader, u"secret_before"),
+                                 .secret = stateAt(reader, u"secret")};
     orRefuse(reader.finish());
     if (!outcome.succeeded && status != "failed"_L1)
         http::refuse(core::ErrorCode::InvalidField, u"must be succeeded or failed"_s, u"/status"_s);

@@ -52,7 +52,7 @@ Result<bool> JobAdmin::enqueueScheduled(const domain::CallContext &call,
                        .payload = domain::payloadOf(target),
                        .correlationId = call.correlationId};
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        if (!storage::jobs::insertScheduled(tx, job, target.name, recent))
+        if (!storage::jobs::insertScheduled(tx, job, {.target = target.name, .recent = recent}))
             return MaybeAudited<bool>{};
         return MaybeAudited<bool>{.value = true,
                                   .events = {{.action = u"job.enqueue"_s,
@@ -90,9 +90,11 @@ void JobAdmin::addSubjects(Transaction &tx, const domain::CallContext &call,
                            std::vector<api::Job> &jobs) const
 {
     QSet<QUuid> ids;
-    for (const api::Job &job : jobs) {
-        if (job.requestId)
+    for (api::Job &job : jobs) {
+        if (job.requestId) {
             ids.insert(*job.requestId);
+            job.secretId.reset();
+        }
     }
     if (ids.isEmpty())
         return;
@@ -101,6 +103,7 @@ void JobAdmin::addSubjects(Transaction &tx, const domain::CallContext &call,
         const auto subject = subjects.constFind(job.requestId.value_or(QUuid()));
         if (subject == subjects.constEnd())
             continue;
+        job.secretId = subject->secretId;
         job.secretRef = subject->secretRef;
         job.requesterName = subject->requesterName;
     }

@@ -1,9 +1,11 @@
 #include "server/execution/job_queue.h"
 
 #include "server/agents/job_state.h"
+#include "server/inventory/secret_reports.h"
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
@@ -22,7 +24,7 @@ using storage::Transaction;
 
 namespace {
 
-/// Attempts of one call. An attempt fails when another agent claims a patch of the same location at
+/// Attempts of one call. An attempt fails when another agent claims a patch of the same secret at
 /// the same time.
 constexpr int claimTries = 3;
 constexpr int recoveryBatch = 100;
@@ -54,6 +56,33 @@ storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord rec
     if (!record.exists && (record.version.isEmpty() || !isOfVault))
         record.exists = !record.version.isEmpty();
     return record;
+}
+
+/// Older agents tell only the versions of a patch. In Vault, the version 0 is no secret.
+JobReport reportOf(const api::Job &job, const JobOutcome &outcome)
+{
+    JobReport report{.hasSucceeded = outcome.succeeded,
+                     .error = outcome.error,
+                     .before = outcome.secretBefore,
+                     .after = outcome.secret};
+    if (job.type != api::JobType::Patch || !outcome.succeeded)
+        return report;
+    if (!report.before && !outcome.versionBefore.isEmpty() && outcome.versionBefore != "0"_L1)
+        report.before = domain::SecretState{.version = outcome.versionBefore};
+    if (!report.after || !report.after->exists)
+        report.after = domain::SecretState{.version = outcome.versionAfter};
+    return report;
+}
+
+std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const JobOutcome &outcome)
+{
+    const bool isPatch = job.type == api::JobType::Patch;
+    const auto &before = isPatch ? outcome.secretBefore : outcome.secret;
+    if (!before || !outcome.secret || !outcome.secret->keys || (before->exists && !before->keys))
+        return std::nullopt;
+    return domain::doneChanges(job.payload.value("target_keys"_L1).toVariant().toStringList(),
+                               before->keys.value_or(QStringList()),
+                               isPatch ? outcome.secret->keys : std::nullopt);
 }
 
 core::Failure claimLost(const api::Job &job, const QString &action)
@@ -93,7 +122,7 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
         } catch (const storage::StorageError &error) {
             if (!error.isUniqueViolation())
                 throw;
-            // Another agent claimed a patch of the same location first. The job stays in the queue.
+            // Another agent claimed a patch of the same secret first. The job stays in the queue.
             if (tried == claimTries)
                 return std::optional<api::Job>();
         }
@@ -134,18 +163,26 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
             break;
         case storage::jobs::Recorded::ClaimLost:
             return claimLost(*job, u"job.write"_s);
-        case storage::jobs::Recorded::Deleted:
-            // With the new keys alone, it would lack all others.
-            return refused(*job, u"job.write"_s,
-                           {.code = ErrorCode::WrongState,
-                            .message = u"The secret was deleted after the job had begun, so "
-                                       "nothing was written. Request the change again if the "
-                                       "secret is to be created."_s});
+        case storage::jobs::Recorded::Deleted: {
+            AuditEvent denied =
+                eventFor(*job, u"job.write"_s, {{u"reason"_s, u"secret_missing"_s}});
+            denied.status = AuditStatus::Denied;
+            std::vector<AuditEvent> events = takeLoss(tx, *job);
+            events.insert(events.begin(), std::move(denied));
+            return Audited<bool>(false, std::move(events));
+        }
         }
         return Audited<bool>(
             true, eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
     });
-    return recorded ? Result<void>() : Result<void>(failure(recorded));
+    if (!recorded)
+        return failure(recorded);
+    // With the new keys alone, it would lack all others.
+    if (!*recorded)
+        return failure(ErrorCode::WrongState,
+                       u"The secret was deleted, so nothing was written. Request the change again "
+                       "if the secret is to be created."_s);
+    return {};
 }
 
 Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &jobId,
@@ -202,7 +239,9 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
                                   .note = domain::failureReason(outcome.note),
                                   .versionBefore = domain::failureReason(outcome.versionBefore),
                                   .versionAfter = domain::failureReason(outcome.versionAfter),
-                                  .wroteNothing = outcome.wroteNothing};
+                                  .wroteNothing = outcome.wroteNothing,
+                                  .secretBefore = outcome.secretBefore,
+                                  .secret = outcome.secret};
             auto ended = end(tx, job, told);
             if (!ended)
                 return failure(ended);
@@ -233,6 +272,8 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &jo
     storage::TransitionFields fields;
     if (!outcome.succeeded)
         fields.failureReason = outcome.error;
+    else
+        fields.keyResults = keyResultsOf(job, outcome);
     if (isPatch && !outcome.versionAfter.isEmpty()) {
         fields.versionBefore = outcome.versionBefore;
         fields.versionAfter = outcome.versionAfter;
@@ -257,7 +298,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
                                succeeded ? outcome.note : outcome.error))
         return claimLost(job, u"job.complete"_s);
     if (!job.requestId)
-        return std::vector<AuditEvent>{};
+        return takeJobReport(tx, job, reportOf(job, outcome));
 
     const QUuid requestId = *job.requestId;
     const auto type =
@@ -279,6 +320,10 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
          .actor = u"system"_s}};
     if (fields.outcome)
         events.front().metadata.insert(u"outcome"_s, *fields.outcome);
+    if (succeeded && job.payload.contains("undo"_L1))
+        storage::requests::nameUndo(tx, requestId);
+    for (AuditEvent &event : takeJobReport(tx, job, reportOf(job, outcome)))
+        events.push_back(std::move(event));
     if (succeeded && m_fanOut) {
         const auto request = storage::requests::find(tx, requestId).value();
         for (AuditEvent &event : m_fanOut->start(tx, request))

@@ -4,6 +4,7 @@
 #include "server/agents/job_repository.h"
 #include "server/agents/job_state.h"
 #include "server/gitops/gitops_fan_out.h"
+#include "server/inventory/secret_state.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/request_transitions.h"
 #include "shared/api/job.h"
@@ -66,6 +67,9 @@ struct JobOutcome
     /// No write of this job has taken effect. A failed patch without this word may have been
     /// written.
     bool wroteNothing = false;
+    /// The secret before the write of a patch, and when the job has ended.
+    std::optional<domain::SecretState> secretBefore = {};
+    std::optional<domain::SecretState> secret = {};
     /// Value of the X-Claim-Id header, if sent.
     std::optional<QUuid> claimId = {};
 };

@@ -21,14 +21,16 @@ bool isTextMap(const QJsonValue &value)
 } // namespace
 
 ScopeTarget placeOf(const api::DiscoveredSecret &secret,
-                    const std::vector<EnvironmentClaim> &claims)
+                    const std::vector<EnvironmentClaim> &claims, const QString &defaultMount)
 {
-    ScopeTarget place{.location = {.providerType = secret.providerType,
-                                   .clusterName = secret.clusterName,
-                                   .effectiveRef = secret.secretRef}};
+    ScopeTarget place{
+        .location = {.providerType = secret.providerType, .effectiveRef = secret.secretRef}};
     const QString mount = secret.providerConfig.value("kvMount"_L1).toString();
+    if (!secret.clusterName.isEmpty())
+        place.location.clusterName = secret.clusterName;
     if (!mount.isEmpty())
         place.location.kvMount = mount;
+    place.isDefaultMount = !mount.isEmpty() && mount == defaultMount;
     if (const EnvironmentClaim *claim = winningClaim(claims, place.location)) {
         place.projectId = claim->projectId;
         place.environment = claim->environment;
@@ -36,6 +38,22 @@ ScopeTarget placeOf(const api::DiscoveredSecret &secret,
         place.isOwned = true;
     }
     return place;
+}
+
+Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds)
+{
+    using api::DueSource;
+    if (dates.neverDue)
+        return {.source = DueSource::Never};
+    if (!dates.oldSince)
+        return {};
+    if (dates.ownDueAt)
+        return {DueSource::OwnDate, dates.ownDueAt};
+    if (dates.expiresAtSource)
+        return {DueSource::Store, dates.expiresAtSource};
+    if (maxAgeSeconds > 0)
+        return {DueSource::Age, dates.oldSince->plusSeconds(maxAgeSeconds)};
+    return {};
 }
 
 std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sightings)

@@ -4,6 +4,7 @@
 #include "server/platform/common/scope_match.h"
 #include "server/projects/environment_match.h"
 #include "shared/api/discovered_secret.h"
+#include "shared/api/secret_details.h"
 #include "shared/core/timestamp.h"
 
 #include <optional>
@@ -21,7 +22,27 @@ namespace sb::domain {
 /// a grant lists exactly the secrets that it lets a user request.
 /// The SQL in storage/secret_repository applies the same rule. A test compares the two.
 ScopeTarget placeOf(const api::DiscoveredSecret &secret,
-                    const std::vector<EnvironmentClaim> &claims);
+                    const std::vector<EnvironmentClaim> &claims, const QString &defaultMount = {});
+
+/// What the due date of a secret depends on.
+struct SecretDates
+{
+    std::optional<core::Timestamp> ownDueAt = {};
+    bool neverDue = false;
+    std::optional<core::Timestamp> expiresAtSource = {};
+    /// Its last change, or else when it was first seen. Unset if it is not present.
+    std::optional<core::Timestamp> oldSince = {};
+};
+
+struct Due
+{
+    api::DueSource source = api::DueSource::None;
+    std::optional<core::Timestamp> at = {};
+};
+
+/// `maxAgeSeconds` is that of the secret's environment, or 0. The view due_secrets applies the same
+/// rule. A test compares the two.
+Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds);
 
 /// A secret as reported by an agent.
 struct SecretSighting
@@ -32,6 +53,7 @@ struct SecretSighting
     QString checksum = {};
     std::optional<core::Timestamp> createdAtSource = {};
     std::optional<core::Timestamp> updatedAtSource = {};
+    std::optional<core::Timestamp> expiresAtSource = {};
 
     bool operator==(const SecretSighting &) const = default;
 };
@@ -39,6 +61,7 @@ struct SecretSighting
 /// The body of `POST /agents/:id/secrets/bulk`.
 struct DiscoveryReport
 {
+    /// Empty for a store without a name.
     QString clusterName = {};
     QString providerType = {};
     QJsonObject providerConfig = {};
@@ -46,6 +69,8 @@ struct DiscoveryReport
     /// Secrets that the agent may not list, and folders, which end with a slash. Their stored state
     /// stays unchanged.
     QStringList notListed = {};
+    /// The only folders that the agent has looked into. Unset: the whole place.
+    std::optional<QStringList> listedOnly = {};
 
     bool operator==(const DiscoveryReport &) const = default;
 };

@@ -1,7 +1,8 @@
 // Inventory reports of agents (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
+#include "server/agents/claim_header.h"
 #include "server/inventory/routes.h"
-#include "server/inventory/secret_inventory.h"
+#include "server/inventory/secret_reports.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/rest/body_schema.h"
 #include "server/platform/rest/routes.h"
@@ -45,12 +46,12 @@ QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)
     return name;
 }
 
-QStringList notListedFrom(ObjectReader &reader)
+std::optional<QStringList> placesFrom(ObjectReader &reader, QStringView member)
 {
-    QStringList refs = reader.textList(u"not_listed").value_or(QStringList());
-    if (!std::all_of(refs.begin(), refs.end(),
-                     [](const QString &ref) { return isName(ref, maxRefLength); }))
-        reader.fault(reader.pointerTo(u"not_listed"), nameRule(maxRefLength));
+    auto refs = reader.textList(member);
+    if (refs && !std::all_of(refs->begin(), refs->end(),
+                             [](const QString &ref) { return isName(ref, maxRefLength); }))
+        reader.fault(reader.pointerTo(member), nameRule(maxRefLength));
     return refs;
 }
 
@@ -79,6 +80,7 @@ domain::SecretSighting sightingFrom(const JsonNode &node)
     sighting.checksum = reader.text(u"checksum").value_or(QString());
     sighting.createdAtSource = reader.time(u"created_at_source");
     sighting.updatedAtSource = reader.time(u"updated_at_source");
+    sighting.expiresAtSource = reader.time(u"expires_at_source");
     orRefuse(reader.finish());
     return sighting;
 }
@@ -87,11 +89,15 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
 {
     ObjectReader reader(root, Strictness::Lenient);
     domain::DiscoveryReport report;
-    report.clusterName = nameFrom(reader, u"cluster_name", maxClusterLength);
+    report.clusterName = reader.text(u"cluster_name").value_or(QString());
+    reader.require(u"cluster_name");
+    if (!report.clusterName.isEmpty() && !isName(report.clusterName, maxClusterLength))
+        reader.fault(reader.pointerTo(u"cluster_name"), nameRule(maxClusterLength));
     report.providerType = nameFrom(reader, u"provider_type", maxProviderTypeLength);
     const auto config = reader.object(u"provider_config");
     const auto items = reader.array(u"items");
-    report.notListed = notListedFrom(reader);
+    report.notListed = placesFrom(reader, u"not_listed").value_or(QStringList());
+    report.listedOnly = placesFrom(reader, u"listed_only");
     orRefuse(reader.finish());
     if (config)
         report.providerConfig =
@@ -105,16 +111,17 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
 
 } // namespace
 
-void addDiscoveryRoutes(Routes &routes, const services::SecretInventory &inventory)
+void addDiscoveryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
 {
     Route bulk = agentWork;
     // An agent reports its whole inventory in one call: about 50,000 secrets in 32 MiB.
     bulk.bodyLimit = 32 * 1024 * 1024;
     routes.post(paths::agentSecretsBulk, bulk, [&](const Request &request) {
         const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, maxValues));
-        const auto report = reportFrom(body.root());
+        auto report = reportFrom(body.root());
         orRefuse(checkBodySchema(request, body));
-        const auto ids = orRefuse(inventory.report(request.call, report));
+        const auto ids = orRefuse(services::takeListing(unitOfWork, request.call, std::move(report),
+                                                        orRefuse(claimIdOf(request))));
         codec::JsonWriter json;
         json.beginObject().key(u"upserted_ids");
         if (ids.empty()) {

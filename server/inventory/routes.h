@@ -1,7 +1,12 @@
 #pragma once
 
+#include <QString>
+
 namespace sb::services {
 class SecretInventory;
+class SecretPages;
+class StoreAdmin;
+class UnitOfWork;
 } // namespace sb::services
 
 namespace sb::handlers {
@@ -9,6 +14,10 @@ namespace sb::handlers {
 class Routes;
 
 void addSecretRoutes(Routes &routes, const services::SecretInventory &inventory);
-void addDiscoveryRoutes(Routes &routes, const services::SecretInventory &inventory);
+/// With an empty `pagesUrl`, secrets have no link.
+void addSecretPageRoutes(Routes &routes, const services::SecretPages &pages,
+                         const QString &pagesUrl);
+void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores);
+void addDiscoveryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 
 } // namespace sb::handlers

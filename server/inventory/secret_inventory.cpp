@@ -1,13 +1,10 @@
 #include "server/inventory/secret_inventory.h"
 
-#include "server/agents/agent_targeting.h"
 #include "server/platform/common/not_found.h"
 #include "server/projects/environment_repository.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
-
-#include <QJsonDocument>
 
 namespace sb::services {
 
@@ -18,29 +15,6 @@ using core::Result;
 using storage::Transaction;
 
 namespace {
-
-Result<void> checkAgentScope(const domain::Caller &agent, const domain::DiscoveryReport &report)
-{
-    const auto scope = domain::agentScopeFromStored(
-        QJsonDocument::fromJson(agent.agentScopeJson.toUtf8()).object());
-    if (domain::mayServe(scope, agent.id,
-                         {.provider = report.providerType, .cluster = report.clusterName}))
-        return {};
-    return failure(core::Error{
-        .code = ErrorCode::OutOfScope,
-        .message = u"The scope of this agent does not cover this provider type in this cluster."_s,
-        .auditAction = u"discovery.upsert"_s,
-        .auditResource = u"cluster:"_s + report.clusterName});
-}
-
-QJsonObject metadataOf(const domain::DiscoveryReport &report)
-{
-    QJsonObject metadata{{u"provider_type"_s, report.providerType},
-                         {u"count"_s, static_cast<qint64>(report.items.size())}};
-    if (!report.notListed.isEmpty())
-        metadata.insert(u"not_listed"_s, static_cast<qint64>(report.notListed.size()));
-    return metadata;
-}
 
 /// A scope with an unknown key or an empty value covers nothing.
 bool canCover(const domain::Scope &scope)
@@ -71,28 +45,6 @@ storage::SecretViewer secretViewerOf(const domain::Caller &identity)
     return viewer;
 }
 
-Result<std::vector<QUuid>> SecretInventory::report(const domain::CallContext &call,
-                                                   const domain::DiscoveryReport &report) const
-{
-    if (const auto served = checkAgentScope(call.actor, report); !served)
-        return failure(served);
-    if (report.items.empty() && report.notListed.isEmpty())
-        return std::vector<QUuid>{};
-    const auto sightings = domain::foldedByRef(report.items);
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<std::vector<QUuid>>> {
-        const auto idsByRef = storage::secrets::upsert(tx, report, sightings);
-        storage::secrets::excuse(tx, report, report.notListed);
-        std::vector<QUuid> ids;
-        ids.reserve(report.items.size());
-        for (const domain::SecretSighting &item : report.items)
-            ids.push_back(idsByRef.at(item.secretRef));
-        return Audited<std::vector<QUuid>>(
-            std::move(ids), AuditEvent{.action = u"discovery.upsert"_s,
-                                       .resource = u"cluster:"_s + report.clusterName,
-                                       .metadata = metadataOf(report)});
-    });
-}
-
 Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &call,
                                                   const storage::SecretFilter &filter,
                                                   const storage::SecretPageRequest &page) const
@@ -100,11 +52,13 @@ Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &cal
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::SecretPage> {
         // The cursor stays valid even when its secret is no longer visible to the caller.
-        if (page.after && !storage::secrets::find(tx, {.all = true}, *page.after))
+        if (page.after && !storage::secrets::exists(tx, *page.after))
             return failure(ErrorCode::InvalidQuery,
                            u"must come from the Link header of an earlier response"_s, u"cursor"_s);
         storage::SecretPage secrets = storage::secrets::list(tx, viewer, filter, page);
-        addProjectEnvironments(tx, secrets.items);
+        addOwnersAndDates(tx, secrets.items);
+        if (filter.withKeys)
+            storage::secrets::addMatchingKeys(tx, secrets.items, filter.words);
         return secrets;
     });
 }
@@ -117,23 +71,26 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
         auto secret = storage::secrets::find(tx, viewer, id);
         if (!secret)
             return notVisible(u"secret");
-        std::vector<api::DiscoveredSecret> found{std::move(*secret)};
-        addProjectEnvironments(tx, found);
-        return std::move(found.front());
+        std::vector<storage::ListedSecret> found{std::move(*secret)};
+        addOwnersAndDates(tx, found);
+        return api::DiscoveredSecret(std::move(found.front()));
     });
 }
 
-void SecretInventory::addProjectEnvironments(Transaction &tx,
-                                             std::vector<api::DiscoveredSecret> &secrets) const
+void SecretInventory::addOwnersAndDates(Transaction &tx,
+                                        std::vector<storage::ListedSecret> &secrets) const
 {
     QStringList refs;
-    for (const api::DiscoveredSecret &secret : secrets)
+    for (const storage::ListedSecret &secret : secrets)
         refs.append(secret.secretRef);
     const auto claims = storage::environments::listClaimsOn(tx, refs);
-    for (api::DiscoveredSecret &secret : secrets) {
-        const domain::ScopeTarget place = domain::placeOf(secret, claims);
-        secret.projectId = place.projectId;
-        secret.environment = place.environment;
+    for (storage::ListedSecret &secret : secrets) {
+        const auto *claim = domain::winningClaim(claims, domain::placeOf(secret, {}).location);
+        if (claim) {
+            secret.projectId = claim->projectId;
+            secret.environment = claim->environment;
+        }
+        secret.dueAt = domain::dueOf(secret.dates, claim ? claim->maxAgeSeconds : 0).at;
     }
 }
 

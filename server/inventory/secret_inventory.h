@@ -16,11 +16,6 @@ class SecretInventory
 public:
     explicit SecretInventory(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Stores the report of an agent in one transaction. Returns one ID per item, in the order of
-    /// the items. Returns OutOfScope when the agent's scope excludes the provider or the cluster.
-    [[nodiscard]] core::Result<std::vector<QUuid>>
-    report(const domain::CallContext &call, const domain::DiscoveryReport &report) const;
-
     /// Lists the secrets that the caller may see. Returns InvalidQuery when `after` names no
     /// secret.
     [[nodiscard]] core::Result<storage::SecretPage>
@@ -31,9 +26,9 @@ public:
                                                           const QUuid &id) const;
 
 private:
-    /// Sets the project and environment of each secret.
-    void addProjectEnvironments(storage::Transaction &tx,
-                                std::vector<api::DiscoveredSecret> &secrets) const;
+    /// Sets the project, the environment and the due date of each secret.
+    void addOwnersAndDates(storage::Transaction &tx,
+                           std::vector<storage::ListedSecret> &secrets) const;
 
     const UnitOfWork &m_unitOfWork;
 };

@@ -2,12 +2,6 @@
 
 #include "server/platform/common/scope_match.h"
 #include "server/platform/database/object_rows.h"
-#include "shared/codec/json_writer.h"
-
-#include <algorithm>
-#include <span>
-
-#include <QJsonDocument>
 
 namespace sb::storage {
 
@@ -15,35 +9,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Rows per statement. Keeps each far below the statement timeout and the maximum size of a bound
-/// text.
-constexpr std::size_t upsertBatch = 5000;
-
-QString sightingsText(std::span<const domain::SecretSighting> sightings)
-{
-    codec::JsonWriter json;
-    json.beginArray();
-    for (const domain::SecretSighting &sighting : sightings) {
-        json.beginObject()
-            .field(u"ref", sighting.secretRef)
-            .field(u"labels", sighting.labels)
-            .fieldIfPresent(u"version", sighting.version)
-            .fieldIfPresent(u"checksum", sighting.checksum);
-        if (sighting.createdAtSource)
-            json.field(u"created", sighting.createdAtSource->micros);
-        if (sighting.updatedAtSource)
-            json.field(u"updated", sighting.updatedAtSource->micros);
-        json.endObject();
-    }
-    json.endArray();
-    return QString::fromUtf8(json.take());
-}
+/// SQL condition: secret `s` lies in the default mount of its store.
+const QString isInDefaultMount = uR"(
+    (s.provider_type, s.cluster_name, s.kv_mount) IN (SELECT provider_type, name, default_mount FROM stores WHERE default_mount IS NOT NULL))"_s;
 
 /// Applies the rule of domain::placeOf and domain::scopeCovers to all scopes of a viewer. Finds the
 /// places that the scopes cover first, and then the secrets in them. A scope with a project or
 /// environment covers the targets of matching environments, where the two agree. Without a mount in
-/// either, such a place is in every mount. `rival` holds the more precise targets
-/// (domain::isMorePrecise), which exclude secrets from such a place.
+/// either, such a place is in every mount. Any other place without one is in the default mount.
+/// `rival` holds the more precise targets (domain::isMorePrecise), which exclude secrets from such
+/// a place.
 const QString placesOfViewer = uR"(
         WITH scope AS MATERIALIZED (
             SELECT * FROM jsonb_to_recordset(?::jsonb)
@@ -79,7 +54,9 @@ const QString placesOfViewer = uR"(
 const QString liesThere = uR"((
               (p.provider_type IS NULL OR p.provider_type = s.provider_type)
               AND (p.cluster_name IS NULL OR p.cluster_name = s.cluster_name)
-              AND (p.kv_mount IS NOT DISTINCT FROM s.kv_mount OR (p.kv_mount IS NULL AND p.target IS NOT NULL))
+              AND (p.kv_mount IS NOT DISTINCT FROM s.kv_mount 
+                   OR (p.kv_mount IS NULL AND (p.target IS NOT NULL OR )"_s +
+                          isInDefaultMount + uR"()))
               AND starts_with(s.secret_ref, p.prefix)
               AND NOT EXISTS (
                 SELECT FROM rival r
@@ -89,31 +66,43 @@ const QString liesThere = uR"((
                   AND starts_with(s.secret_ref, r.prefix))))"_s;
 
 const QString matchesFilter = uR"(
-              (?::uuid IS NULL OR s.id BETWEEN ?::uuid AND ?::uuid)
+              s.status <> 'unknown'
+          AND (?::uuid IS NULL OR s.id BETWEEN ?::uuid AND ?::uuid)
           AND (?::text IS NULL OR s.cluster_name = ?)
           AND (?::text IS NULL OR s.provider_type = ?)
           AND (?::text IS NULL OR starts_with(s.secret_ref, ?))
           AND (?::text IS NULL OR s.status = ?)
           AND (?::jsonb IS NULL OR s.labels @> ?::jsonb)
-          AND (?::jsonb IS NULL OR lower(concat_ws(' ', s.secret_ref, s.cluster_name, s.kv_mount, s.provider_type))
+          AND (?::bigint IS NULL OR s.id IN (SELECT secret_id FROM due_secrets WHERE due_at < sb_ts(?)))
+          AND (NOT ?::boolean OR s.changed_outside_at IS NOT NULL)
+          AND (?::jsonb IS NULL OR CASE WHEN ?::boolean THEN s.search_text || s.search_keys ELSE s.search_text END
                LIKE ALL (ARRAY(SELECT lower(pattern) FROM jsonb_array_elements_text(?::jsonb) AS wanted (pattern)))))"_s;
 
-const QString secretColumns = u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u' ';
+const QString secretColumns =
+    u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u',' + secretDateColumns;
 
-/// Returns a pattern for LIKE that matches texts with the word.
-QString patternFor(QString word)
+ListedSecret secretFrom(const Row &row)
 {
-    word.replace(u'\\', u"\\\\"_s).replace(u'%', u"\\%"_s).replace(u'_', u"\\_"_s);
-    return u'%' + word + u'%';
+    auto secret = objectFrom<ListedSecret>(row);
+    secret.dates = secretDatesFrom(row);
+    return secret;
+}
+
+/// Returns patterns for LIKE that match texts with the words.
+QStringList patternsFor(QStringList words)
+{
+    for (QString &word : words) {
+        word.replace(u'\\', u"\\\\"_s).replace(u'%', u"\\%"_s).replace(u'_', u"\\_"_s);
+        word = u'%' + word + u'%';
+    }
+    return words;
 }
 
 std::vector<SqlValue> valuesOf(const SecretFilter &filter)
 {
     const auto labels =
         filter.labels.isEmpty() ? std::nullopt : std::optional(jsonText(filter.labels));
-    QStringList patterns;
-    for (const QString &word : filter.words)
-        patterns.append(patternFor(word));
+    const QStringList patterns = patternsFor(filter.words);
     const auto words = patterns.isEmpty() ? std::nullopt : std::optional(jsonText(patterns));
     const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
     const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
@@ -130,7 +119,11 @@ std::vector<SqlValue> valuesOf(const SecretFilter &filter)
             filter.status,
             labels,
             labels,
+            filter.dueBefore,
+            filter.dueBefore,
+            filter.changedOutside,
             words,
+            filter.withKeys,
             words};
 }
 
@@ -142,7 +135,7 @@ void fillPage(SecretPage &secrets, const std::vector<Row> &rows, int limit)
             secrets.next = secrets.items.back().id;
             break;
         }
-        secrets.items.push_back(objectFrom<api::DiscoveredSecret>(row));
+        secrets.items.push_back(secretFrom(row));
     }
 }
 
@@ -198,11 +191,13 @@ SecretPage pageFrom(const std::vector<Row> &rows, int limit)
 SecretPage listWithin(Transaction &tx, const Within &within, const SecretFilter &filter,
                       const SecretPageRequest &page)
 {
-    static const QString fromSecrets =
-        u"FROM secrets s WHERE "_s + matchesFilter + u" AND "_s + matchesFilter + uR"(
-          AND (?::boolean OR s.kv_mount IS NULL)
+    static const QString fromSecrets = u"FROM secrets s WHERE "_s + matchesFilter + u" AND "_s +
+                                       matchesFilter + uR"(
+          AND (?::boolean OR s.kv_mount IS NULL OR )"_s +
+                                       isInDefaultMount + uR"()
           AND (?::text IS NULL OR s.kv_mount = ?))"_s;
-    // No index supports the search, so one statement reads the table once for count and page.
+    // No index supports the search or the due dates, so one statement reads the table once for
+    // count and page.
     static const QString searchSecrets =
         u"WITH seen AS MATERIALIZED (SELECT s.cluster_name, s.secret_ref, s.id "_s + fromSecrets +
         u')' + pageOfSeen;
@@ -219,7 +214,7 @@ SecretPage listWithin(Transaction &tx, const Within &within, const SecretFilter 
     values.insert(values.end(), own.begin(), own.end());
     values.insert(values.end(),
                   {within.isAnyMount || within.kvMount, within.kvMount, within.kvMount});
-    if (!filter.words.isEmpty()) {
+    if (!filter.words.isEmpty() || filter.dueBefore) {
         values.insert(values.end(), {page.after, page.after, page.limit + 1, page.offset});
         return pageFrom(tx.query(searchSecrets, values), page.limit);
     }
@@ -249,56 +244,12 @@ SecretPage listSeen(Transaction &tx, const SecretViewer &viewer, const SecretFil
 
 } // namespace
 
-std::map<QString, QUuid> secrets::upsert(Transaction &tx, const domain::DiscoveryReport &place,
-                                         const std::vector<domain::SecretSighting> &sightings)
+domain::SecretDates secretDatesFrom(const Row &row)
 {
-    // Sorted, so that two reports for the same place wait for each other instead of deadlocking.
-    static const QString upsertSecrets = uR"(
-        INSERT INTO secrets AS known (cluster_name, provider_type, secret_ref, provider_config, labels, version,
-                                      checksum, created_at_source, updated_at_source)
-        SELECT ?, ?, item.ref, ?::jsonb, item.labels, item.version, item.checksum, sb_ts(item.created),
-               sb_ts(item.updated)
-        FROM jsonb_to_recordset(?::jsonb)
-             AS item (ref text, labels jsonb, version text, checksum text, created bigint, updated bigint)
-        ORDER BY item.ref COLLATE "C"
-        ON CONFLICT (cluster_name, provider_type, secret_ref, kv_mount) DO UPDATE
-        SET provider_config = excluded.provider_config, labels = excluded.labels, version = excluded.version,
-            checksum = excluded.checksum,
-            created_at_source = coalesce(excluded.created_at_source, known.created_at_source),
-            updated_at_source = coalesce(excluded.updated_at_source, known.updated_at_source),
-            status = 'present', last_seen_at = now()
-        RETURNING id, secret_ref)"_s;
-
-    std::map<QString, QUuid> ids;
-    const std::span<const domain::SecretSighting> all(sightings);
-    for (std::size_t at = 0; at < all.size(); at += upsertBatch) {
-        const auto batch = all.subspan(at, std::min(upsertBatch, all.size() - at));
-        for (const Row &row :
-             tx.query(upsertSecrets, {place.clusterName, place.providerType,
-                                      jsonText(place.providerConfig), sightingsText(batch)}))
-            ids.emplace(row.text("secret_ref"_L1), row.uuid("id"_L1));
-    }
-    return ids;
-}
-
-void secrets::excuse(Transaction &tx, const domain::DiscoveryReport &place, const QStringList &refs)
-{
-    // Same order as in `upsert`.
-    static const QString excuseSecrets = uR"(
-        UPDATE secrets SET excused_at = now()
-        WHERE id IN (SELECT s.id
-                     FROM jsonb_array_elements_text(?::jsonb) AS closed (ref)
-                     JOIN secrets s ON s.secret_ref ~>=~ closed.ref
-                                   AND s.secret_ref ~<~ (closed.ref || repeat(chr(1114111), 2))
-                     WHERE s.cluster_name = ? AND s.provider_type = ? AND s.status = 'present'
-                       AND s.kv_mount IS NOT DISTINCT FROM nullif(?::jsonb ->> 'kvMount', '')
-                       AND (s.secret_ref = closed.ref OR right(closed.ref, 1) = '/')
-                     ORDER BY s.secret_ref COLLATE "C"
-                     FOR UPDATE OF s))"_s;
-
-    if (!refs.isEmpty())
-        tx.execute(excuseSecrets, {jsonText(QJsonArray::fromStringList(refs)), place.clusterName,
-                                   place.providerType, jsonText(place.providerConfig)});
+    return {.ownDueAt = row.optionalTime("own_due_at"_L1),
+            .neverDue = row.flag("never_due"_L1),
+            .expiresAtSource = row.optionalTime("expires_at_source"_L1),
+            .oldSince = row.optionalTime("old_since"_L1)};
 }
 
 SecretPage secrets::list(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
@@ -309,40 +260,43 @@ SecretPage secrets::list(Transaction &tx, const SecretViewer &viewer, const Secr
     return within ? listWithin(tx, *within, filter, page) : listSeen(tx, viewer, filter, page);
 }
 
-std::optional<api::DiscoveredSecret> secrets::find(Transaction &tx, const SecretViewer &viewer,
-                                                   const QUuid &id)
+std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &viewer,
+                                          const QUuid &id)
 {
-    static const QString findSecret =
-        placesOfViewer + u"SELECT"_s + secretColumns +
-        u"FROM secrets s WHERE s.id = ? AND (?::boolean OR EXISTS (SELECT FROM place p WHERE "_s +
-        liesThere + u"))"_s;
+    static const QString findSecret = placesOfViewer + u"SELECT"_s + secretColumns + uR"(
+        FROM secrets s WHERE s.id = sb_secret_id(?) AND s.status <> 'unknown'
+                         AND (?::boolean OR EXISTS (SELECT FROM place p WHERE )"_s +
+                                      liesThere + u"))"_s;
 
-    return objectFrom<api::DiscoveredSecret>(
-        tx.queryRow(findSecret, {jsonText(viewer.scopes), id, viewer.all}));
+    const auto row = tx.queryRow(findSecret, {jsonText(viewer.scopes), id, viewer.all});
+    return row ? std::optional(secretFrom(*row)) : std::nullopt;
 }
 
-std::vector<secrets::GoneMissing> secrets::markMissing(Transaction &tx, std::int64_t seconds,
-                                                       int limit)
+void secrets::addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets,
+                              const QStringList &words)
 {
-    // Skips rows that an agent's report is updating at this moment.
-    static const QString markSecretsMissing = uR"(
-        WITH gone AS (
-            UPDATE secrets SET status = 'missing'
-            WHERE id IN (SELECT id FROM secrets
-                         WHERE status = 'present' AND greatest(last_seen_at, excused_at) < now() - ? * interval '1 second'
-                         ORDER BY greatest(last_seen_at, excused_at)
-                         LIMIT ?
-                         FOR UPDATE SKIP LOCKED)
-            RETURNING cluster_name, provider_type)
-        SELECT cluster_name, provider_type, count(*) AS how_many
-        FROM gone GROUP BY cluster_name, provider_type ORDER BY cluster_name, provider_type)"_s;
+    static const QString listKeys = uR"(
+        SELECT to_jsonb(ARRAY(
+            SELECT name FROM secrets s CROSS JOIN LATERAL string_to_table(s.key_names, E'\n') AS name
+            WHERE s.id = listed.id::uuid AND lower(name) LIKE ANY (ARRAY(SELECT lower(jsonb_array_elements_text(?::jsonb))))
+            LIMIT 5)) AS names
+        FROM jsonb_array_elements_text(?::jsonb) WITH ORDINALITY AS listed (id, place) ORDER BY listed.place)"_s;
 
-    std::vector<GoneMissing> gone;
-    for (const Row &row : tx.query(markSecretsMissing, {seconds, limit}))
-        gone.push_back({.clusterName = row.text("cluster_name"_L1),
-                        .providerType = row.text("provider_type"_L1),
-                        .count = static_cast<int>(row.integer("how_many"_L1))});
-    return gone;
+    if (secrets.empty() || words.isEmpty())
+        return;
+    QStringList ids;
+    for (const ListedSecret &secret : secrets)
+        ids.append(core::toText(secret.id));
+    const auto rows = tx.query(listKeys, {jsonText(patternsFor(words)), jsonText(ids)});
+    for (std::size_t at = 0; at < secrets.size(); ++at)
+        secrets[at].matchingKeys = rows[at].textList("names"_L1);
+}
+
+bool secrets::exists(Transaction &tx, const QUuid &id)
+{
+    static const QString findSecret = u"SELECT FROM secrets WHERE id = ?"_s;
+
+    return tx.queryRow(findSecret, {id}).has_value();
 }
 
 } // namespace sb::storage

@@ -1,4 +1,4 @@
-// Table secrets: secrets that agents have discovered.
+// Lists the secrets that agents have found or written (table secrets).
 #pragma once
 
 #include "server/inventory/discovered_secret.h"
@@ -6,7 +6,6 @@
 #include "server/platform/database/transaction.h"
 #include "shared/core/uuid_text.h"
 
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -37,6 +36,10 @@ struct SecretFilter
     /// Plain words. The reference, cluster, mount or provider contains each of them, in any letter
     /// case.
     QStringList words = {};
+    /// The name of a key may contain a word, too.
+    bool withKeys = false;
+    std::optional<core::Timestamp> dueBefore = {};
+    bool changedOutside = false;
     std::optional<QString> status = {};
     /// A secret must have all of them.
     QJsonObject labels = {};
@@ -50,9 +53,20 @@ struct SecretPageRequest
     std::optional<QUuid> after = {};
 };
 
+struct ListedSecret : api::DiscoveredSecret
+{
+    domain::SecretDates dates = {};
+};
+
+/// SQL columns of a row `s` of secrets, for `secretDatesFrom`.
+inline const QString secretDateColumns = QStringLiteral(uR"(
+    s.own_due_at, s.never_due, s.expires_at_source,
+    CASE WHEN s.status = 'present' THEN coalesce(s.changed_at, s.first_seen_at) END AS old_since )");
+[[nodiscard]] domain::SecretDates secretDatesFrom(const Row &row);
+
 struct SecretPage
 {
-    std::vector<api::DiscoveredSecret> items = {};
+    std::vector<ListedSecret> items = {};
     /// Number of secrets that match the filter, on all pages.
     std::int64_t total = 0;
     /// Id of the last secret if more follow.
@@ -61,33 +75,15 @@ struct SecretPage
 
 namespace secrets {
 
-/// Inserts or updates reported secrets: present, and seen now. `sightings` must contain each
-/// reference once. Returns the ids by reference.
-[[nodiscard]] std::map<QString, QUuid> upsert(Transaction &tx, const domain::DiscoveryReport &place,
-                                              const std::vector<domain::SecretSighting> &sightings);
-
-/// Records that an agent has no access to these secrets, or to whole folders (with a slash at
-/// the end). Known secrets there do not become missing for another period.
-void excuse(Transaction &tx, const domain::DiscoveryReport &place, const QStringList &refs);
-
 [[nodiscard]] SecretPage list(Transaction &tx, const SecretViewer &viewer,
                               const SecretFilter &filter, const SecretPageRequest &page);
 /// Returns nullopt if the secret does not exist or the viewer may not see it.
-[[nodiscard]] std::optional<api::DiscoveredSecret> find(Transaction &tx, const SecretViewer &viewer,
-                                                        const QUuid &id);
-
-/// Number of secrets that became missing, by cluster and provider.
-struct GoneMissing
-{
-    QString clusterName = {};
-    QString providerType = {};
-    int count = 0;
-};
-
-/// Marks at most `limit` present secrets as missing that were neither seen nor excused for
-/// `seconds`.
-[[nodiscard]] std::vector<GoneMissing> markMissing(Transaction &tx, std::int64_t seconds,
-                                                   int limit);
+[[nodiscard]] std::optional<ListedSecret> find(Transaction &tx, const SecretViewer &viewer,
+                                               const QUuid &id);
+/// Sets up to five keys of each secret that contain one of the words.
+void addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets, const QStringList &words);
+/// Also holds for a row that is not listed.
+[[nodiscard]] bool exists(Transaction &tx, const QUuid &id);
 
 } // namespace secrets
 

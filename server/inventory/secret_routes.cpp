@@ -1,8 +1,10 @@
 // Inventory of discovered secrets, for users.
 #include "server/inventory/routes.h"
 #include "server/inventory/secret_inventory.h"
+#include "server/inventory/secret_pages.h"
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
+#include "shared/api/request_text.h"
 
 namespace sb::handlers {
 
@@ -31,6 +33,9 @@ Wanted wantedFrom(const Request &request)
                    .providerType = request.queryText(names::provider),
                    .refPrefix = request.queryText(names::refPrefix),
                    .words = searchWordsOf(request.queryText(names::search)),
+                   .withKeys = orRefuse(flagQuery(request, names::withKeys)),
+                   .dueBefore = orRefuse(timeQuery(request, names::dueBefore)),
+                   .changedOutside = orRefuse(flagQuery(request, names::changedOutside)),
                    .status = orRefuse(wordQuery<api::SecretStatus>(request, names::status))}};
     for (const auto &[name, value] : request.query) {
         if (name != names::label)
@@ -61,36 +66,70 @@ storage::SecretPageRequest secretPageOf(const Request &request)
     return wanted;
 }
 
+Response respondWithLink(const QString &pagesUrl, api::SecretDetails secret)
+{
+    secret.url = api::secretUrl(pagesUrl, secret.id);
+    return respondWith(secret);
+}
+
 } // namespace
 
 void addSecretRoutes(Routes &routes, const services::SecretInventory &inventory)
 {
-    routes.get(paths::secrets,
-               {.permission = permissions::secretList,
-                .query = {names::search, names::idPrefix, names::clusterName, names::provider,
-                          names::refPrefix, names::status, names::label, names::limit,
-                          names::offset, names::cursor}},
-               [&](const Request &request) {
-                   const Wanted wanted = wantedFrom(request);
-                   const auto page = secretPageOf(request);
-                   storage::SecretPage secrets;
-                   if (!wanted.isImpossible)
-                       secrets = orRefuse(inventory.list(request.call, wanted.filter, page));
-                   codec::JsonWriter json;
-                   json.beginObject().key(u"items").beginArray();
-                   for (const api::DiscoveredSecret &secret : secrets.items)
-                       api::writeObject(json, secret);
-                   json.endArray().field(u"total", secrets.total).endObject();
-                   Response response = Response::json(json.take());
-                   if (secrets.next)
-                       addNextLink(response, request,
-                                   domain::PageCursor{.time = secrets.items.back().firstSeenAt,
-                                                      .id = *secrets.next});
-                   return response;
-               });
+    routes.get(
+        paths::secrets,
+        {.permission = permissions::secretList,
+         .query = {names::search, names::idPrefix, names::clusterName, names::provider,
+                   names::refPrefix, names::status, names::label, names::withKeys, names::dueBefore,
+                   names::changedOutside, names::limit, names::offset, names::cursor}},
+        [&](const Request &request) {
+            const Wanted wanted = wantedFrom(request);
+            const auto page = secretPageOf(request);
+            storage::SecretPage secrets;
+            if (!wanted.isImpossible)
+                secrets = orRefuse(inventory.list(request.call, wanted.filter, page));
+            codec::JsonWriter json;
+            json.beginObject().key(u"items").beginArray();
+            for (const api::DiscoveredSecret &secret : secrets.items)
+                api::writeObject(json, secret);
+            json.endArray().field(u"total", secrets.total).endObject();
+            Response response = Response::json(json.take());
+            if (secrets.next)
+                addNextLink(response, request,
+                            domain::PageCursor{.time = secrets.items.back().firstSeenAt,
+                                               .id = *secrets.next});
+            return response;
+        });
 
     routes.get(paths::secret, {.permission = permissions::secretList}, [&](const Request &request) {
         return respondWith(orRefuse(inventory.get(request.call, idOf(request))));
+    });
+}
+
+void addSecretPageRoutes(Routes &routes, const services::SecretPages &pages,
+                         const QString &pagesUrl)
+{
+    const Route see{.permission = permissions::secretList};
+    const Route edit{.permission = permissions::projectEdit};
+
+    routes.get(paths::secretDetails, see, [&](const Request &request) {
+        return respondWithLink(pagesUrl, orRefuse(pages.get(request.call, idOf(request))));
+    });
+
+    routes.post(paths::secretRefresh, see, [&](const Request &request) {
+        return respondWithLink(pagesUrl, orRefuse(pages.refresh(request.call, idOf(request))));
+    });
+
+    routes.put(paths::secretDue, edit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto due = changeFrom<api::SecretDueEdit>(request);
+        return respondWithLink(pagesUrl, orRefuse(pages.setDue(request.call, id, due)));
+    });
+
+    routes.put(paths::secretWatch, edit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const bool isOn = changeFrom<api::SecretDetails>(request).outsideChanges;
+        return respondWithLink(pagesUrl, orRefuse(pages.setWatch(request.call, id, isOn)));
     });
 }
 

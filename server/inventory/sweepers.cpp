@@ -1,6 +1,11 @@
 #include "server/inventory/sweepers.h"
 
-#include "server/inventory/secret_repository.h"
+#include "server/agents/store_reports.h"
+#include "server/inventory/automatic_discovery.h"
+#include "server/inventory/secret_identity_repository.h"
+#include "server/inventory/secret_state_repository.h"
+
+#include <algorithm>
 
 namespace sb::sweepers {
 
@@ -16,10 +21,10 @@ Swept markMissingSecrets(const services::UnitOfWork &unitOfWork, std::chrono::se
     const auto missing = unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
             MaybeAudited<int> outcome;
-            // One audit event per cluster and provider: thousands of secrets can go missing at
+            // One audit event per store: thousands of secrets can go missing at
             // once.
             for (const auto &gone :
-                 storage::secrets::markMissing(tx, staleAfter.count(), secretsAtOnce)) {
+                 storage::secret_states::markStale(tx, staleAfter.count(), secretsAtOnce)) {
                 outcome.events.push_back({.action = u"discovery.missing"_s,
                                           .resource = u"cluster:"_s + gone.clusterName,
                                           .metadata = {{u"provider_type"_s, gone.providerType},
@@ -32,6 +37,28 @@ Swept markMissingSecrets(const services::UnitOfWork &unitOfWork, std::chrono::se
     return {.changed = changed, .more = changed == secretsAtOnce};
 }
 
+Swept sweepStores(const services::UnitOfWork &unitOfWork, std::chrono::milliseconds interval)
+{
+    const auto swept = unitOfWork.write(
+        systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<Swept>> {
+            auto events = services::acceptFirstMounts(tx);
+            const int placed =
+                storage::secret_identity::completePlaces(tx, std::nullopt, secretsAtOnce);
+            // A discovery waits for all places, so that it adopts the rows of requests.
+            if (placed > 0) {
+                events.push_back({.action = u"secret.place"_s,
+                                  .resource = u"secret:*"_s,
+                                  .metadata = {{u"count"_s, placed}}});
+            } else {
+                for (auto &event : services::discoverDueStores(tx, interval))
+                    events.push_back(std::move(event));
+            }
+            const Swept result{.changed = static_cast<int>(events.size()), .more = placed > 0};
+            return MaybeAudited<Swept>{.value = result, .events = std::move(events)};
+        });
+    return swept.value_or(Swept());
+}
+
 } // namespace
 
 void addInventorySweepers(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
@@ -39,6 +66,16 @@ void addInventorySweepers(Sweepers &sweepers, const services::UnitOfWork &unitOf
 {
     sweepers.add(u"secrets-stale"_s, interval,
                  [&unitOfWork, staleAfter] { return markMissingSecrets(unitOfWork, staleAfter); });
+}
+
+void addStoreSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                     std::chrono::milliseconds discoverInterval)
+{
+    // The longest time until a new store is discovered.
+    constexpr std::chrono::milliseconds interval{5000};
+    sweepers.add(
+        u"stores"_s, std::min(interval, discoverInterval),
+        [&unitOfWork, discoverInterval] { return sweepStores(unitOfWork, discoverInterval); });
 }
 
 } // namespace sb::sweepers

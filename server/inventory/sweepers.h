@@ -5,8 +5,12 @@
 
 namespace sb::sweepers {
 
-/// Marks discovered secrets as missing when no agent has reported them for a while.
+/// Marks secrets as missing that partial discoveries have left out for a while.
 void addInventorySweepers(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                           std::chrono::seconds staleAfter, std::chrono::milliseconds interval);
+/// Gives stores their first default mount and provisional secrets their place, and then queues the
+/// discoveries that are due.
+void addStoreSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                     std::chrono::milliseconds discoverInterval);
 
 } // namespace sb::sweepers

@@ -23,6 +23,8 @@ struct EnvironmentClaim
     QString environment = {};
     api::EnvironmentTarget target = {};
     api::EnvironmentType environmentType = api::EnvironmentType::Other;
+    /// Of the environment's watch. 0 if it has none.
+    std::int64_t maxAgeSeconds = 0;
 
     bool operator==(const EnvironmentClaim &) const = default;
 };

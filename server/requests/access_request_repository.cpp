@@ -19,12 +19,13 @@ namespace {
 const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
 const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
 
-/// CASE skips the functions for requests without timed access.
+/// CASE skips the functions for requests without timed access or undo.
 const QString accessColumns = uR"(
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
          THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
-         THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running)"_s;
+         THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running,
+    CASE WHEN r.undone_by_id IS NOT NULL THEN sb_undo(r.undone_by_id) END AS undo)"_s;
 
 /// For `requestFrom`.
 const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
@@ -46,12 +47,6 @@ const QString fromRequests = uR"(
 
 const QString selectRequest = u"SELECT "_s + allColumns + fromRequests;
 
-// Parameters: read_all, the viewer's id, the scopes of their secret.approve grants.
-const QString maySee = uR"(
-    (?::boolean OR r.requester_id = ?::uuid OR EXISTS (
-        SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
-        WHERE sb_scope_covers(held.scope, r))))"_s;
-
 /// Returns the ids as an array of PostgreSQL.
 QString arrayOf(const QSet<QUuid> &ids)
 {
@@ -72,6 +67,7 @@ template <typename Request> Request requestFrom(const Row &row)
     readColumn(row, "access_ends_at"_L1, request.accessEndsAt);
     readColumn(row, "access_is_running"_L1, request.accessIsRunning);
     request.emergency = emergencyFrom(row);
+    readColumn(row, "undo"_L1, request.undo);
     return request;
 }
 
@@ -112,9 +108,10 @@ QString openStatement(RequestExtras extras)
 {
     return u"SELECT "_s + allColumns + u", "_s + quorumColumn + u", "_s +
            (extras == RequestExtras::ForRequester ? u"NULL AS votes"_s : votesColumn) +
-           uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
+           uR"(, r.key_results, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
                (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
-           request_warnings::columns(extras) + fromRequests + u"WHERE r.id = ?"_s;
+           request_warnings::columns(extras) + fromRequests + request_warnings::joinSameSecrets +
+           u"WHERE r.id = ?"_s;
 }
 
 /// Calls `visit` with the columns of a new row. The database sets the times that every request has.
@@ -197,6 +194,7 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     domain::AccessRequest &request = opened.request;
     opened.warnings = request_warnings::from(*row, request, extras);
     request.note = row->text("note"_L1);
+    readColumn(*row, "key_results"_L1, request.keyChanges);
     readColumn(*row, "votes"_L1, request.approvals.emplace());
     for (domain::Approval &vote : *request.approvals)
         vote.requestId = id;
@@ -204,6 +202,19 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;
+}
+
+QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, const QSet<QUuid> &ids)
+{
+    static const QString findRequests = u"SELECT "_s + allColumns + u", "_s + votesColumn +
+                                        fromRequests + u"WHERE r.id = ANY (?::uuid[])"_s;
+
+    QHash<QUuid, domain::AccessRequest> found;
+    for (const Row &row : tx.query(findRequests, {arrayOf(ids)})) {
+        domain::AccessRequest &request = found[row.uuid("id"_L1)] = storedRequestFrom(row);
+        readColumn(row, "votes"_L1, request.approvals.emplace());
+    }
+    return found;
 }
 
 bool requests::lock(Transaction &tx, const QUuid &id)
@@ -250,14 +261,15 @@ std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterI
 QHash<QUuid, RequestSubject> requests::subjectsOf(Transaction &tx, const QSet<QUuid> &ids,
                                                   const RequestViewer &viewer)
 {
-    static const QString listSubjects = u"SELECT r.id, r.effective_ref, "_s + requesterName +
-                                        fromRequests + u"WHERE r.id = ANY (?::uuid[]) AND "_s +
-                                        maySee;
+    static const QString listSubjects = u"SELECT r.id, r.secret_id, r.effective_ref, "_s +
+                                        requesterName + fromRequests +
+                                        u"WHERE r.id = ANY (?::uuid[]) AND "_s + maySeeCondition;
 
     QHash<QUuid, RequestSubject> subjects;
     for (const Row &row : tx.query(listSubjects, {arrayOf(ids), viewer.readAll, viewer.userId,
                                                   jsonText(viewer.approveScopes)}))
-        subjects.insert(row.uuid("id"_L1), {.secretRef = row.text("effective_ref"_L1),
+        subjects.insert(row.uuid("id"_L1), {.secretId = row.uuid("secret_id"_L1),
+                                            .secretRef = row.text("effective_ref"_L1),
                                             .requesterName = row.text("requester_name"_L1)});
     return subjects;
 }
@@ -266,7 +278,7 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                    const RequestViewer &viewer)
 {
     static const QString listVisible =
-        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND "_s + maySee;
+        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND "_s + maySeeCondition;
 
     QSet<QUuid> visible;
     for (const Row &row : tx.query(listVisible, {arrayOf(ids), viewer.readAll, viewer.userId,

@@ -34,6 +34,13 @@ struct RequestViewer
     bool canVote = false;
 };
 
+/// SQL condition for a row `r` of access_requests. Parameters: `readAll`, `userId` and
+/// `approveScopes` of the viewer.
+inline const QString maySeeCondition = QStringLiteral(uR"(
+    (?::boolean OR r.requester_id = ?::uuid OR EXISTS (
+        SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+        WHERE sb_scope_covers(held.scope, r))))");
+
 struct RequestFilter
 {
     std::optional<core::UuidRange> ids = {};
@@ -54,6 +61,10 @@ struct RequestFilter
     bool withReviews = false;
     /// Only emergencies whose review is open.
     bool toReview = false;
+    /// Also requests whose secret is provisional and may be this one.
+    std::optional<QUuid> secretId = {};
+    /// Only pending and approved requests, and the first ones of accesses that run.
+    bool isOpen = false;
 };
 
 /// A request and its state at this moment.
@@ -69,6 +80,7 @@ struct OpenedRequest
 /// What a request is about, for lists of its jobs.
 struct RequestSubject
 {
+    QUuid secretId = {};
     /// The effective reference.
     QString secretRef = {};
     QString requesterName = {};
@@ -87,6 +99,8 @@ namespace requests {
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
 
+[[nodiscard]] QHash<QUuid, domain::AccessRequest> findWithVotes(Transaction &tx,
+                                                                const QSet<QUuid> &ids);
 /// Returns the request with its votes, and all that its warnings need. One SELECT.
 [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
                                                 RequestExtras extras = RequestExtras::None);

@@ -24,6 +24,14 @@ bool maySee(const Caller &user, const AccessRequest &request)
              holdsEmergencyRole(user, request)));
 }
 
+void hideUndo(const Caller &user, api::AccessRequest &request)
+{
+    if (request.undo && request.undo->requesterId != user.id &&
+        !user.holdsGlobally(model::permissions::requestReadAll) &&
+        !holdsFor(user, model::permissions::secretApprove, placeOf(request)))
+        request.undo = api::Undo{.at = request.undo->at};
+}
+
 core::Result<void> checkMayRequest(const Caller &user, const ScopeTarget &place)
 {
     if (!holdsFor(user, model::permissions::secretRequest, place))

@@ -27,4 +27,7 @@ core::Result<void> checkActsAsRequester(const Caller &user);
 /// that returns rollouts uses this rule.
 bool maySeeRollout(const Caller &user, const QUuid &requesterId);
 
+/// Leaves only the time of an undo that the user may not see. It has the place of its request.
+void hideUndo(const Caller &user, api::AccessRequest &request);
+
 } // namespace sb::domain

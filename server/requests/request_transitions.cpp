@@ -1,6 +1,7 @@
 #include "server/requests/request_transitions.h"
 
 #include "server/platform/database/json_text.h"
+#include "server/platform/database/object_rows.h"
 
 namespace sb::storage {
 
@@ -31,13 +32,17 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
             outcome = coalesce(?::text, outcome),
             version_before = coalesce(?::text, version_before),
             version_after = coalesce(?::text, version_after),
+            key_results = ?::jsonb -> 0,
             decided_at = CASE WHEN ?::boolean THEN coalesce(decided_at, now()) ELSE decided_at END,
             finished_at = CASE WHEN ?::boolean THEN now() ELSE finished_at END
         WHERE id = ? AND status = ?)"_s;
 
-    return tx.execute(moveRequest, {api::toWord(to), fields.rejectReason, fields.failureReason,
-                                    fields.outcome, fields.versionBefore, fields.versionAfter,
-                                    isDecision(to), isFinal(to), id, api::toWord(from)}) == 1;
+    return tx.execute(moveRequest,
+                      {api::toWord(to), fields.rejectReason, fields.failureReason, fields.outcome,
+                       fields.versionBefore, fields.versionAfter,
+                       fields.keyResults ? std::optional(jsonText(std::vector{*fields.keyResults}))
+                                         : std::nullopt,
+                       isDecision(to), isFinal(to), id, api::toWord(from)}) == 1;
 }
 
 void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId)
@@ -47,6 +52,14 @@ void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &cor
     tx.execute(name, {correctionId, id});
 }
 
+void requests::nameUndo(Transaction &tx, const QUuid &undoId)
+{
+    static const QString name = uR"(
+        UPDATE access_requests r SET undone_by_id = undo.id FROM access_requests undo WHERE undo.id = ? AND r.id = undo.undoes_id)"_s;
+
+    tx.execute(name, {undoId});
+}
+
 bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                qint64 expiresInSeconds)
 {
@@ -54,6 +67,10 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
     // The job's created_at is its place in the queue. With today's time, a change for next week
     // would hold up every change of its secret until then. `shredded_at IS NULL` would let
     // PostgreSQL read the index of all stored values, which its statistics often show as empty.
+    //
+    // If the secret was known to exist at any time since the submission, an approver may have seen
+    // that, and the job must not create it. Older agents list AWS secrets that have no value yet,
+    // and take these for absent when they write.
     static const QString approveRequest = uR"(
         WITH approved AS (
             UPDATE access_requests r
@@ -61,15 +78,18 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                 expires_at = greatest(now(), r.not_before) + :seconds::bigint * interval '1 second'
             WHERE r.id = :request AND r.status = 'pending' AND r.expires_at > clock_timestamp()
               AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r)
-            RETURNING r.expires_at, greatest(now(), r.not_before) AS due_at
+            RETURNING r.secret_id, r.type, r.created_at, r.expires_at, greatest(now(), r.not_before) AS due_at
         ), kept AS (
             UPDATE secret_wraps w SET expires_at = approved.expires_at
             FROM approved WHERE w.request_id = :request AND w.encrypted_value IS NOT NULL
         )
         INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster,
-                               payload, location, generates, required_ability, created_at, not_before)
+                               payload, generates, required_ability, created_at, not_before, secret_id, found_secret)
         SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text,
-               ?::jsonb, ?::text, ?::boolean, ?::text, due_at, nullif(due_at, now())
+               ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), secret_id, type = 'patch' AND EXISTS (
+                   SELECT FROM secrets s
+                   WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type <> 'aws-sm')
+                     AND (s.status = 'present' OR s.status = 'missing' AND s.missing_at > approved.created_at))
         FROM approved)"_s;
 
     return tx.execute(approveRequest, {{"job", job.id},
@@ -81,7 +101,6 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                        job.scopeProvider,
                                        job.scopeCluster,
                                        jsonText(job.payload),
-                                       job.location,
                                        job.generates,
                                        job.requiredAbility}) == 1;
 }

@@ -20,6 +20,7 @@ struct TransitionFields
     std::optional<QString> outcome = {};
     std::optional<QString> versionBefore = {};
     std::optional<QString> versionAfter = {};
+    std::optional<api::KeyChanges> keyResults = {};
 };
 
 namespace requests {
@@ -30,6 +31,8 @@ namespace requests {
                               domain::RequestStatus to, const TransitionFields &fields = {});
 
 void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
+/// Notes an executed undo in the request that it undoes.
+void nameUndo(Transaction &tx, const QUuid &undoId);
 
 /// Approves the request of `job` and queues the job, if the request is pending, not overdue and
 /// complete (sb_is_complete). Only voters who are enabled and eligible now count. The request and

@@ -14,6 +14,7 @@ class RequestSubmission;
 class RequestTimeline;
 class RequestUndo;
 class TimedAccess;
+class UnitOfWork;
 class ValueSupply;
 class WrapReveal;
 } // namespace sb::services
@@ -28,6 +29,8 @@ void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submissi
 void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl);
+void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
+void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation);
 void addOverviewRoutes(Routes &routes, const services::OverviewQuery &query);
 void addDecisionRoutes(Routes &routes, const services::RequestDecision &decisions,

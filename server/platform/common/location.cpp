@@ -22,8 +22,6 @@ constexpr qsizetype maxRefBytes = 1024;
 constexpr qsizetype maxMountBytes = 512;
 constexpr qsizetype maxClusterBytes = 253;
 
-constexpr QChar unitSeparator(0x1F);
-
 QString validateSegments(const QStringList &segments)
 {
     for (const QString &segment : segments) {
@@ -196,13 +194,6 @@ core::Result<Location> locationOf(const Target &target)
         return core::failure(
             core::Error{.code = core::ErrorCode::InvalidTarget, .details = std::move(faults)});
     return location;
-}
-
-QString locationText(const Location &location)
-{
-    return location.providerType + unitSeparator + location.clusterName.value_or(QString()) +
-           unitSeparator + location.kvMount.value_or(QString()) + unitSeparator +
-           location.effectiveRef;
 }
 
 } // namespace sb::domain

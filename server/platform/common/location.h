@@ -34,8 +34,4 @@ QString validateClusterName(const QString &cluster);
 /// because they make one location look like another.
 core::Result<Location> locationOf(const Target &target);
 
-/// Joins provider, cluster, mount and effective ref with U+001F. Absent parts become empty text.
-/// Two patches with the same text are never claimed at the same time (column sync_jobs.location).
-QString locationText(const Location &location);
-
 } // namespace sb::domain

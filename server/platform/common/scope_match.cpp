@@ -35,7 +35,8 @@ ScopeTarget placeOf(const api::AccessRequest &request)
                          .kvMount = request.kvMount,
                          .effectiveRef = request.effectiveRef},
             .isOwned = request.isOwned,
-            .environmentType = request.environmentType};
+            .environmentType = request.environmentType,
+            .isDefaultMount = request.isDefaultMount};
 }
 
 const QStringList &scopeKeys()
@@ -84,7 +85,7 @@ bool scopeCovers(const Scope &scope, const ScopeTarget &place)
 {
     if (scope.empty())
         return true;
-    if (place.location.kvMount && !scope.contains(mountKey) &&
+    if (place.location.kvMount && !place.isDefaultMount && !scope.contains(mountKey) &&
         !(place.isOwned && namesOwner(scope)))
         return false;
     return std::all_of(scope.begin(), scope.end(), [&](const auto &rule) {

@@ -27,6 +27,8 @@ struct ScopeTarget
     /// what the requester has named, and prove nothing about the location.
     bool isOwned = false;
     std::optional<api::Word<api::EnvironmentType>> environmentType = {};
+    /// The mount of the location is the default mount of its store.
+    bool isDefaultMount = false;
 
     bool operator==(const ScopeTarget &) const = default;
 };
@@ -47,8 +49,8 @@ bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &ru
 bool namesOwner(const Scope &scope);
 
 /// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
-/// scope without kv_mount covers places in a mount only if it names a project or environment that
-/// owns them.
+/// scope without kv_mount covers the default mount of a store. It covers places in another mount
+/// only if it names a project or environment that owns them.
 bool scopeCovers(const Scope &scope, const ScopeTarget &place);
 
 /// Returns whether a grant of the identity has the permission and covers the place. An API token

@@ -69,6 +69,17 @@ template <typename Value> inline constexpr bool isOptionalObject = false;
 template <api::HasFields Object>
 inline constexpr bool isOptionalObject<std::optional<Object>> = true;
 
+/// A jsonb object.
+template <api::HasFields Object>
+void readColumn(const Row &row, QLatin1StringView name, std::optional<Object> &value)
+{
+    if (row.isNull(name))
+        return;
+    const QByteArray text = row.text(name).toUtf8();
+    const auto stored = codec::JsonDocument::parse(text, text.size()).value();
+    value = api::objectFrom<Object>(stored.root()).value();
+}
+
 /// Other lists of objects are rows of another table.
 template <typename Value> inline constexpr bool isListInColumn = false;
 template <api::HasFields Object>

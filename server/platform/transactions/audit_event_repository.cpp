@@ -64,6 +64,8 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
               WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
                 AND (:resource::text IS NULL OR resource = :resource)
                 AND (:correlation::uuid IS NULL OR correlation_id = :correlation)
+                AND )"_s + isOfSecret +
+                                      uR"(
                 AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
                 AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
                 AND (:after::bigint IS NULL OR (occurred_at, id) < (sb_ts(:after), ?::uuid))
@@ -80,6 +82,7 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
                                             {"action", filter.action},
                                             {"resource", filter.resource},
                                             {"correlation", filter.correlationId},
+                                            {"secret", filter.secretId},
                                             {"since", filter.since},
                                             {"until", filter.until},
                                             {"after", afterTime},

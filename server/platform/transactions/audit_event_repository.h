@@ -26,7 +26,14 @@ struct AuditFilter
     std::optional<core::Timestamp> since = {};
     /// Exclusive.
     std::optional<core::Timestamp> until = {};
+    /// The events of the secret itself, and those of its requests.
+    std::optional<QUuid> secretId = {};
 };
+
+/// SQL condition for AuditFilter::secretId, which is `:secret`.
+inline const QString isOfSecret = QStringLiteral(uR"(
+    (:secret::uuid IS NULL OR resource = ANY (ARRAY(SELECT 'secret:' || unnest(sb_same_secrets(:secret))))
+     OR correlation_id = ANY (ARRAY(SELECT id FROM access_requests WHERE secret_id = ANY (sb_same_secrets(:secret))))))");
 
 /// Returns SQL for the id in `e.actor`, which is NULL for another kind of actor. LIKE checks the
 /// lengths, because a regular expression that counts takes three times as long.

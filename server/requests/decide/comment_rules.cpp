@@ -82,13 +82,16 @@ core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
     return {};
 }
 
-core::Result<void> checkMayKeep(const AccessRequest &corrected, const AccessRequest &correction,
-                                const QString &pointer)
+core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now)
 {
-    if (placeOf(corrected).location == placeOf(correction).location)
-        return {};
-    return failure(ErrorCode::InvalidValue,
-                   u"A value cannot move to another secret. Enter it again."_s, pointer);
+    if (request.dueAt && !request.isPatch())
+        return failure(ErrorCode::InvalidValue, u"Only a change can set a due date."_s,
+                       u"/due_at"_s);
+    if (request.dueAt && *request.dueAt <= request.notBefore.value_or(now))
+        return failure(ErrorCode::InvalidValue,
+                       u"The due date must come after the change. Name a later one, or none."_s,
+                       u"/due_at"_s);
+    return {};
 }
 
 core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now)

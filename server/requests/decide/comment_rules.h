@@ -50,14 +50,12 @@ bool showsValue(const QString &text, const core::SecretBytes &value);
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
                                    const Caller &actor);
 
-/// A value stays only at its secret. Whoever holds the requester's login need not know the value,
-/// and could otherwise send it to a secret that they can read. Fails with 422 invalid_value at
-/// `pointer`.
-core::Result<void> checkMayKeep(const AccessRequest &corrected, const AccessRequest &correction,
-                                const QString &pointer);
-
 /// Fails with 422 invalid_value at `/not_before`.
 core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now);
+
+/// Fails with 422 invalid_value at `/due_at` for a read, and for a date that is not after the
+/// change.
+core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now);
 
 /// A change that nobody approves rests on the requester's grant alone, so its time must come before
 /// the grant ends. Fails with 422 invalid_value at `/not_before`.

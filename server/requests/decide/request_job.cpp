@@ -15,10 +15,13 @@ QString textOf(const QUuid &id)
 
 QJsonObject payloadOf(const AccessRequest &request)
 {
+    QJsonObject config = request.targetProviderConfig;
+    if (request.kvMount)
+        config.insert(u"kvMount"_s, *request.kvMount);
     QJsonObject payload{
         {u"request_id"_s, textOf(request.id)},
         {u"target_provider_type"_s, request.targetProviderType},
-        {u"target_provider_config"_s, request.targetProviderConfig},
+        {u"target_provider_config"_s, config},
         {u"target_secret_ref"_s, request.targetSecretRef},
         {u"target_keys"_s, QJsonArray::fromStringList(request.targetKeys)},
         {u"target_scope"_s,
@@ -33,7 +36,6 @@ QJsonObject payloadOf(const AccessRequest &request)
 /// Adds what a patch writes and removes (docs/agent-protocol.md).
 void addChange(RequestJob &job, const AccessRequest &request, const JobInputs &inputs)
 {
-    job.location = locationText(placeOf(request).location);
     job.payload.insert(u"wraps"_s, inputs.wraps);
     job.generates = !request.generatedValues.isEmpty();
     if (job.generates)

@@ -25,7 +25,6 @@ struct RequestJob : api::Job
     /// Only an agent that names this ability in its claim gets the job. Any other agent would skip
     /// the part of the payload that it does not know.
     std::optional<QString> requiredAbility = {};
-    std::optional<QString> location = {};
 };
 
 /// Returns a queued job. Only agents for the request's provider and cluster, if known, may claim

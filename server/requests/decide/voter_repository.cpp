@@ -50,6 +50,7 @@ QString rowText(const domain::AccessRequest &request)
         {u"asked_values"_s,
          QJsonDocument::fromJson(jsonText(request.askedValues).toUtf8()).array()},
         {u"is_owned"_s, request.isOwned},
+        {u"is_default_mount"_s, request.isDefaultMount},
         {u"allow_self_approval"_s, request.snapshot.allowSelfApproval}};
     const auto add = [&](const QString &column, const auto &value, auto &&textOf) {
         if (value)

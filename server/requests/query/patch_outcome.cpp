@@ -12,12 +12,12 @@ namespace {
 
 constexpr qsizetype maxKeysNamed = 5;
 
-/// Returns `vault, cluster “eu”, mount “kv”`.
+/// Returns `vault, store “eu”, mount “kv”`.
 QString storeText(const AccessRequest &request)
 {
     QString text = request.targetProviderType;
     if (request.clusterName)
-        text += u", cluster "_s + core::quoted(*request.clusterName);
+        text += u", store "_s + core::quoted(*request.clusterName);
     if (request.kvMount)
         text += u", mount "_s + core::quoted(*request.kvMount);
     return text;

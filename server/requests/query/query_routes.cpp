@@ -4,6 +4,7 @@
 #include "server/requests/query/request_explanation.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/query/request_timeline.h"
+#include "server/requests/query/secret_history.h"
 #include "server/requests/request_body.h"
 #include "server/requests/routes.h"
 #include "shared/api/request_text.h"
@@ -25,7 +26,9 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .mayDecide = orRefuse(flagQuery(request, names::mayDecide)),
             .runningAccess = orRefuse(flagQuery(request, names::runningAccess)),
             .withReviews = orRefuse(flagQuery(request, names::withReviews)),
-            .toReview = orRefuse(flagQuery(request, names::toReview))};
+            .toReview = orRefuse(flagQuery(request, names::toReview)),
+            .secretId = orRefuse(uuidQuery(request, names::secretId)),
+            .isOpen = orRefuse(flagQuery(request, names::open))};
 }
 
 void writeEvent(codec::JsonWriter &json, const api::AuditEvent &event)
@@ -46,19 +49,20 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl)
 {
-    routes.get(paths::requests,
-               {.query = {names::idPrefix, names::requesterId, names::status, names::type,
-                          names::projectId, names::environment, names::since, names::until,
-                          names::mayDecide, names::runningAccess, names::withReviews,
-                          names::toReview, names::limit, names::cursor}},
-               [&](const Request &request) {
-                   const auto filter = requestFilterFrom(request);
-                   const auto page = orRefuse(pageRequestOf(request));
-                   auto found = orRefuse(query.list(request.call, filter, page));
-                   for (api::AccessRequest &item : found.items)
-                       item.url = api::requestUrl(pagesUrl, item.id);
-                   return respondWithPage(request, found);
-               });
+    routes.get(
+        paths::requests,
+        {.query = {names::idPrefix, names::requesterId, names::status, names::type,
+                   names::projectId, names::environment, names::since, names::until,
+                   names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
+                   names::secretId, names::open, names::limit, names::cursor}},
+        [&](const Request &request) {
+            const auto filter = requestFilterFrom(request);
+            const auto page = orRefuse(pageRequestOf(request));
+            auto found = orRefuse(query.list(request.call, filter, page));
+            for (api::AccessRequest &item : found.items)
+                item.url = api::requestUrl(pagesUrl, item.id);
+            return respondWithPage(request, found);
+        });
 
     routes.get(paths::request, [&](const Request &request) {
         auto found = orRefuse(query.get(request.call, idOf(request)));
@@ -79,6 +83,22 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
             page.limit = maxPageSize;
         return pageResponse(request, orRefuse(timeline.page(request.call, id, page)), writeEvent);
     });
+}
+
+void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
+{
+    routes.get(paths::secretHistory,
+               {.permission = permissions::secretList,
+                .query = {names::type, names::since, names::limit, names::cursor}},
+               [&](const Request &request) {
+                   const storage::HistoryFilter filter{
+                       .secretId = idOf(request),
+                       .type = orRefuse(wordQuery<api::RequestType>(request, names::type)),
+                       .since = orRefuse(timeQuery(request, names::since))};
+                   const auto page = orRefuse(pageRequestOf(request));
+                   return respondWithPage(request, orRefuse(services::listSecretHistory(
+                                                       unitOfWork, request.call, filter, page)));
+               });
 }
 
 void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation)

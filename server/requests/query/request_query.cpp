@@ -4,6 +4,7 @@
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/decide/emergency_rules.h"
+#include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/request_permissions.h"
@@ -52,6 +53,18 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
 }
 
+void addKeyChanges(const domain::Caller &caller, storage::OpenedRequest &opened)
+{
+    AccessRequest &request = opened.request;
+    const domain::KeySight sight = domain::keySightOf(caller, request);
+    request.maySeeSecret = sight == domain::KeySight::AllKeys;
+    if (request.keyChanges)
+        request.keyChanges = domain::shownResult(*request.keyChanges, request, sight);
+    else if (isOpen(request))
+        request.keyChanges = domain::expectedChanges(request, opened.warnings.secret, sight,
+                                                     core::SystemClock().now());
+}
+
 } // namespace
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
@@ -75,8 +88,10 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor), filter, page);
-        for (api::AccessRequest &request : found.items)
+        for (api::AccessRequest &request : found.items) {
             markGroups(call.actor, request);
+            domain::hideUndo(call.actor, request);
+        }
         return found;
     });
 }
@@ -107,6 +122,8 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
             trouble.isEmpty() ? QString() : u"The request waits for the secret store: "_s + trouble;
     }
     addActions(caller, opened);
+    addKeyChanges(caller, opened);
+    domain::hideUndo(caller, request);
     addWarnings(opened);
     domain::addSentences(request, caller.id, core::SystemClock().now());
     return std::move(request);
@@ -126,7 +143,7 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
         (domain::checkIsVoter(caller, request) || domain::actsAsSupplier(request, caller));
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
-    request.mayUndo = request.status == RequestStatus::Executed &&
+    request.mayUndo = request.status == RequestStatus::Executed && !request.undo &&
                       domain::checkMayUndo(request, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
     if (request.accessIsRunning.value_or(false)) {
@@ -179,7 +196,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened)
     warn(request.undoesId && request.mayDecide, u"undoes_a_change"_s);
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,
          u"replaces_whole_secret"_s);
-    warn(found.isUnseen, u"unseen_secret"_s);
+    domain::addSecretWarnings(request, found.secret, request.keyChanges);
     warn(request.isPending() && found.isAskedTwice, u"asked_twice"_s);
     warn(request.isPending() && !found.isQuorumReachable && !request.quorum,
          u"quorum_unreachable"_s);

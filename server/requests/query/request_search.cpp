@@ -25,7 +25,7 @@ struct Reach
     std::optional<QString> refPrefix = {};
     std::optional<QString> clusterName = {};
     /// Unless `anyMount` is set, the mount must equal `kvMount`. An absent one matches only an
-    /// unset mount, and any mount of requests that `ownedMounts` allows.
+    /// unset or default mount, and any mount of requests that `ownedMounts` allows.
     bool anyMount = true;
     std::optional<QString> kvMount = {};
     bool ownedMounts = false;
@@ -113,7 +113,7 @@ const QString isInReach = uR"((
         AND (?::text IS NULL OR r.target_provider_type = ?::text)
         AND (?::text IS NULL OR starts_with(r.effective_ref, ?::text))
         AND (?::text IS NULL OR r.cluster_name = ?::text)
-        AND (?::boolean OR r.kv_mount IS NULL OR (?::boolean AND r.is_owned))
+        AND (?::boolean OR r.kv_mount IS NULL OR r.is_default_mount OR (?::boolean AND r.is_owned))
         AND (?::text IS NULL OR r.kv_mount = ?::text)
         AND (?::bigint IS NULL OR r.created_at >= sb_ts(?::bigint))
         AND (?::bigint IS NULL OR r.created_at < sb_ts(?::bigint))))"_s;
@@ -162,6 +162,8 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
         FROM access_requests r
         WHERE )"_s + isInReach + uR"(
           AND (?::bigint IS NULL OR (r.created_at, r.id) < (sb_ts(?::bigint), ?::uuid))
+          AND (?::uuid IS NULL OR r.secret_id = ANY (sb_same_secrets(?::uuid)))
+          AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
           AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
           AND (NOT ?::boolean OR )"_s + mayDecideCondition +
                                         uR"()
@@ -174,7 +176,8 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     std::vector<SqlValue> values = valuesOf(reach);
     for (const SqlValue &value : std::initializer_list<SqlValue>{
-             afterTime, afterTime, afterId, reach.filter.runningAccess, reach.filter.mayDecide,
+             afterTime, afterTime, afterId, reach.filter.secretId, reach.filter.secretId,
+             reach.filter.isOpen, reach.filter.runningAccess, reach.filter.mayDecide,
              viewer.canVote, viewer.userId, viewer.userId, reach.filter.toReview, reach.mayReview,
              viewer.userId, page.limit + 1})
         values.push_back(value);

@@ -1,11 +1,12 @@
 #include "server/requests/query/request_sentences.h"
 
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/person_text.h"
-#include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/request_warning.h"
 
@@ -14,17 +15,6 @@ namespace sb::domain {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Every text of a user passes through here, so that no client takes it for a placeholder.
-QString withDoubledBraces(QString text)
-{
-    return text.replace(u'{', "{{"_L1);
-}
-
-QString timePlaceholder(core::Timestamp time)
-{
-    return u"{time:"_s + QString::fromLatin1(core::toTextTs(time)) + u'}';
-}
 
 struct SentenceReader
 {
@@ -97,7 +87,7 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
     if (warns("requester_disabled"_L1))
         return u"Nothing happens until the account of the requester is enabled again."_s;
     if (warns("no_agent_for_store"_L1))
-        return u"Nothing happens until an agent serves its cluster."_s;
+        return u"Nothing happens until an agent serves its store."_s;
     if (const auto time = api::waitsUntil(request, reader.now))
         return u"An agent %1 on %2."_s.arg(work, timePlaceholder(*time));
     if (warns("earlier_change_waits"_L1))
@@ -113,12 +103,22 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
     return u"An agent %1 now."_s.arg(work);
 }
 
+QString undoneText(const api::AccessRequest &request)
+{
+    if (!request.undo)
+        return {};
+    const QString &name = request.undo->requesterName;
+    return u" That was undone on "_s + timePlaceholder(request.undo->at) +
+           (name.isEmpty() ? QString() : u" by "_s + withDoubledBraces(name)) + u'.';
+}
+
 QString executedText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (request.isPatch()) {
         const QString change = api::changeText(request, api::Tense::Perfect);
         return u"An agent has %1."_s.arg(change.isEmpty() ? u"written "_s + valueCountText(request)
-                                                          : change);
+                                                          : change) +
+               undoneText(request);
     }
     const QString done = u"An agent has read %1. "_s.arg(valueCountText(request));
     if (request.valuesExpireAt)
@@ -201,6 +201,18 @@ void addWarning(api::AccessRequest &request, const QString &code)
     request.warnings.append(code);
     request.warningTexts.append(withDoubledBraces(
         model::warningText(code, request.quorum ? request.quorum->warning : QString())));
+}
+
+void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
+                       const std::optional<api::KeyChanges> &changes)
+{
+    QStringList codes = changes ? keyWarnings(*changes) : QStringList();
+    if (facts.isUnseen && request.isPatch())
+        codes.append(u"unseen_secret"_s);
+    if (facts.isChangedOutside)
+        codes.append(u"changed_outside"_s);
+    for (const QString &code : codes)
+        addWarning(request, code);
 }
 
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now)

@@ -3,12 +3,16 @@
 // both.
 #pragma once
 
+#include "server/inventory/secret_facts.h"
 #include "shared/api/access_request.h"
 
 namespace sb::domain {
 
 /// Adds a code to `warnings`, and its text to `warningTexts`.
 void addWarning(api::AccessRequest &request, const QString &code);
+/// Adds the warnings about the secret and about the keys in `changes`.
+void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
+                       const std::optional<api::KeyChanges> &changes);
 
 /// Sets `progressText` and `approvalEffect` from the other members, so these must be complete.
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now);

@@ -1,6 +1,7 @@
 #include "server/requests/query/request_warnings_repository.h"
 
 #include "server/agents/job_repository.h"
+#include "server/inventory/secret_page_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::storage {
@@ -9,12 +10,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Patches of the same secret that write one of the same keys. Here and below, a store or mount
-/// that a request leaves out may be any.
+/// Patches of the same secret that write one of the same keys.
 const QString samePatches = uR"(
     FROM access_requests n
-    WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.target_provider_type = r.target_provider_type
-      AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
+    WHERE n.secret_id = ANY (same.ids) AND n.type = 'patch'
       AND (jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
            OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
@@ -27,9 +26,7 @@ const QString rival = u"r.type = 'patch' AND EXISTS (SELECT "_s + samePatches + 
 const QString askedTwice = uR"(
     r.type = 'read' AND EXISTS (
         SELECT FROM access_requests n
-        WHERE n.effective_ref = r.effective_ref AND n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
-          AND n.target_provider_type = r.target_provider_type
-          AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
+        WHERE n.secret_id = ANY (same.ids) AND n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
           AND (r.target_keys = '[]' OR n.target_keys = '[]'
                OR jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys))))
           AND (n.status IN ('pending', 'approved') AND n.expires_at > now()
@@ -46,29 +43,11 @@ const QString quorumReachable = uR"(
               AND sb_may_vote(r, u.id)
             LIMIT r.min_approvers) AS voters) AS quorum_reachable)"_s;
 
-/// SQL column: whether agents have reported secrets of the store, but not that of the patch `r`. An
-/// executed patch proves that the secret exists.
-const QString unseen = uR"(
-    r.type = 'patch'
-    AND CASE WHEN r.cluster_name IS NULL
-             THEN EXISTS (SELECT FROM secrets s WHERE s.provider_type = r.target_provider_type)
-             ELSE EXISTS (SELECT FROM secrets s
-                          WHERE s.provider_type = r.target_provider_type AND s.cluster_name = r.cluster_name) END
-    AND NOT EXISTS (SELECT FROM secrets s
-                    WHERE s.provider_type = r.target_provider_type AND s.secret_ref = r.effective_ref
-                      AND (r.cluster_name IS NULL OR s.cluster_name = r.cluster_name)
-                      AND (r.kv_mount IS NULL OR s.kv_mount IS NULL OR s.kv_mount = r.kv_mount))
-    AND NOT EXISTS (SELECT FROM access_requests n
-                    WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
-                      AND n.target_provider_type = r.target_provider_type
-                      AND (n.cluster_name = r.cluster_name) IS NOT FALSE
-                      AND (n.kv_mount = r.kv_mount) IS NOT FALSE) AS unseen)"_s;
-
 /// SQL column: whether the job of request `r` waits behind one that should have been done by now.
 const QString heldUp = uR"(
     r.status = 'approved' AND EXISTS (
         SELECT FROM sync_jobs c JOIN sync_jobs other ON )"_s +
-                       mayBeSameSecret + u" AND "_s + mayBeSameStore + uR"(
+                       changesSecret.arg(u"same.ids"_s) + uR"(
         WHERE c.id = r.job_id AND c.status = 'queued'
           AND other.created_at < least(c.created_at, now() - interval '1 minute')) AS held_up)"_s;
 
@@ -77,6 +56,7 @@ const QString heldUp = uR"(
 const QString called = uR"(
     CASE WHEN r.status IN ('pending', 'approved') THEN sb_agents_for(r.target_provider_type, r.cluster_name, r.type,
         r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL) END AS agents,
+    CASE WHEN r.status IN ('pending', 'approved') THEN sb_secret_facts(r.secret_id, r.target_keys) END AS secret_facts,
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
     CASE WHEN r.asked_values <> '[]' OR r.generated_values <> '{}' THEN sb_foreign_values(r) END AS foreign_values,
     r.undoes_id IS NOT NULL
@@ -97,8 +77,7 @@ const QString newerChange =
     u" AND n.status = 'executed' AND n.created_at > r.created_at) AS newer_change"_s;
 
 /// No index has both requester and project. So this reads at most the requester's last thousand
-/// requests, and calls nobody new who has that many. Changes can end in another order than they
-/// were requested, so it compares the newest ones.
+/// requests, and calls nobody new who has that many.
 const QString history = uR"(
     r.status = 'pending' AND r.project_id IS NOT NULL AND NOT EXISTS (
         SELECT FROM (SELECT n.project_id, n.status, row_number() OVER (ORDER BY n.created_at DESC) AS place
@@ -108,13 +87,11 @@ const QString history = uR"(
     CASE WHEN r.status = 'pending' THEN (
         SELECT jsonb_build_object('at', sb_us(newest.finished_at), 'by', (
                    SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = newest.requester_id))
-        FROM (SELECT n.finished_at, n.requester_id FROM access_requests n
-              WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
-                AND n.target_provider_type = r.target_provider_type
-                AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
-              ORDER BY n.created_at DESC
-              LIMIT 20) AS newest
-        ORDER BY newest.finished_at DESC NULLS LAST
+        FROM unnest(same.ids) AS one (id) CROSS JOIN LATERAL (
+            SELECT n.finished_at, n.requester_id FROM access_requests n
+            WHERE n.secret_id = one.id AND n.type = 'patch' AND n.status = 'executed' AND n.finished_at IS NOT NULL
+            ORDER BY n.finished_at DESC LIMIT 1) AS newest
+        ORDER BY newest.finished_at DESC
         LIMIT 1) END AS last_change)"_s;
 
 std::optional<core::Timestamp> timeIn(const QJsonValue &micros)
@@ -126,7 +103,7 @@ std::optional<core::Timestamp> timeIn(const QJsonValue &micros)
 
 QString request_warnings::columns(RequestExtras extras)
 {
-    QStringList list{rival, unseen, called};
+    QStringList list{rival, called};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else
@@ -153,7 +130,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
                           .isChangedSince = row.flag("changed_since"_L1),
                           .hasRequesterAccess = foreign["requester_has_access"_L1].toBool(),
                           .isColleagueDisabled = foreign["colleague_disabled"_L1].toBool(),
-                          .isUnseen = row.flag("unseen"_L1),
+                          .secret = secretFactsFrom(row.jsonObject("secret_facts"_L1)),
                           .storeTrouble = agents["trouble"_L1].toString(),
                           .hasLiveAgent = agents["live"_L1].toBool(),
                           .isUnserved = agents["unserved"_L1].toBool()};

@@ -1,6 +1,7 @@
 // What happened around a request since it was submitted: to its values, its place and its secret.
 #pragma once
 
+#include "server/inventory/secret_facts.h"
 #include "server/platform/database/transaction.h"
 #include "server/requests/values/secret_wrap.h"
 #include "shared/api/access_request.h"
@@ -35,8 +36,8 @@ struct RequestWarnings
     bool hasRequesterAccess = false;
     /// It waits for a value from somebody whose account is disabled.
     bool isColleagueDisabled = false;
-    /// For a patch: agents have reported other secrets of the store, but not this one.
-    bool isUnseen = false;
+    /// Only while the request is open.
+    domain::SecretFacts secret = {};
     /// While it waits for an agent: why none can use the store. Empty if one can.
     QString storeTrouble = {};
     /// For an executed read: when the next value that nobody has revealed is deleted.
@@ -66,6 +67,10 @@ enum class RequestExtras {
 };
 
 namespace request_warnings {
+
+/// Follows the table `r` in a statement with `columns`. Only open requests have warnings.
+inline const QString joinSameSecrets = QStringLiteral(uR"(
+    CROSS JOIN LATERAL (SELECT CASE WHEN r.status IN ('pending', 'approved') THEN sb_same_secrets(r.secret_id) END AS ids OFFSET 0) AS same )");
 
 /// Returns SQL columns about the request `r`.
 [[nodiscard]] QString columns(RequestExtras extras);

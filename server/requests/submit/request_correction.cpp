@@ -1,5 +1,6 @@
 #include "server/requests/submit/request_correction.h"
 
+#include "server/inventory/secret_identity_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/decide/comment_rules.h"
@@ -122,8 +123,13 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
-        if (const auto may = domain::checkMayKeep(*corrected, correction, value.pointer); !may)
-            return failure(may);
+        // Whoever holds the requester's login need not know the value, and could otherwise send it
+        // to a secret that they can read.
+        if (keptKeys.isEmpty() && storage::secret_identity::mainIdOf(
+                                      tx, corrected->secretId.value()) != correction.secretId)
+            return failure(core::ErrorCode::InvalidValue,
+                           u"A value cannot move to another secret. Enter it again."_s,
+                           value.pointer);
         keptKeys.append(value.keyName);
     }
     auto told = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);

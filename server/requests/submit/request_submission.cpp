@@ -1,14 +1,15 @@
 #include "server/requests/submit/request_submission.h"
 
 #include "server/identity/users/user_repository.h"
+#include "server/inventory/automatic_discovery.h"
 #include "server/policies/workflow_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/expiry.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/query/key_change_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_values.h"
-#include "server/requests/submit/secret_context.h"
 #include "server/requests/values/asked_value_rules.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
@@ -76,9 +77,15 @@ domain::Target targetOf(const Submission &submission)
             .clusterName = submission.clusterName};
 }
 
-domain::ProjectEnvironment belongingOf(const Submission &submission)
+NamedSecret secretOf(const Submission &submission, const domain::Location &sent)
 {
-    return {.projectId = submission.projectId, .environment = submission.environment};
+    const bool keepsValues = std::ranges::any_of(submission.values, &SubmittedValue::isKept);
+    return {.location = sent,
+            .owner = {.projectId = submission.projectId, .environment = submission.environment},
+            .firstRequestId = submission.undoesId ? submission.undoesId
+                              : keepsValues       ? submission.correctsId
+                                                  : submission.accessRequestId,
+            .isUndo = submission.undoesId.has_value()};
 }
 
 Result<void> checkKeysToRead(const Submission &submission)
@@ -169,6 +176,8 @@ Result<void> checkShape(const Submission &submission, const domain::Location &lo
         return text;
     if (auto time = domain::checkNotBefore(submission, core::SystemClock().now()); !time)
         return time;
+    if (auto due = domain::checkDueAt(submission, core::SystemClock().now()); !due)
+        return due;
     if (auto whole = checkWholeValue(submission); !whole)
         return whole;
     if (submission.type == RequestType::Read)
@@ -233,6 +242,8 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
                      {u"request_type"_s, request.type.text()}};
     if (request.notBefore)
         told.insert(u"not_before"_s, QString::fromLatin1(core::toTextTn(*request.notBefore)));
+    if (request.dueAt)
+        told.insert(u"due_at"_s, QString::fromLatin1(core::toTextTn(*request.dueAt)));
     if (request.accessSeconds)
         told.insert(u"access_seconds"_s, qint64{*request.accessSeconds});
     if (request.accessRequestId)
@@ -266,115 +277,34 @@ QString attemptText(const Submission &submission)
         submission.targetProviderType, submission.targetSecretRef);
 }
 
-storage::SecretContext contextOf(Transaction &tx, const Submission &submission,
+domain::Resolution rulesAt(Transaction &tx, const domain::ScopeTarget &place, RequestType type)
+{
+    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    return domain::resolvePolicy(std::move(policies), workflows, place, type);
+}
+
+Result<SecretPlace> findOwnPlace(Transaction &tx, const domain::CallContext &call,
+                                 const QUuid &requestId, const Submission &submission,
                                  const domain::Location &sent)
 {
-    return storage::findSecretContext(tx, sent, submission.projectId,
-                                      submission.undoesId ? storage::KnownStores::Always
-                                                          : storage::KnownStores::IfNoneHolds);
-}
-
-Result<std::optional<QString>> clusterOf(Transaction &tx, const Submission &submission,
-                                         const domain::Location &sent,
-                                         const domain::StoreCandidates &stores)
-{
-    // A repeat reveal and kept values stay with the store of their first request, even if that had
-    // no name. A name that is filled in today could be that of another store.
-    if (sent.clusterName || submission.accessRequestId)
-        return sent.clusterName;
-    if (submission.correctsId && std::ranges::any_of(submission.values, &SubmittedValue::isKept)) {
-        if (const auto corrected = storage::requests::find(tx, *submission.correctsId))
-            return corrected->clusterName;
-    }
-    if (!submission.undoesId)
-        return domain::fillCluster(stores);
-    // If a store has no name, the change was written there, whatever a discovery has found since.
-    if (stores.known.contains(QString()))
-        return std::optional<QString>();
-    const auto filled = domain::fillCluster(stores);
-    if (!filled)
-        return failure(ErrorCode::ClusterAmbiguous,
-                       u"This change named no store, and there are several now. It cannot be "
-                       "undone. Request the old values as a new change."_s);
-    return filled;
-}
-
-Result<domain::ScopeTarget> targetAt(const Submission &submission, domain::Location location,
-                                     const storage::SecretContext &context)
-{
-    const bool isOwned = domain::winningClaim(context.claims, location) != nullptr;
-    auto owner =
-        domain::completeProjectEnvironment(belongingOf(submission), location, context.claims);
-    if (!owner)
-        return failure(owner);
-    const auto [project, environments] = context.projects.value(owner->projectId.value_or(QUuid()));
-    if (owner->environment)
-        owner->environment = domain::spelledAsStored(*owner->environment, environments.keys());
-    if (const auto exists = domain::checkProjectEnvironment(*owner, project, environments.keys());
-        !exists)
-        return failure(exists);
-    if (owner->environment) {
-        const storage::EnvironmentFacts environment = environments.value(*owner->environment);
-        owner->environmentType = environment.type;
-        // An environment that claims locations accepts only these. Otherwise its grants and rules
-        // could be used for any other location.
-        if (!isOwned && environment.hasTargets)
-            return failure(ErrorCode::EnvironmentMismatch,
-                           u"This secret does not belong to this environment."_s,
-                           u"/environment"_s);
-    }
-    return domain::ScopeTarget{.projectId = owner->projectId,
-                               .environment = owner->environment,
-                               .location = std::move(location),
-                               .isOwned = isOwned,
-                               .environmentType = owner->environmentType};
-}
-
-Result<ResolvedSubmission> resolveAt(Transaction &tx, const Submission &submission,
-                                     domain::Location location,
-                                     const storage::SecretContext &context)
-{
-    const auto cluster = clusterOf(tx, submission, location, context.stores);
-    if (!cluster)
-        return failure(cluster);
-    location.clusterName = *cluster;
-    const auto target = targetAt(submission, std::move(location), context);
-    if (!target)
-        return failure(target);
-    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
-    return ResolvedSubmission{.place = *target,
-                              .resolution = domain::resolvePolicy(std::move(policies), workflows,
-                                                                  *target, submission.type)};
-}
-
-/// Returns whether the caller may request any location that the submission can refer to. The errors
-/// of resolve() reveal which secrets exist and who owns them. Other callers therefore only get
-/// MissingPermission.
-bool mayMeanTheirOwn(const domain::CallContext &call, const Submission &submission,
-                     const domain::Location &sent, const storage::SecretContext &context)
-{
-    std::vector<domain::Location> locations{sent};
-    if (!sent.clusterName) {
-        const QStringList clusters = domain::storesMeant(context.stores);
-        if (!clusters.isEmpty())
-            locations.clear();
-        for (const QString &cluster : clusters) {
-            locations.push_back(sent);
-            locations.back().clusterName = cluster;
-        }
-    }
-    domain::ProjectEnvironment named = belongingOf(submission);
-    if (named.projectId && named.environment) {
-        const auto environments = context.projects.value(*named.projectId).environments;
-        if (environments.contains(*named.environment))
-            named.environmentType = environments.value(*named.environment).type;
-    }
-    return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
-        const auto places = domain::placesMeant(named, location, context.claims);
-        return std::any_of(places.begin(), places.end(), [&](const domain::ScopeTarget &place) {
-            return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
-        });
+    auto found = findPlace(tx, secretOf(submission, sent), [&](const domain::ScopeTarget &place) {
+        return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
     });
+    if (found || found.error().code != ErrorCode::MissingPermission)
+        return found;
+    return auditedRefusal(
+        {.code = ErrorCode::MissingPermission,
+         // The audit trail has this message, and no request that tells what was wanted.
+         .message =
+             u"You need the permission secret.request to %1."_s.arg(attemptText(submission))},
+        u"request.submit"_s, requestResource(requestId), requestId);
+}
+
+/// Only people look at the keys, and an agent tells them anyway when it does the job.
+bool wantsKeys(const domain::Caller &caller, const AccessRequest &request, const SecretPlace &found)
+{
+    return found.hasInspector && !domain::approvesItself(request.snapshot) && !request.undoesId &&
+           domain::mayListSecret(caller, found.place);
 }
 
 } // namespace
@@ -391,6 +321,7 @@ AccessRequest requestAt(const domain::ScopeTarget &place, const Submission &subm
     request.environment = place.environment;
     request.environmentType = place.environmentType;
     request.isOwned = place.isOwned;
+    request.isDefaultMount = place.isDefaultMount;
     return request;
 }
 
@@ -407,7 +338,10 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         return failure(wraps);
 
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto request = authorizeAndResolve(tx, call, requestId, submission, *sent);
+        const auto found = findOwnPlace(tx, call, requestId, submission, *sent);
+        if (!found)
+            return failure(found);
+        const auto request = prepare(tx, call, requestId, submission, *found);
         if (!request)
             return failure(request);
         std::vector<AuditEvent> events;
@@ -425,6 +359,10 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         if (!stored)
             return failure(stored);
         events.insert(events.end(), stored->begin(), stored->end());
+        if (const auto asked = wantsKeys(call.actor, *request, *found)
+                                   ? askForKeys(tx, call.actor, request->secretId.value())
+                                   : std::nullopt)
+            events.push_back(*asked);
         auto details = m_query.details(tx, call, requestId, storage::RequestExtras::ForRequester);
         if (!details)
             return failure(details);
@@ -472,40 +410,29 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     auto location = domain::locationOf(targetOf(submission));
     if (!location)
         return failure(location);
-    return resolveAt(tx, submission, *location, contextOf(tx, submission, *location));
+    const auto found = findPlace(tx, secretOf(submission, *location),
+                                 [](const domain::ScopeTarget &) { return true; });
+    if (!found)
+        return failure(found);
+    return ResolvedSubmission{.place = found->place,
+                              .resolution = rulesAt(tx, found->place, submission.type)};
 }
 
-Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
-                                                             const domain::CallContext &call,
-                                                             const QUuid &requestId,
-                                                             const Submission &submission,
-                                                             const domain::Location &sent) const
+Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::CallContext &call,
+                                                 const QUuid &requestId,
+                                                 const Submission &submission,
+                                                 const SecretPlace &found) const
 {
-    const auto context = contextOf(tx, submission, sent);
-    const auto resolved = resolveAt(tx, submission, sent, context);
-    const bool isAllowed =
-        resolved ? domain::holdsFor(call.actor, model::permissions::secretRequest, resolved->place)
-                 : mayMeanTheirOwn(call, submission, sent, context);
-    if (!isAllowed)
-        return auditedRefusal(
-            {.code = ErrorCode::MissingPermission,
-             // The audit trail has this message, and no request that tells what was wanted.
-             .message =
-                 u"You need the permission secret.request to %1."_s.arg(attemptText(submission))},
-            u"request.submit"_s, requestResource(requestId), requestId);
-    if (!resolved)
-        return failure(resolved);
-    const auto rules = domain::snapshotOf(resolved->resolution);
+    const auto rules = domain::snapshotOf(rulesAt(tx, found.place, submission.type));
     if (!rules)
         return failure(rules);
-    AccessRequest wanted = requestAt(resolved->place, submission, call.actor.id);
+    AccessRequest wanted = requestAt(found.place, submission, call.actor.id);
+    wanted.secretId = secretAt(tx, found);
     wanted.id = requestId;
     wanted.targetKeys = keyNames(submission);
     wanted.generatedValues = generatedValuesOf(submission);
     wanted.removedKeys = removedKeysOf(submission);
     wanted.snapshot = *rules;
-    if (!sent.clusterName)
-        m_looks.keepUnnamedStore(tx, call, wanted);
     auto request = m_looks.underAccess(tx, call, std::move(wanted));
     if (!request)
         return request;

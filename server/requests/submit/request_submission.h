@@ -9,8 +9,8 @@
 #include "server/projects/environment_match.h"
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/query/request_query.h"
-#include "server/requests/submit/cluster_fill.h"
 #include "server/requests/submit/request_correction.h"
+#include "server/requests/submit/secret_place.h"
 #include "server/requests/values/repeat_reveals.h"
 #include "server/requests/values/request_asks.h"
 #include "shared/core/secret_bytes.h"
@@ -85,10 +85,10 @@ private:
     [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
     sealAll(const domain::CallContext &call, const QUuid &requestId,
             const Submission &submission) const;
+    /// Returns the request with its secret and its rules, ready to be stored.
     [[nodiscard]] core::Result<domain::AccessRequest>
-    authorizeAndResolve(storage::Transaction &tx, const domain::CallContext &call,
-                        const QUuid &requestId, const Submission &submission,
-                        const domain::Location &sent) const;
+    prepare(storage::Transaction &tx, const domain::CallContext &call, const QUuid &requestId,
+            const Submission &submission, const SecretPlace &found) const;
     /// Checks that the values fit into the secret, and into what one requester may store.
     [[nodiscard]] core::Result<void> checkRoom(storage::Transaction &tx,
                                                const domain::AccessRequest &request,

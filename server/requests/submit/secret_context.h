@@ -3,7 +3,7 @@
 
 #include "server/platform/database/transaction.h"
 #include "server/projects/environment_match.h"
-#include "server/requests/submit/cluster_fill.h"
+#include "server/requests/submit/store_choice.h"
 #include "shared/api/project.h"
 
 #include <optional>
@@ -33,6 +33,14 @@ struct SecretContext
 {
     /// Empty if the location names its store.
     domain::StoreCandidates stores = {};
+    /// By the name of the store. Has the named store, too.
+    QHash<QString, QString> defaultMounts = {};
+    /// The rows with the secret's name in any store.
+    std::vector<std::pair<QUuid, domain::Location>> rows = {};
+    /// Where the secret of the first request lies, as far as that is known today. Its mount only if
+    /// that request has left the mount out.
+    std::optional<domain::Location> firstPlace = {};
+    bool hasInspector = false;
     /// The targets of the provider whose prefix matches the reference. environment_match.h checks
     /// the other conditions.
     std::vector<domain::EnvironmentClaim> claims = {};
@@ -40,11 +48,8 @@ struct SecretContext
     QHash<QUuid, ProjectFacts> projects = {};
 };
 
-/// The stores of all agents take long to list, and rarely matter if a store holds the secret.
-enum class KnownStores { IfNoneHolds, Always };
-
 [[nodiscard]] SecretContext findSecretContext(Transaction &tx, const domain::Location &location,
                                               const std::optional<QUuid> &namedProject,
-                                              KnownStores known);
+                                              const std::optional<QUuid> &firstRequestId);
 
 } // namespace sb::storage

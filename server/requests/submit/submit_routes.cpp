@@ -6,6 +6,7 @@
 #include "server/requests/request_body.h"
 #include "server/requests/request_response.h"
 #include "server/requests/routes.h"
+#include "server/requests/submit/request_preview.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_undo.h"
 
@@ -65,6 +66,15 @@ void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submissi
         return respondWithoutApprovals(pagesUrl, orRefuse(undo.submit(request.call, id, wanted)),
                                        201);
     });
+}
+
+void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
+{
+    routes.post(paths::requestsPreview, {.permission = permissions::secretList},
+                [&](const Request &request) {
+                    return respondWith(orRefuse(services::previewRequest(
+                        unitOfWork, request.call, newObjectFrom<api::RequestDraft>(request))));
+                });
 }
 
 } // namespace sb::handlers

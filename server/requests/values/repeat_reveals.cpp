@@ -1,6 +1,5 @@
 #include "server/requests/values/repeat_reveals.h"
 
-#include "server/agents/agent_repository.h"
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
@@ -21,7 +20,7 @@ std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &t
     if (wanted.isPatch() || wanted.correctsId)
         return std::nullopt;
     for (const QUuid &id :
-         storage::timed_access::listRunning(tx, wanted.requesterId, wanted.effectiveRef)) {
+         storage::timed_access::listRunning(tx, wanted.requesterId, wanted.secretId)) {
         auto first = wanted.accessRequestId.value_or(id) == id ? storage::requests::find(tx, id)
                                                                : std::nullopt;
         if (first && domain::accessCovers(*first, wanted))
@@ -43,22 +42,11 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
     }
     if (wanted.accessRequestId)
         return failure(core::ErrorCode::WrongState,
-                       u"This access has ended, or the secret now belongs to another cluster or "
+                       u"This access has ended, or the secret now belongs to another "
                        "environment. Create a new request."_s);
     if (const auto allowed = domain::checkAccessWish(wanted); !allowed)
         return failure(allowed);
     return wanted;
-}
-
-void RepeatReveals::keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
-                                     AccessRequest &wanted) const
-{
-    AccessRequest unnamed = wanted;
-    unnamed.clusterName.reset();
-    if (wanted.clusterName && domain::checkMayRequest(call.actor, domain::placeOf(unnamed)) &&
-        findCovering(tx, unnamed) &&
-        storage::agents::countMatching(tx, wanted.targetProviderType, {}).matching > 0)
-        wanted.clusterName.reset();
 }
 
 AuditEvent RepeatReveals::eventOf(const AccessRequest &look)

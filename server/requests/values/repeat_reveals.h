@@ -17,11 +17,6 @@ public:
     underAccess(storage::Transaction &tx, const domain::CallContext &call,
                 domain::AccessRequest wanted) const;
 
-    /// For a request whose store was filled in. Takes the name out again if a running access from
-    /// before the store had a name then covers the request, and an agent may take it that way.
-    void keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
-                          domain::AccessRequest &wanted) const;
-
     /// Returns the event that leads from the first request to the repeat reveal.
     [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &look);
 

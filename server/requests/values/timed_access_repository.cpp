@@ -5,17 +5,17 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 
 std::vector<QUuid> timed_access::listRunning(Transaction &tx, const QUuid &requesterId,
-                                             const std::optional<QString> &effectiveRef)
+                                             const std::optional<QUuid> &secretId)
 {
     // Begins with the running accesses, which are few. A user can have any number of requests.
     static const QString listAccesses = uR"(
         SELECT a.request_id FROM running_accesses a
-        WHERE (SELECT r.requester_id = ?::uuid AND r.effective_ref = coalesce(?::text, r.effective_ref)
+        WHERE (SELECT r.requester_id = ?::uuid AND (:secret::uuid IS NULL OR sb_secret_id(r.secret_id) = :secret)
                FROM access_requests r WHERE r.id = a.request_id)
         ORDER BY a.ends_at DESC)"_s;
 
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(listAccesses, {requesterId, effectiveRef}))
+    for (const Row &row : tx.query(listAccesses, {requesterId, {"secret", secretId}}))
         ids.push_back(row.uuid("request_id"_L1));
     return ids;
 }

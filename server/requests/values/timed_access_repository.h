@@ -13,10 +13,10 @@ namespace sb::storage {
 
 namespace timed_access {
 
-/// Lists the running accesses of a user, the last to end first. With `effectiveRef`, only those
-/// to secrets of this name.
+/// Lists the running accesses of a user, the last to end first. With `secretId`, only those
+/// to this secret.
 [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
-                                             const std::optional<QString> &effectiveRef);
+                                             const std::optional<QUuid> &secretId);
 /// Ends the access now. Waits for repeat reveals that are being approved, and none is approved
 /// afterwards. Returns false if it does not run.
 [[nodiscard]] bool stop(Transaction &tx, const QUuid &id);

@@ -9,6 +9,7 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace sb::domain {
 
@@ -44,9 +45,12 @@ bool accessCovers(const AccessRequest &first, const AccessRequest &wanted)
                               return first.targetKeys.contains(key);
                           }));
     const bool isSameTime = !wanted.accessSeconds || wanted.accessSeconds == first.accessSeconds;
+    const auto ownerOf = [](const AccessRequest &request) {
+        return std::tie(request.projectId, request.environment, request.environmentType,
+                        request.isOwned);
+    };
     return first.accessSeconds && isSameTime && hasKeys && wanted.type == RequestType::Read &&
-           wanted.requesterId == first.requesterId && placeOf(wanted) == placeOf(first) &&
-           wanted.targetProviderConfig == first.targetProviderConfig;
+           wanted.requesterId == first.requesterId && ownerOf(wanted) == ownerOf(first);
 }
 
 AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted)

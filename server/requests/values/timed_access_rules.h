@@ -12,7 +12,7 @@ namespace sb::domain {
 core::Result<void> checkAccessWish(const AccessRequest &request);
 
 /// Returns whether the access of `first` allows what `wanted` asks for. Another duration asks for
-/// the next access. Does not look at the clock.
+/// the next access. Does not look at the clock, or at the secret.
 bool accessCovers(const AccessRequest &first, const AccessRequest &wanted);
 
 /// Returns `wanted` as a repeat reveal. It has the rules of `first`, but needs no votes.

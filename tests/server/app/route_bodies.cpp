@@ -32,6 +32,7 @@ const std::map<QByteArray, BodyOf> &bodies()
     patch.push_back({"key_values", K::Object});
     patch.push_back({"key_values_b64", K::Object});
     patch.push_back({"not_before"});
+    patch.push_back({"due_at"});
     patch.push_back({"corrects_id", K::Uuid});
     std::vector<BodyMember> read = target;
     read.push_back({"target_keys", K::List});
@@ -212,6 +213,22 @@ const std::map<QByteArray, BodyOf> &bodies()
            {"outside_changes", K::Boolean},
            {"notification_channels", K::List}},
           {{u"outside_changes"_s, true}}}},
+        {"PUT /api/v1/stores/{id}/discovery",
+         {{{"auto_discover", K::Boolean, true}}, {{u"auto_discover"_s, true}}}},
+        {"PUT /api/v1/stores/{id}/default-mount",
+         {{{"default_mount", K::Text, true}}, {{u"default_mount"_s, u"kv"_s}}}},
+        {"PUT /api/v1/secrets/{id}/due", {{{"due_at"}, {"never_due", K::Boolean}}, {}}},
+        {"PUT /api/v1/secrets/{id}/watch",
+         {{{"outside_changes", K::Boolean, true}}, {{u"outside_changes"_s, true}}}},
+        {"POST /api/v1/requests/preview",
+         {{{"type"},
+           {"target_provider_type", K::Text, true},
+           {"target_provider_config", K::Object},
+           {"target_secret_ref", K::Text, true},
+           {"cluster_name"},
+           {"target_keys", K::List},
+           {"removed_keys", K::List}},
+          {{u"target_provider_type"_s, u"file"_s}, {u"target_secret_ref"_s, u"app/db"_s}}}},
         {"POST /api/v1/dry-run", {{{"calls", K::List, true}}, {{u"calls"_s, QJsonArray{}}}}},
         {"POST /api/v1/jobs",
          {{{"job_type", K::Text, true},
@@ -283,6 +300,8 @@ const std::map<QByteArray, BodyOf> &bodies()
            {"note"},
            {"version_before"},
            {"version_after"},
+           {"secret", K::Object},
+           {"secret_before", K::Object},
            {"wrote_nothing", K::Boolean}},
           {{u"status"_s, u"succeeded"_s}},
           true}},

@@ -180,6 +180,17 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/agents/{id}/secrets/bulk", u"agent"_s},
         {"GET /api/v1/secrets", u"secret.list"_s},
         {"GET /api/v1/secrets/{id}", u"secret.list"_s},
+        {"GET /api/v1/secrets/{id}/details", u"secret.list"_s},
+        {"GET /api/v1/secrets/{id}/history", u"secret.list"_s},
+        {"POST /api/v1/secrets/{id}/refresh", u"secret.list"_s},
+        {"PUT /api/v1/secrets/{id}/due", u"project.edit"_s},
+        {"PUT /api/v1/secrets/{id}/watch", u"project.edit"_s},
+        {"POST /api/v1/requests/preview", u"secret.list"_s},
+        {"GET /api/v1/stores", u"agent.list"_s},
+        {"GET /api/v1/stores/{id}", u"agent.list"_s},
+        {"PUT /api/v1/stores/{id}/discovery", u"job.create"_s},
+        {"PUT /api/v1/stores/{id}/default-mount", u"agent.mint"_s},
+        {"DELETE /api/v1/stores/{id}", u"agent.revoke"_s},
     };
     return table;
 }

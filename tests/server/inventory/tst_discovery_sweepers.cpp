@@ -2,7 +2,7 @@
 // comparison of signing secrets between servers.
 #include "server/execution/sweepers.h"
 #include "server/identity/login/signing_secret_watch.h"
-#include "server/inventory/secret_repository.h"
+#include "server/inventory/secret_state_repository.h"
 #include "server/inventory/sweepers.h"
 #include "tests/support/services/job_fixture.h"
 
@@ -20,6 +20,16 @@ namespace {
 domain::DiscoverTarget targetNamed(const QString &name)
 {
     return {.name = name, .cluster = u"eu"_s, .providerType = u"vault"_s, .scope = u"team/"_s};
+}
+
+/// Records a discovery of each place that has secrets.
+void discoverAllPlaces(const JobFixture &fixture)
+{
+    fixture.sql(R"(
+        INSERT INTO stores (provider_type, name) SELECT DISTINCT provider_type, cluster_name FROM secrets;
+        INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
+        SELECT DISTINCT st.id, s.kv_mount, '', '{}'::jsonb, '[]'::jsonb, now()
+        FROM stores st JOIN secrets s ON (s.provider_type, s.cluster_name) = (st.provider_type, st.name))");
 }
 
 } // namespace
@@ -46,6 +56,9 @@ void TestDiscoverySweepers::secretsGoMissing()
                ('us', 'file', 'old', now() - interval '25 hours'), ('eu', 'vault', 'fresh', now() - interval '23 hours'))");
     sweepers::Sweepers all;
     addInventorySweepers(all, fixture.unitOfWork, 24h, 5min);
+    // The store may be sealed, renamed or gone.
+    QCOMPARE(all.list.front()->sweep().changed, 0);
+    discoverAllPlaces(fixture);
     QCOMPARE(all.list.front()->sweep().changed, 3);
     QCOMPARE(
         fixture.value("SELECT string_agg(secret_ref, ' ') FROM secrets WHERE status = 'present'"),
@@ -69,11 +82,13 @@ void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
         SELECT cluster, 'vault', ref, config::jsonb, now() - interval '25 hours'
         FROM (VALUES ('eu', 'hr/pay', '{}'), ('eu', 'hr/deep/er', '{}'), ('eu', 'key', '{}'), ('eu', 'keys', '{}'), ('eu', 'hrx', '{}'),
                      ('us', 'hr/us', '{}'), ('eu', 'hr/other', '{"kvMount": "other"}')) AS known (cluster, ref, config))");
-    const domain::DiscoveryReport place{.clusterName = u"eu"_s, .providerType = u"vault"_s};
+    discoverAllPlaces(fixture);
+    const domain::DiscoveryReport place{
+        .clusterName = u"eu"_s, .providerType = u"vault"_s, .notListed = {u"hr/"_s, u"key"_s}};
     const auto excused = fixture.unitOfWork.write(
         sweepers::systemCall(),
         [&](storage::Transaction &tx) -> core::Result<services::MaybeAudited<bool>> {
-            storage::secrets::excuse(tx, place, {u"hr/"_s, u"key"_s});
+            storage::secret_states::excuse(tx, place);
             return services::MaybeAudited<bool>{};
         });
     QVERIFY(excused.has_value());

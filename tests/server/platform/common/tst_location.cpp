@@ -252,9 +252,6 @@ private Q_SLOTS:
              .clusterName = u"prod"_s});
         QVERIFY(location);
         QCOMPARE(*location, (Location{u"vault"_s, u"prod"_s, u"kv2"_s, u"team/pay/db/main"_s}));
-        QCOMPARE(locationText(*location), u"vault\u001fprod\u001fkv2\u001fteam/pay/db/main"_s);
-        QCOMPARE(locationText({.providerType = u"file"_s, .effectiveRef = u"a"_s}),
-                 u"file\u001f\u001f\u001fa"_s);
     }
 
     void refusesAnEffectiveRefThatIsTooLong()

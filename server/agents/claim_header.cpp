@@ -1,4 +1,4 @@
-#include "server/execution/claim_header.h"
+#include "server/agents/claim_header.h"
 
 #include "server/platform/rest/prefer_header.h"
 #include "shared/core/uuid_text.h"

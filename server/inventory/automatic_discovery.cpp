@@ -1,0 +1,102 @@
+#include "server/inventory/automatic_discovery.h"
+
+#include "server/agents/job_repository.h"
+#include "server/agents/store_repository.h"
+#include "server/identity/login/call_rate_repository.h"
+#include "server/inventory/discovery_job_repository.h"
+#include "server/inventory/secret_reports.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using storage::Transaction;
+
+namespace {
+
+constexpr auto oncePerSecret = 1min;
+constexpr int perCallerAndMinute = 60;
+/// Its agent may be gone. A new job can go to another.
+constexpr auto maxWait = 10min;
+
+/// Any agent with one store takes a discovery without a store's name. So such a job is for an agent
+/// that is known to have the right one.
+api::Job discoveryOf(const api::Location &place, const QUuid &agentId)
+{
+    const QUuid id = QUuid::createUuid();
+    QJsonObject config;
+    if (place.kvMount)
+        config.insert(u"kvMount"_s, *place.kvMount);
+    api::Job job{.id = id,
+                 .type = api::JobType::Discover,
+                 .agentScope = {{u"provider"_s, place.providerType}},
+                 .scopeProvider = place.providerType,
+                 .scopeCluster = place.clusterName,
+                 .payload = {{u"target_provider_type"_s, place.providerType},
+                             {u"target_provider_config"_s, config}},
+                 .correlationId = id,
+                 .isAutomatic = true};
+    if (place.clusterName) {
+        job.agentScope.insert(u"cluster_name"_s, *place.clusterName);
+        job.payload.insert(u"cluster_name"_s, *place.clusterName);
+    } else {
+        job.scopeAgent = agentId;
+        job.agentScope.insert(u"agent_id"_s, core::toText(agentId));
+    }
+    return job;
+}
+
+std::optional<QString> unlessEmpty(const QString &text)
+{
+    return text.isEmpty() ? std::nullopt : std::optional(text);
+}
+
+} // namespace
+
+std::vector<AuditEvent> discoverDueStores(Transaction &tx, std::chrono::milliseconds interval)
+{
+    std::vector<AuditEvent> events;
+    for (const QUuid &id : storage::discovery_jobs::expireAutomatic(tx, maxWait))
+        events.push_back(
+            {.action = u"job.expire"_s, .resource = jobResource(id), .correlationId = id});
+    for (const auto &[store, agentId] : storage::stores::listDue(tx, interval)) {
+        const api::Job job = discoveryOf({.providerType = store.providerType,
+                                          .clusterName = unlessEmpty(store.name),
+                                          .kvMount = unlessEmpty(store.defaultMount)},
+                                         agentId);
+        const QString target = u"store:"_s + core::toText(store.id);
+        if (storage::jobs::insertScheduled(tx, job, {.target = target}))
+            events.push_back(
+                {.action = u"job.enqueue"_s,
+                 .resource = jobResource(job.id),
+                 .metadata = {{u"job_type"_s, job.type.text()}, {u"discover_target"_s, target}},
+                 .correlationId = job.correlationId});
+    }
+    return events;
+}
+
+std::optional<AuditEvent> askForKeys(Transaction &tx, const domain::Caller &caller,
+                                     const QUuid &secretId)
+{
+    const auto inspection = storage::discovery_jobs::findInspection(tx, secretId, oncePerSecret);
+    if (!inspection ||
+        storage::call_rates::take(tx, u"inspect:"_s + core::toText(caller.id), perCallerAndMinute))
+        return std::nullopt;
+    api::Job job = discoveryOf(inspection->location, inspection->agentId);
+    job.secretId = secretId;
+    job.payload.insert(u"secret_ref"_s, inspection->location.effectiveRef);
+    if (!storage::jobs::insertScheduled(tx, job,
+                                        {.target = secretResource(secretId),
+                                         .recent = oncePerSecret,
+                                         .requiredAbility = u"inspect"_s}))
+        return std::nullopt;
+    return AuditEvent{.action = u"secret.inspect"_s,
+                      .resource = secretResource(secretId),
+                      .metadata = {{u"provider_type"_s, inspection->location.providerType},
+                                   {u"secret_ref"_s, inspection->location.effectiveRef},
+                                   {u"job_id"_s, core::toText(job.id)}},
+                      .correlationId = job.correlationId};
+}
+
+} // namespace sb::services

@@ -1,0 +1,24 @@
+// Discoveries that the server starts by itself: of each store, and of one secret for its keys.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/database/transaction.h"
+#include "server/platform/transactions/audit_log.h"
+
+#include <chrono>
+#include <optional>
+#include <vector>
+
+namespace sb::services {
+
+/// Queues a discovery of each store that has had none within `interval`.
+[[nodiscard]] std::vector<AuditEvent> discoverDueStores(storage::Transaction &tx,
+                                                        std::chrono::milliseconds interval);
+
+/// Asks an agent for the keys of a secret that the caller may list. The agent reads the values for
+/// that, without an approval. So this does nothing more than once a minute for a secret, or more
+/// than 60 times a minute for a caller. Returns the event if an agent was asked.
+[[nodiscard]] std::optional<AuditEvent>
+askForKeys(storage::Transaction &tx, const domain::Caller &caller, const QUuid &secretId);
+
+} // namespace sb::services

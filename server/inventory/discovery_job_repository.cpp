@@ -1,0 +1,124 @@
+#include "server/inventory/discovery_job_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+std::optional<RunningDiscovery> discovery_jobs::lockRunning(Transaction &tx, const QUuid &agentId,
+                                                            const std::optional<QUuid> &claimId,
+                                                            const domain::DiscoveryReport &report)
+{
+    static const QString lockJobs = uR"(
+        SELECT id, payload, claimed_at,
+               (SELECT jsonb_exists(a.abilities, 'discover_unnamed') FROM agents a WHERE a.id = claimed_by) AS tells_folders
+        FROM sync_jobs
+        WHERE status = 'claimed' AND claimed_by = ? AND job_type = 'discover' AND secret_id IS NULL
+          AND payload ->> 'target_provider_type' = ?
+          AND CASE WHEN :claim::uuid IS NULL THEN (coalesce(payload ->> 'cluster_name', scope_cluster) = ?) IS NOT FALSE
+                   ELSE claim_id = :claim END
+        ORDER BY id
+        FOR NO KEY UPDATE)"_s;
+
+    const auto rows =
+        tx.query(lockJobs, {agentId, report.providerType, {"claim", claimId}, report.clusterName});
+    if (rows.size() != 1)
+        return std::nullopt;
+    return RunningDiscovery{.id = rows.front().uuid("id"_L1),
+                            .payload = rows.front().jsonObject("payload"_L1),
+                            .claimedAt = rows.front().time("claimed_at"_L1),
+                            .tellsFolders = rows.front().flag("tells_folders"_L1)};
+}
+
+void discovery_jobs::addListing(Transaction &tx, const QUuid &jobId, const Listing &listing)
+{
+    static const QString addReport = uR"(
+        UPDATE sync_jobs j SET listing = (
+            SELECT jsonb_build_object('claim_id', j.claim_id, 'started_at', sb_us(j.claimed_at), 'store_id', ?::uuid, 'kv_mount', ?::text,
+                                      'counts', coalesce(so_far.counts, '{}') || ?::jsonb, 'added', coalesce(so_far.added, 0) + ?::integer,
+                                      'not_listed', coalesce(so_far.not_listed, '[]') || ?::jsonb,
+                                      'listed_only', coalesce(so_far.listed_only, '[]') || ?::jsonb)
+            FROM jsonb_to_record(CASE WHEN j.listing ->> 'claim_id' = j.claim_id::text THEN j.listing ELSE '{}' END)
+                 AS so_far (counts jsonb, added integer, not_listed jsonb, listed_only jsonb))
+        WHERE id = ?)"_s;
+
+    tx.execute(addReport,
+               {listing.storeId, listing.kvMount, jsonText(listing.counts), listing.added,
+                jsonText(listing.notListed), jsonText(listing.listedOnly), jobId});
+}
+
+std::optional<Listing> discovery_jobs::findListing(Transaction &tx, const QUuid &jobId)
+{
+    static const QString findReports = uR"(
+        SELECT told.* FROM sync_jobs j CROSS JOIN LATERAL jsonb_to_record(j.listing)
+            AS told (claim_id uuid, started_at bigint, store_id uuid, kv_mount text, counts jsonb, added integer, not_listed jsonb,
+                     listed_only jsonb)
+        WHERE j.id = ? AND told.claim_id = j.claim_id)"_s;
+
+    const auto row = tx.queryRow(findReports, {jobId});
+    if (!row)
+        return std::nullopt;
+    const auto eachOnce = [&](QLatin1StringView column) {
+        QStringList places = row->textList(column);
+        places.removeDuplicates();
+        return places;
+    };
+    return Listing{.storeId = row->uuid("store_id"_L1),
+                   .kvMount = row->optionalText("kv_mount"_L1),
+                   .counts = row->jsonObject("counts"_L1),
+                   .added = static_cast<int>(row->integer("added"_L1)),
+                   .notListed = eachOnce("not_listed"_L1),
+                   .listedOnly = row->isNull("listed_only"_L1)
+                                     ? std::nullopt
+                                     : std::optional(eachOnce("listed_only"_L1)),
+                   .startedAt = row->time("started_at"_L1)};
+}
+
+void discovery_jobs::setResult(Transaction &tx, const QUuid &jobId,
+                               const api::DiscoveryResult &result)
+{
+    static const QString keepResult =
+        u"UPDATE sync_jobs SET result = ?::jsonb -> 0, listing = NULL WHERE id = ?"_s;
+
+    tx.execute(keepResult, {jsonText(std::vector{result}), jobId});
+}
+
+std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const QUuid &secretId,
+                                                         std::chrono::milliseconds recent)
+{
+    static const QString findAgent = uR"(
+        SELECT s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id
+        FROM secrets s CROSS JOIN LATERAL (
+            SELECT a.id FROM agents a
+            WHERE a.last_seen_at > now() - interval '5 minutes' AND jsonb_exists(a.abilities, 'inspect')
+              AND sb_serves(a, s.provider_type, nullif(s.cluster_name, ''))
+            ORDER BY a.last_seen_at DESC LIMIT 1) AS a
+        WHERE s.id = ? AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond')
+          AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
+                                                    AND j.created_at > now() - :recent * interval '1 millisecond'))"_s;
+
+    const auto row = tx.queryRow(findAgent, {secretId, {"recent", recent.count()}});
+    if (!row)
+        return std::nullopt;
+    return Inspection{.location = {.providerType = row->text("provider_type"_L1),
+                                   .clusterName = row->optionalText("cluster_name"_L1),
+                                   .kvMount = row->optionalText("kv_mount"_L1),
+                                   .effectiveRef = row->text("secret_ref"_L1)},
+                      .agentId = row->uuid("agent_id"_L1)};
+}
+
+std::vector<QUuid> discovery_jobs::expireAutomatic(Transaction &tx, std::chrono::seconds maxWait)
+{
+    static const QString expireJobs = uR"(
+        UPDATE sync_jobs SET status = 'expired', finished_at = now()
+        WHERE job_type = 'discover' AND status = 'queued' AND is_automatic AND created_at < now() - ? * interval '1 second'
+        RETURNING id)"_s;
+
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(expireJobs, {maxWait.count()}))
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,63 @@
+// The columns of sync_jobs that only discoveries have.
+#pragma once
+
+#include "server/inventory/discovered_secret.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/job.h"
+
+#include <chrono>
+#include <optional>
+
+namespace sb::storage {
+
+struct RunningDiscovery
+{
+    QUuid id = {};
+    QJsonObject payload = {};
+    core::Timestamp claimedAt = {};
+    /// Its agent is new enough to send `listed_only`.
+    bool tellsFolders = false;
+};
+
+/// What the reports of one claim have said together.
+struct Listing
+{
+    QUuid storeId = {};
+    std::optional<QString> kvMount = {};
+    /// The number of secrets in each report, by its first one. An agent may repeat a report.
+    QJsonObject counts = {};
+    int added = 0;
+    QStringList notListed = {};
+    std::optional<QStringList> listedOnly = {};
+    /// When the claim has begun. `addListing` sets it.
+    core::Timestamp startedAt = {};
+};
+
+/// A secret, and an online agent that can tell its keys.
+struct Inspection
+{
+    api::Location location = {};
+    QUuid agentId = {};
+};
+
+namespace discovery_jobs {
+
+/// Returns the discovery that the agent holds and that the report belongs to, and locks it.
+/// Without `claimId`, it must be the only one that fits.
+[[nodiscard]] std::optional<RunningDiscovery> lockRunning(Transaction &tx, const QUuid &agentId,
+                                                          const std::optional<QUuid> &claimId,
+                                                          const domain::DiscoveryReport &report);
+void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
+/// Returns nullopt if the last claim has posted no report.
+[[nodiscard]] std::optional<Listing> findListing(Transaction &tx, const QUuid &jobId);
+void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &result);
+
+/// Returns nullopt if no agent can, or if one was asked or has told the keys within `recent`.
+[[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
+                                                       std::chrono::milliseconds recent);
+/// Ends the automatic discoveries that have waited for so long. Returns their IDs.
+[[nodiscard]] std::vector<QUuid> expireAutomatic(Transaction &tx, std::chrono::seconds maxWait);
+
+} // namespace discovery_jobs
+
+} // namespace sb::storage

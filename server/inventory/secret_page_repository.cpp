@@ -1,0 +1,98 @@
+#include "server/inventory/secret_page_repository.h"
+
+#include "server/inventory/secret_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
+{
+    const auto timeOf = [&](QLatin1StringView name) {
+        return facts[name].isDouble() ? std::optional(core::Timestamp{facts[name].toInteger()})
+                                      : std::nullopt;
+    };
+    domain::SecretFacts read{.knownAt = timeOf("known_at"_L1),
+                             .isAbsent = facts["is_absent"_L1].toBool(),
+                             .goneAt = timeOf("gone_at"_L1),
+                             .isOneValue = facts["form"_L1].toString(u"keys"_s) != "keys"_L1,
+                             .keys =
+                                 facts["key_names"_L1].toString().split(u'\n', Qt::SkipEmptyParts),
+                             .keyCount = facts["key_count"_L1].toInt(),
+                             .isUnseen = facts["is_unseen"_L1].toBool(),
+                             .isChangedOutside = facts["is_changed_outside"_L1].toBool(),
+                             .isRefreshing = facts["is_refreshing"_L1].toBool()};
+    const QJsonObject times = facts["set_at"_L1].toObject();
+    for (auto time = times.begin(); time != times.end(); ++time)
+        read.setAt.insert(time.key(), core::Timestamp{time.value().toInteger()});
+    return read;
+}
+
+std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
+{
+    static const QString findSecret = uR"(
+        SELECT s.id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, s.labels, s.version,
+               CASE WHEN s.missing_at IS NOT NULL THEN 'missing' ELSE s.status END AS state,
+               CASE WHEN s.status <> 'unknown' THEN s.last_seen_at END AS last_seen_at,
+               s.changed_at, s.changed_outside_at, s.outside_changes, sb_secret_facts(s.id, NULL) AS facts,
+               s.kv_mount = sb_default_mount(s.provider_type, s.cluster_name) AS is_in_default_mount, )"_s +
+                                      secretDateColumns +
+                                      u"FROM secrets s WHERE s.id = sb_secret_id(?)"_s;
+
+    const auto row = tx.queryRow(findSecret, {id});
+    if (!row)
+        return std::nullopt;
+    return SecretRow{
+        .details = {.id = row->uuid("id"_L1),
+                    .location = {.providerType = row->text("provider_type"_L1),
+                                 .clusterName = row->optionalText("cluster_name"_L1),
+                                 .kvMount = row->optionalText("kv_mount"_L1),
+                                 .effectiveRef = row->text("secret_ref"_L1)},
+                    .state = api::fromWord<api::SecretState>(row->text("state"_L1)).value(),
+                    .labels = row->jsonObject("labels"_L1),
+                    .version = row->text("version"_L1),
+                    .lastSeenAt = row->optionalTime("last_seen_at"_L1),
+                    .changedAt = row->optionalTime("changed_at"_L1),
+                    .changedOutsideAt = row->optionalTime("changed_outside_at"_L1),
+                    .outsideChanges = row->flag("outside_changes"_L1)},
+        .isInDefaultMount = row->flag("is_in_default_mount"_L1),
+        .dates = secretDatesFrom(*row),
+        .facts = secretFactsFrom(row->jsonObject("facts"_L1))};
+}
+
+bool secret_pages::isUnseen(Transaction &tx, const api::Location &location)
+{
+    static const QString findDiscovery = uR"(
+        SELECT WHERE sb_is_in_discovered_place(:provider, coalesce(?, ''), ?, :ref)
+                 AND NOT EXISTS (SELECT FROM secrets s WHERE s.provider_type = :provider AND s.secret_ref = :ref AND s.status = 'present'
+                                                         AND s.cluster_name IN ('', coalesce(?, s.cluster_name)) AND (s.kv_mount = ?) IS NOT FALSE))"_s;
+
+    return tx
+        .queryRow(findDiscovery, {{"provider", location.providerType},
+                                  location.clusterName,
+                                  location.kvMount,
+                                  {"ref", location.effectiveRef},
+                                  location.clusterName,
+                                  location.kvMount})
+        .has_value();
+}
+
+void secret_pages::setDue(Transaction &tx, const QUuid &id, const api::SecretDueEdit &due)
+{
+    static const QString setDates =
+        u"UPDATE secrets SET own_due_at = sb_ts(?), never_due = ? WHERE id = ?"_s;
+
+    tx.execute(setDates, {due.dueAt, due.neverDue, id});
+}
+
+void secret_pages::setWatch(Transaction &tx, const QUuid &id, bool watchesOutsideChanges)
+{
+    // A silenced secret leaves the list of changed ones, and its warning ends.
+    static const QString setFlag = uR"(
+        UPDATE secrets SET outside_changes = :watches, changed_outside_at = CASE WHEN :watches THEN changed_outside_at END
+        WHERE id = ?)"_s;
+
+    tx.execute(setFlag, {{"watches", watchesOutsideChanges}, id});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,36 @@
+// Reads one row of the table secrets with all that is known about it, and changes its settings.
+#pragma once
+
+#include "server/inventory/discovered_secret.h"
+#include "server/inventory/secret_facts.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/secret_details.h"
+
+#include <optional>
+
+namespace sb::storage {
+
+struct SecretRow
+{
+    /// Has the members that are columns.
+    api::SecretDetails details = {};
+    bool isInDefaultMount = false;
+    domain::SecretDates dates = {};
+    domain::SecretFacts facts = {};
+};
+
+/// Reads the result of the SQL function sb_secret_facts.
+[[nodiscard]] domain::SecretFacts secretFactsFrom(const QJsonObject &facts);
+
+namespace secret_pages {
+
+/// Also finds a secret by the ID of a row that is merged into it.
+[[nodiscard]] std::optional<SecretRow> find(Transaction &tx, const QUuid &id);
+/// Whether a discovery has listed the place of a secret that has no row.
+[[nodiscard]] bool isUnseen(Transaction &tx, const api::Location &location);
+void setDue(Transaction &tx, const QUuid &id, const api::SecretDueEdit &due);
+void setWatch(Transaction &tx, const QUuid &id, bool watchesOutsideChanges);
+
+} // namespace secret_pages
+
+} // namespace sb::storage

@@ -1,0 +1,154 @@
+#include "server/inventory/secret_pages.h"
+
+#include "server/inventory/automatic_discovery.h"
+#include "server/inventory/secret_reports.h"
+#include "server/inventory/secret_text.h"
+#include "server/platform/common/not_found.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::SecretDetails;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+namespace permissions = model::permissions;
+
+namespace {
+
+Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
+{
+    const auto secret = findListableSecret(tx, caller, id);
+    if (!secret)
+        return failure(secret);
+    const domain::ScopeTarget &place = secret->place;
+    const domain::SecretFacts &facts = secret->facts;
+    SecretDetails details = secret->details;
+    details.projectId = place.projectId;
+    details.environment = place.environment;
+    details.environmentType = place.environmentType;
+    if (const auto project =
+            place.projectId ? storage::projects::find(tx, *place.projectId) : std::nullopt)
+        details.projectName = project->name;
+
+    for (const QString &name : facts.keys)
+        details.keys.push_back({.name = name,
+                                .lastSetAt = facts.setAt.contains(name)
+                                                 ? std::optional(facts.setAt.value(name))
+                                                 : std::nullopt});
+    details.keysKnownAt = facts.isAbsent ? std::nullopt : facts.knownAt;
+    details.keysText = domain::keysText(facts);
+    details.isRefreshing = facts.isRefreshing;
+
+    const domain::Due due = domain::dueOf(secret->dates, secret->maxAgeSeconds);
+    details.dueAt = due.at;
+    details.dueSource = due.source;
+    details.dueText = domain::dueText(due, secret->maxAgeSeconds, core::SystemClock().now());
+
+    const auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    details.changeApprovalText = domain::approvalText(
+        domain::resolvePolicy(policies, workflows, place, api::RequestType::Patch));
+    details.readApprovalText = domain::approvalText(
+        domain::resolvePolicy(policies, workflows, place, api::RequestType::Read));
+    details.mayRequest = domain::holdsFor(caller, permissions::secretRequest, place);
+    details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
+    return details;
+}
+
+} // namespace
+
+Result<PlacedSecret> findListableSecret(Transaction &tx, const domain::Caller &caller,
+                                        const QUuid &id)
+{
+    auto row = storage::secret_pages::find(tx, id);
+    if (!row)
+        return notVisible(u"secret");
+    PlacedSecret secret{std::move(*row)};
+    const api::Location &location = secret.details.location;
+    const auto claims = storage::environments::listClaimsOn(tx, {location.effectiveRef});
+    secret.place = domain::placesMeant({}, location, claims).front();
+    secret.place.isDefaultMount = secret.isInDefaultMount;
+    if (const domain::EnvironmentClaim *claim = domain::winningClaim(claims, location))
+        secret.maxAgeSeconds = claim->maxAgeSeconds;
+    if (!domain::holdsFor(caller, permissions::secretList, secret.place))
+        return notVisible(u"secret");
+    return secret;
+}
+
+Result<SecretDetails> SecretPages::get(const domain::CallContext &call, const QUuid &id) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) { return detailsOf(tx, call.actor, id); });
+}
+
+Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, const QUuid &id) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<SecretDetails>> {
+        auto details = detailsOf(tx, call.actor, id);
+        if (!details)
+            return failure(details);
+        const auto asked = askForKeys(tx, call.actor, details->id);
+        if (!asked)
+            return MaybeAudited<SecretDetails>{.value = std::move(*details)};
+        details = detailsOf(tx, call.actor, id);
+        if (!details)
+            return failure(details);
+        return MaybeAudited<SecretDetails>{.value = std::move(*details), .events = {*asked}};
+    });
+}
+
+template <typename Change>
+Result<SecretDetails> SecretPages::edit(const domain::CallContext &call, const QUuid &id,
+                                        AuditEvent event, const Change &change) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<SecretDetails>> {
+        const auto secret = findListableSecret(tx, call.actor, id);
+        if (!secret)
+            return failure(secret);
+        event.resource = secretResource(secret->details.id);
+        event.metadata.insert(u"secret_ref"_s, secret->place.location.effectiveRef);
+        if (!domain::holdsFor(call.actor, permissions::projectEdit, secret->place))
+            return failure(
+                core::Error{.code = ErrorCode::MissingPermission,
+                            .message = u"You need the permission project.edit for this secret."_s,
+                            .auditAction = event.action,
+                            .auditResource = event.resource});
+        change(tx, secret->details.id);
+        auto details = detailsOf(tx, call.actor, id);
+        if (!details)
+            return failure(details);
+        return Audited<SecretDetails>(std::move(*details), event);
+    });
+}
+
+Result<SecretDetails> SecretPages::setDue(const domain::CallContext &call, const QUuid &id,
+                                          const api::SecretDueEdit &due) const
+{
+    if (due.dueAt && due.neverDue)
+        return failure(ErrorCode::InvalidValue, u"must be left out with “never_due”"_s,
+                       u"/due_at"_s);
+    AuditEvent event{.action = u"secret.due.set"_s, .metadata = {{u"never_due"_s, due.neverDue}}};
+    if (due.dueAt)
+        event.metadata.insert(u"due_at"_s, QString::fromLatin1(core::toTextTn(*due.dueAt)));
+    return edit(call, id, event, [&](Transaction &tx, const QUuid &secretId) {
+        storage::secret_pages::setDue(tx, secretId, due);
+    });
+}
+
+Result<SecretDetails> SecretPages::setWatch(const domain::CallContext &call, const QUuid &id,
+                                            bool watchesOutsideChanges) const
+{
+    const AuditEvent event{.action = u"secret.watch.set"_s,
+                           .metadata = {{u"outside_changes"_s, watchesOutsideChanges}}};
+    return edit(call, id, event, [&](Transaction &tx, const QUuid &secretId) {
+        storage::secret_pages::setWatch(tx, secretId, watchesOutsideChanges);
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,288 @@
+#include "server/inventory/secret_reports.h"
+
+#include "server/agents/agent_targeting.h"
+#include "server/agents/store_reports.h"
+#include "server/agents/store_repository.h"
+#include "server/inventory/discovery_job_repository.h"
+#include "server/inventory/secret_identity_repository.h"
+#include "server/inventory/secret_state_repository.h"
+#include "server/platform/common/sentence_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include <QJsonDocument>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::SecretDifference;
+using storage::Transaction;
+using AuditEvents = std::vector<AuditEvent>;
+
+namespace {
+
+/// More provisional rows than this are left to the sweeper.
+constexpr int placesBeforeListing = 5000;
+
+Result<void> checkAgentScope(const domain::Caller &agent, const domain::DiscoveryReport &report)
+{
+    const auto scope = domain::agentScopeFromStored(
+        QJsonDocument::fromJson(agent.agentScopeJson.toUtf8()).object());
+    const auto name =
+        report.clusterName.isEmpty() ? std::nullopt : std::optional(report.clusterName);
+    if (domain::mayServe(scope, agent.id, {.provider = report.providerType, .cluster = name}))
+        return {};
+    return failure(core::Error{
+        .code = ErrorCode::OutOfScope,
+        .message = u"The scope of this agent does not cover this provider type in this store."_s,
+        .auditAction = u"discovery.upsert"_s,
+        .auditResource = u"cluster:"_s + report.clusterName});
+}
+
+AuditEvent listingEvent(const domain::DiscoveryReport &report)
+{
+    QJsonObject metadata{{u"provider_type"_s, report.providerType},
+                         {u"count"_s, static_cast<qint64>(report.items.size())}};
+    if (!report.notListed.isEmpty())
+        metadata.insert(u"not_listed"_s, static_cast<qint64>(report.notListed.size()));
+    return {.action = u"discovery.upsert"_s,
+            .resource = u"cluster:"_s + report.clusterName,
+            .metadata = metadata};
+}
+
+void append(AuditEvents &events, const AuditEvents &more)
+{
+    events.insert(events.end(), more.begin(), more.end());
+}
+
+AuditEvents noticeOutsideChanges(Transaction &tx, const std::vector<SecretDifference> &differences,
+                                 const QUuid &jobId, const std::optional<QUuid> &ownRequestId = {})
+{
+    AuditEvents events;
+    for (const SecretDifference &change :
+         storage::secret_states::recordOutsideChanges(tx, differences, jobId, ownRequestId))
+        events.push_back(
+            {.action = u"secret.changed_outside"_s,
+             .resource = secretResource(change.earlier.secretId),
+             .metadata = {{u"kind"_s, change.kind}, {u"job_id"_s, core::toText(jobId)}},
+             .actor = u"system"_s});
+    return events;
+}
+
+AuditEvents noticeOutsideChange(Transaction &tx, const domain::EarlierState &earlier,
+                                const domain::SecretState &seen, const api::Job &job)
+{
+    const auto difference = domain::differenceOf(earlier, seen);
+    return difference ? noticeOutsideChanges(tx, {*difference}, job.id, job.requestId)
+                      : AuditEvents();
+}
+
+/// A listing of the default mount belongs to the same secrets as a request without a mount. So it
+/// has the store's default, and none while that is not known.
+void setMount(domain::DiscoveryReport &report, const api::Store &store,
+              const std::optional<storage::RunningDiscovery> &job)
+{
+    const bool isOfDefault =
+        !report.providerConfig.contains("kvMount"_L1) ||
+        (job && !job->payload["target_provider_config"_L1]["kvMount"_L1].isString());
+    if (isOfDefault && store.defaultMount.isEmpty())
+        report.providerConfig.remove("kvMount"_L1);
+    else if (!report.providerConfig.contains("kvMount"_L1))
+        report.providerConfig.insert("kvMount"_L1, store.defaultMount);
+}
+
+std::optional<QString> mountOf(const domain::DiscoveryReport &report)
+{
+    const QString mount = report.providerConfig.value("kvMount"_L1).toString();
+    return mount.isEmpty() ? std::nullopt : std::optional(mount);
+}
+
+/// Older agents for Kubernetes may list only some namespaces, and do not say which.
+std::optional<QStringList> foldersOf(const domain::DiscoveryReport &report, bool tellsFolders)
+{
+    if (report.listedOnly || tellsFolders || report.providerType != "kubernetes"_L1)
+        return report.listedOnly;
+    QStringList namespaces;
+    for (const domain::SecretSighting &item : report.items)
+        namespaces.append(item.secretRef.section(u'/', 0, 0) + u'/');
+    namespaces.removeDuplicates();
+    return namespaces;
+}
+
+/// Records each place of the discovery. Returns the secrets that are missing from those that it has
+/// listed whole.
+std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::FinishedDiscovery finished,
+                                              const std::vector<domain::DiscoveredPlace> &places)
+{
+    std::vector<SecretDifference> gone;
+    for (const domain::DiscoveredPlace &place : places) {
+        finished.place = place;
+        storage::secret_states::recordDiscovery(tx, finished);
+        // A secret that a filter leaves out may only have lost a label, and a listing without a job
+        // may be one of several. These gaps count only after a time (markStale).
+        if (finished.startedAt && place.labels.isEmpty())
+            std::ranges::move(storage::secret_states::markUnlisted(tx, finished),
+                              std::back_inserter(gone));
+    }
+    storage::stores::noteDiscovery(tx, finished.store.id, true,
+                                   domain::notListedText(finished.notListed));
+    return gone;
+}
+
+Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
+                                                       const domain::CallContext &call,
+                                                       domain::DiscoveryReport &report,
+                                                       const std::optional<QUuid> &claimId)
+{
+    const auto job = storage::discovery_jobs::lockRunning(tx, call.actor.id, claimId, report);
+    if (report.clusterName.isEmpty()) {
+        const auto name = storage::stores::nameOfUnnamed(tx, call.actor.id, report.providerType);
+        if (!name)
+            return failure(ErrorCode::InvalidField,
+                           u"must not be empty: this agent has reported no store without a name"_s,
+                           u"/cluster_name"_s);
+        report.clusterName = *name;
+    }
+    AuditEvents events{listingEvent(report)};
+    if (storage::stores::addDiscovered(tx, report.providerType, report.clusterName))
+        append(events, acceptFirstMounts(tx));
+    const auto store = storage::stores::lock(tx, report.providerType, report.clusterName);
+    if (!store)
+        return failure(ErrorCode::Unavailable, u"The store was just forgotten. Try again."_s);
+    setMount(report, *store, job);
+    storage::secret_identity::completePlaces(tx, std::nullopt, placesBeforeListing);
+
+    // A claim that has ended has begun at an unknown time. Its listing only adds secrets.
+    const auto startedAt = job       ? std::optional(job->claimedAt)
+                           : claimId ? std::optional(core::Timestamp{})
+                                     : std::nullopt;
+    const auto sightings = domain::foldedByRef(report.items);
+    auto taken = storage::secret_states::takeListing(tx, report, sightings, startedAt);
+    storage::secret_states::excuse(tx, report);
+    if (job) {
+        append(events, noticeOutsideChanges(tx, taken.differences, job->id));
+        storage::discovery_jobs::addListing(
+            tx, job->id,
+            {.storeId = store->id,
+             .kvMount = mountOf(report),
+             .counts = {{sightings.empty() ? QString() : sightings.front().secretRef,
+                         static_cast<qint64>(sightings.size())}},
+             .added = static_cast<int>(
+                 std::ranges::count(taken.differences, u"appeared"_s, &SecretDifference::kind)),
+             .notListed = report.notListed,
+             .listedOnly = foldersOf(report, job->tellsFolders)});
+    } else if (!claimId) {
+        const QJsonObject payload{{u"target_provider_config"_s, report.providerConfig}};
+        finishDiscovery(
+            tx, {.store = *store, .kvMount = mountOf(report), .notListed = report.notListed},
+            domain::placesOfDiscovery(payload, report.listedOnly));
+    }
+    return Audited<std::map<QString, QUuid>>(std::move(taken.ids), std::move(events));
+}
+
+api::DiscoveryResult resultOf(const storage::Listing &listing, int missing)
+{
+    int found = 0;
+    for (const QJsonValue count : listing.counts)
+        found += count.toInt();
+    QStringList sentences{u"Found %1"_s.arg(domain::countText(found, u"secret"_s)) +
+                          (listing.added > 0 ? u", %1 of them new."_s.arg(listing.added) : u"."_s)};
+    if (missing > 0)
+        sentences.append(u"%1 %2 now missing."_s.arg(domain::countText(missing, u"secret"_s),
+                                                     missing == 1 ? u"is"_s : u"are"_s));
+    if (!listing.notListed.isEmpty())
+        sentences.append(domain::notListedText(listing.notListed));
+    return {.found = found,
+            .added = listing.added,
+            .missing = missing,
+            .notListed = static_cast<int>(listing.notListed.size()),
+            .text = sentences.join(u' ')};
+}
+
+AuditEvents endDiscovery(Transaction &tx, const api::Job &job, const JobReport &report)
+{
+    if (!report.hasSucceeded) {
+        const QString name = job.payload.value("cluster_name"_L1).toString();
+        if (const auto store =
+                storage::stores::lock(tx, job.payload.value("target_provider_type"_L1).toString(),
+                                      job.scopeCluster.value_or(name)))
+            storage::stores::noteDiscovery(tx, store->id, false,
+                                           u"The last discovery has failed: "_s + report.error);
+        return {};
+    }
+    const auto listing = storage::discovery_jobs::findListing(tx, job.id);
+    const auto store = listing ? storage::stores::lock(tx, listing->storeId) : std::nullopt;
+    if (!store)
+        return {};
+    const auto gone = finishDiscovery(tx,
+                                      {.store = *store,
+                                       .kvMount = listing->kvMount,
+                                       .notListed = listing->notListed,
+                                       .startedAt = listing->startedAt},
+                                      domain::placesOfDiscovery(job.payload, listing->listedOnly));
+    storage::discovery_jobs::setResult(tx, job.id,
+                                       resultOf(*listing, static_cast<int>(gone.size())));
+    AuditEvents events = noticeOutsideChanges(tx, gone, job.id);
+    if (!gone.empty())
+        events.push_back({.action = u"discovery.missing"_s,
+                          .resource = u"cluster:"_s + store->name,
+                          .metadata = {{u"provider_type"_s, store->providerType},
+                                       {u"count"_s, static_cast<qint64>(gone.size())}}});
+    return events;
+}
+
+} // namespace
+
+QString secretResource(const QUuid &id)
+{
+    return u"secret:"_s + core::toText(id);
+}
+
+Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
+                                       const domain::CallContext &call,
+                                       domain::DiscoveryReport report,
+                                       const std::optional<QUuid> &claimId)
+{
+    if (const auto served = checkAgentScope(call.actor, report); !served)
+        return failure(served);
+    const auto idsByRef = unitOfWork.write(
+        call, [&](Transaction &tx) { return storeListing(tx, call, report, claimId); });
+    if (!idsByRef)
+        return failure(idsByRef);
+    std::vector<QUuid> ids;
+    ids.reserve(report.items.size());
+    for (const domain::SecretSighting &item : report.items)
+        ids.push_back(idsByRef->at(item.secretRef));
+    return ids;
+}
+
+AuditEvents takeJobReport(Transaction &tx, const api::Job &job, const JobReport &report)
+{
+    if (!job.secretId)
+        return job.type == api::JobType::Discover ? endDiscovery(tx, job, report) : AuditEvents();
+    if (job.type == api::JobType::Patch && report.hasSucceeded) {
+        const auto earlier = storage::secret_states::takeWrite(
+            tx, job.requestId.value(), report.after.value_or(domain::SecretState()));
+        return report.before ? noticeOutsideChange(tx, earlier, *report.before, job)
+                             : AuditEvents();
+    }
+    // A claim that has lapsed has begun at an unknown time.
+    if (!report.after || !job.claimedAt)
+        return {};
+    return noticeOutsideChanges(
+        tx, storage::secret_states::takeState(tx, *job.secretId, *report.after, job.claimedAt),
+        job.id);
+}
+
+AuditEvents takeLoss(Transaction &tx, const api::Job &job)
+{
+    const auto earlier = storage::secret_states::takeLoss(tx, job.secretId.value());
+    return noticeOutsideChange(tx, earlier, {.exists = false}, job);
+}
+
+} // namespace sb::services

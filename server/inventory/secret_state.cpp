@@ -1,0 +1,73 @@
+#include "server/inventory/secret_state.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/sentence_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+std::optional<SecretDifference> differenceOf(const EarlierState &earlier, const SecretState &seen)
+{
+    if (earlier.isPresent != seen.exists)
+        return SecretDifference{earlier, seen.exists ? u"appeared"_s : u"gone"_s};
+    if (!seen.exists || earlier.version.isEmpty() || seen.version.isEmpty() ||
+        earlier.version == seen.version)
+        return std::nullopt;
+    return SecretDifference{earlier, u"changed"_s};
+}
+
+QStringList requestableKeys(QStringList keys)
+{
+    // A request has at most 253 characters in a name, each of up to two units.
+    constexpr qsizetype maxUnits = 2LL * 253;
+    keys.removeIf([](const QString &key) {
+        return key.trimmed().isEmpty() || key.size() > maxUnits || containsControlCharacter(key);
+    });
+    keys.sort();
+    keys.removeDuplicates();
+    return keys;
+}
+
+std::vector<DiscoveredPlace> placesOfDiscovery(const QJsonObject &payload,
+                                               const std::optional<QStringList> &listedOnly)
+{
+    const QJsonObject config = payload.value("target_provider_config"_L1).toObject();
+    QJsonObject labels = payload.value("label_selector"_L1).toObject();
+    const QJsonObject tags = config.value("tagFilter"_L1).toObject();
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag)
+        labels.insert(tag.key(), tag.value());
+    QString prefix = payload.value("scope"_L1).toString(config.value("kvPrefix"_L1).toString());
+    if (!prefix.isEmpty() && !prefix.endsWith(u'/'))
+        prefix += u'/';
+    std::vector<DiscoveredPlace> places;
+    for (const QString &folder : listedOnly.value_or(QStringList{prefix})) {
+        if (prefix.startsWith(folder))
+            return {{.prefix = prefix, .labels = labels}};
+        if (folder.startsWith(prefix))
+            places.push_back({.prefix = folder, .labels = labels});
+    }
+    return places;
+}
+
+std::int64_t listingLagSeconds(const QString &providerType)
+{
+    // AWS documents five minutes for ListSecrets.
+    constexpr std::int64_t inAws = 300;
+    return providerType == "aws-sm"_L1 ? inAws : 0;
+}
+
+QString notListedText(const QStringList &notListed)
+{
+    constexpr qsizetype maxNamed = 3;
+    QStringList parts;
+    for (const QString &place : notListed.mid(0, maxNamed))
+        parts.append(core::quoted(place));
+    if (notListed.size() > maxNamed)
+        parts.append(countText(notListed.size() - maxNamed, u"more place"_s));
+    return parts.isEmpty() ? QString()
+                           : u"The agent may not list %1."_s.arg(core::enumeration(parts));
+}
+
+} // namespace sb::domain

@@ -1,0 +1,44 @@
+#include "server/inventory/routes.h"
+#include "server/inventory/store_admin.h"
+#include "server/platform/rest/routes.h"
+
+namespace sb::handlers {
+
+void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
+{
+    routes.get(paths::stores,
+               {.permission = permissions::agentList, .query = {names::limit, names::cursor}},
+               [&](const Request &request) {
+                   return respondWithPage(request,
+                                          orRefuse(stores.list(orRefuse(pageRequestOf(request)))));
+               });
+
+    routes.get(paths::store, {.permission = permissions::agentList}, [&](const Request &request) {
+        return respondWith(orRefuse(stores.get(idOf(request))));
+    });
+
+    routes.put(paths::storeDiscovery, {.permission = permissions::jobCreate},
+               [&](const Request &request) {
+                   const QUuid id = idOf(request);
+                   const bool isOn = changeFrom<api::Store>(request).autoDiscover;
+                   return respondWith(orRefuse(stores.setAutoDiscover(request.call, id, isOn)));
+               });
+
+    // Whoever may create agents can give a new store any default mount.
+    routes.put(paths::storeDefaultMount,
+               {.permission = permissions::agentMint, .needsFreshLogin = true},
+               [&](const Request &request) {
+                   const QUuid id = idOf(request);
+                   const QString mount = changeFrom<api::DefaultMountEdit>(request).defaultMount;
+                   return respondWith(orRefuse(stores.confirmMount(request.call, id, mount)));
+               });
+
+    // A store that is reported again gets its default mount without a confirmation.
+    routes.remove(paths::store, {.permission = permissions::agentRevoke, .needsFreshLogin = true},
+                  [&](const Request &request) {
+                      orRefuse(stores.forget(request.call, idOf(request)));
+                      return Response::noContent();
+                  });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,27 @@
+// Parts of the sentences that the server writes for all clients. api::withLocalTimes reads them.
+#pragma once
+
+#include "shared/core/timestamp_text.h"
+
+#include <QString>
+
+namespace sb::domain {
+
+/// Every text of a user passes through here, so that no client takes it for a placeholder.
+inline QString withDoubledBraces(QString text)
+{
+    return text.replace(u'{', QLatin1StringView("{{"));
+}
+
+inline QString timePlaceholder(core::Timestamp time)
+{
+    return QStringLiteral("{time:%1}").arg(QString::fromLatin1(core::toTextTs(time)));
+}
+
+/// Returns `1 key` or `3 keys`.
+inline QString countText(qint64 count, const QString &noun)
+{
+    return QString::number(count) + u' ' + noun + (count == 1 ? QString() : QStringLiteral("s"));
+}
+
+} // namespace sb::domain

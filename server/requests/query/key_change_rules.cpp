@@ -1,0 +1,231 @@
+#include "server/requests/query/key_change_rules.h"
+
+#include "server/inventory/secret_text.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/emergency_rules.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+#include <QSet>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using api::KeyChange;
+using api::KeyChanges;
+using api::KeyState;
+
+namespace {
+
+/// Names that people mix up are equal in this form.
+QString plainName(const QString &key)
+{
+    return key.normalized(QString::NormalizationForm_C).toCaseFolded().replace(u'-', u'_');
+}
+
+/// Returns whether one letter was added, left out, replaced, or swapped with the next. People
+/// number keys on purpose, and very short names all resemble each other.
+bool isOneSlipApart(QStringView one, QStringView other)
+{
+    constexpr qsizetype minLength = 3;
+    if (one.size() < other.size())
+        std::swap(one, other);
+    if (one.size() - other.size() > 1 || other.size() < minLength)
+        return false;
+    const auto differing = std::mismatch(other.begin(), other.end(), one.begin()).first;
+    const qsizetype at = differing - other.begin();
+    if (one.size() > other.size())
+        return !one[at].isDigit() && one.sliced(at + 1) == other.sliced(at);
+    if (at == one.size() || (one[at].isDigit() && other[at].isDigit()))
+        return false;
+    return one.sliced(at + 1) == other.sliced(at + 1) ||
+           (one[at] == other[at + 1] && one[at + 1] == other[at] &&
+            one.sliced(at + 2) == other.sliced(at + 2));
+}
+
+/// Returns the states of the request's keys in a secret that has `existing`.
+template <typename StateOf>
+KeyChanges compare(const QStringList &targetKeys, const QStringList &existing, StateOf stateOf)
+{
+    // A key that the request names too is not the one that it has missed.
+    std::vector<std::pair<QString, QString>> others;
+    const QSet<QString> named(targetKeys.begin(), targetKeys.end());
+    for (const QString &key : existing) {
+        if (!named.contains(key))
+            others.emplace_back(plainName(key), key);
+    }
+    KeyChanges changes{.otherKeyCount = static_cast<int>(others.size())};
+    for (const QString &key : targetKeys) {
+        const bool exists = existing.contains(key);
+        KeyChange &change = changes.keys.emplace_back();
+        change.keyName = key;
+        change.state = stateOf(key, exists);
+        if (exists)
+            continue;
+        const QString plain = plainName(key);
+        auto similar = std::ranges::find(others, plain, &std::pair<QString, QString>::first);
+        if (similar == others.end())
+            similar = std::ranges::find_if(
+                others, [&](const auto &other) { return isOneSlipApart(plain, other.first); });
+        if (similar != others.end())
+            change.similarKey = similar->second;
+        change.isSuspicious = similar != others.end() || change.state == KeyState::Absent;
+    }
+    return changes;
+}
+
+QString agoText(core::Timestamp time, core::Timestamp now)
+{
+    constexpr std::int64_t microsOfHour = 3'600'000'000;
+    constexpr std::int64_t hoursOfDay = 24;
+    const std::int64_t hours = (now.micros - time.micros) / microsOfHour;
+    if (hours < 1)
+        return u"within the last hour"_s;
+    return (hours < 2 * hoursOfDay ? countText(hours, u"hour"_s)
+                                   : countText(hours / hoursOfDay, u"day"_s)) +
+           u" ago"_s;
+}
+
+/// Names the similar key only for callers who may list it.
+void describeSimilar(KeyChange &change, KeySight sight)
+{
+    const QString similar = std::exchange(change.similarKey, {});
+    if (sight == KeySight::Result)
+        change.isSuspicious = change.state == KeyState::Absent;
+    if (similar.isEmpty() || sight == KeySight::Result)
+        return;
+    if (sight == KeySight::AllKeys)
+        change.similarKey = similar;
+    const QString name = sight == KeySight::AllKeys ? core::quoted(similar) : u"another key"_s;
+    change.note = plainName(similar) == plainName(change.keyName)
+                      ? u"like %1, except for case or “-” and “_”"_s.arg(name)
+                      : u"one letter from %1"_s.arg(name);
+}
+
+QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,
+                      bool isDone)
+{
+    if (!count || (*count == 0 && !request.isPatch()))
+        return {};
+    if (!request.isPatch())
+        return u"The secret has %1. "_s.arg(
+            countText(*count, request.targetKeys.isEmpty() ? u"key"_s : u"other key"_s));
+    if (*count == 0)
+        return u"The secret has no other keys. "_s;
+    const QString verb = isDone ? u"stayed"_s : *count == 1 ? u"stays"_s : u"stay"_s;
+    return u"%1 %2. "_s.arg(countText(*count, u"other key"_s), verb);
+}
+
+QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
+{
+    if (!request.isPatch() || request.removedKeys.size() == request.targetKeys.size())
+        return u"The secret does not exist. "_s;
+    // As the job of the request does it (requests::approveAtQuorum).
+    if (facts.goneAt && *facts.goneAt > request.createdAt)
+        return u"The secret has disappeared, so this change will fail. A new request can create it. "_s;
+    return u"The secret does not exist, so this change creates it. "_s;
+}
+
+} // namespace
+
+bool mayListSecret(const Caller &caller, ScopeTarget place)
+{
+    if (!place.isOwned)
+        place = {.location = place.location, .isDefaultMount = place.isDefaultMount};
+    return holdsFor(caller, model::permissions::secretList, place);
+}
+
+KeySight keySightOf(const Caller &caller, const AccessRequest &request)
+{
+    if (mayListSecret(caller, placeOf(request)))
+        return KeySight::AllKeys;
+    // Requesters could otherwise try out names.
+    const bool isVoter = checkIsVoter(caller, request) || holdsEmergencyRole(caller, request);
+    return isVoter && caller.id != request.requesterId ? KeySight::OwnKeys : KeySight::Result;
+}
+
+std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
+                                          const SecretFacts &facts, KeySight sight,
+                                          core::Timestamp now)
+{
+    if (sight == KeySight::Result || request.undoesId ||
+        api::isWholeValue(request.targetProviderConfig))
+        return std::nullopt;
+    if (!facts.knownAt)
+        return KeyChanges{.isRefreshing = facts.isRefreshing,
+                          .summaryText = unknownKeysText(facts)};
+    KeyChanges changes =
+        compare(request.targetKeys, facts.keys, [&](const QString &key, bool exists) {
+            if (!request.isPatch())
+                return exists ? KeyState::Present : KeyState::Absent;
+            if (request.removedKeys.contains(key))
+                return exists ? KeyState::Removed : KeyState::Absent;
+            return exists ? KeyState::Replaced : KeyState::New;
+        });
+    *changes.otherKeyCount += facts.keyCount - static_cast<int>(facts.keys.size());
+    if (sight != KeySight::AllKeys || facts.isAbsent)
+        changes.otherKeyCount.reset();
+    for (KeyChange &change : changes.keys) {
+        describeSimilar(change, sight);
+        if (facts.keys.contains(change.keyName) && facts.setAt.contains(change.keyName)) {
+            change.lastSetAt = facts.setAt.value(change.keyName);
+            change.note = u"last set by a request "_s + agoText(*change.lastSetAt, now);
+        }
+    }
+    changes.knownAt = facts.knownAt;
+    changes.isRefreshing = facts.isRefreshing;
+    changes.summaryText =
+        (facts.isAbsent     ? absenceText(request, facts)
+         : facts.isOneValue ? u"The secret is one value, with the key “value”. "_s
+                            : otherKeysText(request, changes.otherKeyCount, false)) +
+        u"As of %1."_s.arg(timePlaceholder(*facts.knownAt));
+    return changes;
+}
+
+QStringList keyWarnings(const KeyChanges &changes)
+{
+    const auto has = [&](KeyState state) {
+        return std::ranges::any_of(changes.keys, [&](const KeyChange &change) {
+            return change.isSuspicious && change.state == state;
+        });
+    };
+    QStringList codes;
+    if (has(KeyState::New))
+        codes.append(u"similar_key"_s);
+    if (has(KeyState::Absent))
+        codes.append(u"absent_key"_s);
+    return codes;
+}
+
+KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
+                       const std::optional<QStringList> &after)
+{
+    KeyChanges changes = compare(targetKeys, before, [&](const QString &key, bool existed) {
+        if (!after)
+            return existed ? KeyState::Present : KeyState::Absent;
+        if (!after->contains(key))
+            return existed ? KeyState::Removed : KeyState::Absent;
+        return existed ? KeyState::Replaced : KeyState::New;
+    });
+    changes.isResult = true;
+    return changes;
+}
+
+KeyChanges shownResult(KeyChanges done, const AccessRequest &request, KeySight sight)
+{
+    // A whole value has left none of the other keys.
+    if (sight != KeySight::AllKeys || api::isWholeValue(request.targetProviderConfig))
+        done.otherKeyCount.reset();
+    for (KeyChange &change : done.keys)
+        describeSimilar(change, sight);
+    done.knownAt = request.finishedAt;
+    done.summaryText =
+        otherKeysText(request, done.otherKeyCount, true) + u"The agent has reported this."_s;
+    return done;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,38 @@
+// Compares the keys of a request with those of its secret, and says who may learn the result.
+#pragma once
+
+#include "server/inventory/secret_facts.h"
+#include "server/platform/common/caller.h"
+#include "server/platform/common/scope_match.h"
+#include "server/requests/access_request.h"
+
+namespace sb::domain {
+
+/// How much a caller learns about the keys of a request's secret.
+enum class KeySight {
+    /// What an agent has done with the keys of the request.
+    Result,
+    /// Also what the request would do with them, and that a key resembles another. For voters.
+    OwnKeys,
+    /// Also the names and the number of other keys.
+    AllKeys
+};
+
+/// A project or environment that the requester has only named proves nothing about the secret.
+bool mayListSecret(const Caller &caller, ScopeTarget place);
+KeySight keySightOf(const Caller &caller, const AccessRequest &request);
+
+/// Returns what the open request would do. An undo and a whole value have no such list.
+std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
+                                               const SecretFacts &facts, KeySight sight,
+                                               core::Timestamp now);
+/// Returns the codes of the warnings about these keys.
+QStringList keyWarnings(const api::KeyChanges &changes);
+
+/// Returns what a job has done, to be stored with its request. `after` is unset for a read.
+api::KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
+                            const std::optional<QStringList> &after);
+/// Returns a stored result as the caller may see it.
+api::KeyChanges shownResult(api::KeyChanges done, const AccessRequest &request, KeySight sight);
+
+} // namespace sb::domain

@@ -1,0 +1,133 @@
+#include "server/requests/query/secret_history.h"
+
+#include "server/inventory/secret_pages.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/submit/undo_rules.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/wording.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::HistoryKind;
+using api::SecretHistoryEntry;
+using core::Result;
+using domain::AccessRequest;
+
+namespace {
+
+QString keysText(const QStringList &keys)
+{
+    constexpr qsizetype maxNamed = 3;
+    QStringList parts;
+    for (const QString &key : keys.mid(0, maxNamed))
+        parts.append(core::quoted(key));
+    if (keys.size() > maxNamed)
+        parts.append(domain::countText(keys.size() - maxNamed, u"more key"_s));
+    return parts.isEmpty() ? u"all keys"_s : core::enumeration(parts);
+}
+
+HistoryKind kindOf(const AccessRequest &request)
+{
+    if (request.status != api::RequestStatus::Executed)
+        return HistoryKind::Unknown;
+    if (request.undoesId)
+        return HistoryKind::Undone;
+    return request.isPatch() ? HistoryKind::Changed : HistoryKind::Read;
+}
+
+/// Follows the name of the requester.
+QString deedText(const AccessRequest &request, HistoryKind kind)
+{
+    const QString keys = keysText(request.targetKeys);
+    if (kind == HistoryKind::Unknown)
+        return u"asked to change %1. Nobody knows whether the agent has written it."_s.arg(keys);
+    if (kind == HistoryKind::Undone)
+        return u"undid a change of %1."_s.arg(keys);
+    if (kind == HistoryKind::Read)
+        return u"read %1."_s.arg(keys);
+    if (api::isWholeValue(request.targetProviderConfig))
+        return u"replaced the whole secret."_s;
+    QStringList written = request.targetKeys;
+    written.removeIf([&](const QString &key) { return request.removedKeys.contains(key); });
+    QStringList parts;
+    if (!written.isEmpty())
+        parts.append(u"changed "_s + keysText(written));
+    if (!request.removedKeys.isEmpty())
+        parts.append(u"removed "_s + keysText(request.removedKeys));
+    return parts.join(u", and "_s) + u'.';
+}
+
+QString approvalText(const AccessRequest &request)
+{
+    if (request.emergency)
+        return u"Approved in an emergency by %1."_s.arg(request.emergency->userName);
+    if (request.accessRequestId)
+        return u"Part of an approved access."_s;
+    QStringList names;
+    for (const api::Approval &vote : request.approvals.value()) {
+        if (vote.decision == api::Decision::Approve && vote.counts)
+            names.append(vote.approverName);
+    }
+    return names.isEmpty() ? u"It needed no approval."_s
+                           : u"Approved by %1."_s.arg(core::enumeration(names));
+}
+
+SecretHistoryEntry entryOf(AccessRequest request, const domain::Caller &caller)
+{
+    const HistoryKind kind = kindOf(request);
+    domain::hideUndo(caller, request);
+    return {.id = request.id,
+            .kind = kind,
+            .at = request.finishedAt.value(),
+            .text = request.requesterName + u' ' + deedText(request, kind),
+            .requestId = request.id,
+            .requesterName = request.requesterName,
+            .requesterEmail = request.requesterEmail,
+            .keys = request.targetKeys,
+            .justification = request.justification,
+            .approvalText = approvalText(request),
+            .undo = request.undo,
+            .mayUndo = !request.undo && domain::checkMayUndo(request, caller).has_value()};
+}
+
+SecretHistoryEntry entryOf(const storage::HistoryItem &change)
+{
+    const QString what = change.outsideKind == "appeared"_L1 ? u"created"_s
+                         : change.outsideKind == "gone"_L1   ? u"deleted"_s
+                                                             : u"changed"_s;
+    return {.id = change.id,
+            .kind = HistoryKind::ChangedOutside,
+            .at = change.at,
+            .text = u"An agent noticed that the secret was %1 outside Secret Broker. Only the log "
+                    "of the store says by whom."_s.arg(what)};
+}
+
+} // namespace
+
+Result<domain::Page<SecretHistoryEntry>> listSecretHistory(const UnitOfWork &unitOfWork,
+                                                           const domain::CallContext &call,
+                                                           const storage::HistoryFilter &filter,
+                                                           const domain::PageRequest &page)
+{
+    return unitOfWork.read(
+        [&](storage::Transaction &tx) -> Result<domain::Page<SecretHistoryEntry>> {
+            if (const auto secret = findListableSecret(tx, call.actor, filter.secretId); !secret)
+                return core::failure(secret);
+            const auto items = storage::listSecretHistory(tx, viewerOf(call.actor), filter, page);
+            QSet<QUuid> ids;
+            for (const storage::HistoryItem &item : items.items)
+                ids.insert(item.id);
+            const auto requests = storage::requests::findWithVotes(tx, ids);
+            domain::Page<SecretHistoryEntry> history{.next = items.next};
+            for (const storage::HistoryItem &item : items.items)
+                history.items.push_back(item.outsideKind.isEmpty()
+                                            ? entryOf(requests.value(item.id), call.actor)
+                                            : entryOf(item));
+            return history;
+        });
+}
+
+} // namespace sb::services

@@ -1,0 +1,16 @@
+// The history of a secret: the requests that agents have executed, and the changes outside.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/query/secret_history_repository.h"
+#include "shared/api/secret_details.h"
+
+namespace sb::services {
+
+/// Newest first, and only the requests that the caller may see. Returns NotFound unless
+/// secret.list covers the secret.
+[[nodiscard]] core::Result<domain::Page<api::SecretHistoryEntry>>
+listSecretHistory(const UnitOfWork &unitOfWork, const domain::CallContext &call,
+                  const storage::HistoryFilter &filter, const domain::PageRequest &page);
+
+} // namespace sb::services

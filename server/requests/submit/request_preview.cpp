@@ -1,0 +1,83 @@
+#include "server/requests/submit/request_preview.h"
+
+#include "server/inventory/automatic_discovery.h"
+#include "server/inventory/secret_page_repository.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/query/key_change_rules.h"
+#include "server/requests/query/request_sentences.h"
+#include "server/requests/submit/secret_place.h"
+#include "shared/core/clock.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::SecretFacts &facts)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    api::AccessRequest request{.type = draft.type,
+                               .targetProviderConfig = draft.targetProviderConfig,
+                               .targetKeys = draft.targetKeys,
+                               .removedKeys = draft.removedKeys,
+                               .createdAt = now};
+    const auto changes = domain::expectedChanges(request, facts, domain::KeySight::AllKeys, now);
+    domain::addSecretWarnings(request, facts, changes);
+    return {.secretKeys = facts.keys,
+            .keyChanges = changes.value_or(api::KeyChanges()),
+            .warnings = request.warnings,
+            .warningTexts = request.warningTexts};
+}
+
+} // namespace
+
+Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
+                                           const domain::CallContext &call,
+                                           const api::RequestDraft &draft)
+{
+    if (!draft.type.isKnown())
+        return failure(ErrorCode::InvalidValue,
+                       api::unknownWord<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
+    const auto sent = domain::locationOf(
+        {.providerType = draft.targetProviderType,
+         .providerConfig = draft.targetProviderConfig,
+         .secretRef = draft.targetSecretRef,
+         .clusterName = api::isEmpty(draft.clusterName) ? std::nullopt : draft.clusterName});
+    if (!sent)
+        return failure(sent);
+    if (const auto named = domain::checkTargetKeys(draft.targetKeys, u"/target_keys"_s); !named)
+        return failure(named);
+
+    using Preview = MaybeAudited<api::RequestPreview>;
+    return unitOfWork.write(call, [&](Transaction &tx) -> Result<Preview> {
+        const auto found =
+            findPlace(tx, {.location = *sent}, [&](const domain::ScopeTarget &place) {
+                return domain::mayListSecret(call.actor, place);
+            });
+        if (!found && found.error().code == ErrorCode::MissingPermission)
+            return failure(
+                ErrorCode::MissingPermission,
+                u"You need the permission secret.list to see the keys of this secret."_s);
+        if (!found)
+            return failure(found);
+        Preview preview;
+        if (!found->secretId) {
+            preview.value = previewOf(
+                draft, {.isUnseen = storage::secret_pages::isUnseen(tx, found->place.location)});
+            return preview;
+        }
+        if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
+            preview.events.push_back(*asked);
+        preview.value =
+            previewOf(draft, storage::secret_pages::find(tx, *found->secretId).value().facts);
+        preview.value.secretId = found->secretId;
+        return preview;
+    });
+}
+
+} // namespace sb::services

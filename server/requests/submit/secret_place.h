@@ -1,0 +1,47 @@
+// Turns what a request says about its secret into the whole place, and that into the secret's row.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/submit/secret_context.h"
+#include "shared/api/access_request.h"
+
+#include <functional>
+
+namespace sb::services {
+
+struct SecretPlace
+{
+    domain::ScopeTarget place = {};
+    /// Unset if the place has no row yet.
+    std::optional<QUuid> secretId = {};
+    /// The secret has rows that lack their store or mount.
+    bool hasProvisionalRows = false;
+    /// Any online agent can tell the keys of secrets.
+    bool hasInspector = false;
+};
+
+/// What a request says about its secret.
+struct NamedSecret
+{
+    /// As it was sent.
+    domain::Location location = {};
+    domain::ProjectEnvironment owner = {};
+    /// An undo, a repeat reveal and kept values stay at the secret of this request.
+    std::optional<QUuid> firstRequestId = {};
+    bool isUndo = false;
+};
+
+/// Fills in the store and its default mount, and finds the environment. Returns ClusterAmbiguous,
+/// EnvironmentMismatch or InvalidValue.
+///
+/// These errors reveal which secrets exist and who owns them. So it returns MissingPermission
+/// without a text unless `isCovered` holds for a place that the request may mean, and names only
+/// such places.
+[[nodiscard]] core::Result<SecretPlace>
+findPlace(storage::Transaction &tx, const NamedSecret &named,
+          const std::function<bool(const domain::ScopeTarget &)> &isCovered);
+
+/// Returns the ID of the secret, and adds its row if there is none.
+[[nodiscard]] QUuid secretAt(storage::Transaction &tx, const SecretPlace &found);
+
+} // namespace sb::services
