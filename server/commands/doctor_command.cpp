@@ -110,7 +110,7 @@ void checkAgents(CheckReport &report, const storage::Database &database)
         report.warn(
             u"agents"_s,
             u"%1 jobs have waited for an agent for more than a minute. Check that an online agent "
-            "serves their provider and cluster. “sbctl job list --status queued” shows the jobs."_s
+            "serves their store. “sbctl job list --status queued” shows the jobs."_s
                 .arg(waiting));
 }
 

@@ -244,7 +244,7 @@ std::vector<Line> placeFacts(const Request &request, const QString &stage = {})
 {
     return withValues({{u"Project"_s, request.projectName},
                        {u"Environment"_s, request.environment + stage},
-                       {u"Cluster"_s, request.clusterName},
+                       {u"Store"_s, request.clusterName},
                        {u"KV mount"_s, request.kvMount}});
 }
 

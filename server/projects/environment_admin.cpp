@@ -48,7 +48,7 @@ QJsonObject recordOf(const EnvironmentTarget &target)
 }
 
 /// The full URL of a channel allows posting to it.
-api::EnvironmentWatch redacted(api::EnvironmentWatch watch)
+api::WatchRule redacted(api::WatchRule watch)
 {
     watch.notificationChannels = domain::redactedTexts(watch.notificationChannels);
     return watch;

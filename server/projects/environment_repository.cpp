@@ -34,7 +34,7 @@ Environment environmentFrom(const Row &row)
     auto environment = objectFrom<Environment>(row);
     readColumn(row, "targets"_L1, environment.targets);
     if (!row.isNull("max_age_seconds"_L1))
-        environment.watch = objectFrom<api::EnvironmentWatch>(row);
+        environment.watch = objectFrom<api::WatchRule>(row);
     return environment;
 }
 
@@ -193,7 +193,7 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
 }
 
 void environments::setWatch(Transaction &tx, const QUuid &id,
-                            const std::optional<api::EnvironmentWatch> &watch)
+                            const std::optional<api::WatchRule> &watch)
 {
     static const QString deleteWatch =
         u"DELETE FROM environment_watches WHERE environment_id = ?"_s;

@@ -43,7 +43,7 @@ namespace environments {
 [[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment);
 void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
 /// Increases the revision.
-void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::EnvironmentWatch> &watch);
+void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::WatchRule> &watch);
 /// Also deletes its targets and its watch.
 void remove(Transaction &tx, const QUuid &id);
 /// Serializes changes of targets until the transaction ends.

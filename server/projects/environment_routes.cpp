@@ -31,7 +31,7 @@ Response environmentPage(const services::EnvironmentAdmin &environments, const R
 domain::WatchEdit watchEditFrom(const Request &request)
 {
     const auto body = orRefuse(request.jsonObject());
-    const auto sent = orRefuse(api::replacementFrom<api::EnvironmentWatch>(body.root()));
+    const auto sent = orRefuse(api::replacementFrom<api::WatchRule>(body.root()));
     const codec::ObjectReader reader(body.root());
     const auto ifSent = [&](const QString &name, const auto &value) {
         return reader.has(name) ? std::optional(value) : std::nullopt;

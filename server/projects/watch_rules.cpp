@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 
 namespace sb::domain {
 
-using api::EnvironmentWatch;
+using api::WatchRule;
 using core::ErrorCode;
 using core::failure;
 
@@ -36,10 +36,10 @@ core::Result<QStringList> checkChannels(const QStringList &texts)
 
 } // namespace
 
-core::Result<std::optional<EnvironmentWatch>>
-editedWatch(const std::optional<EnvironmentWatch> &current, const WatchEdit &edit)
+core::Result<std::optional<WatchRule>>
+editedWatch(const std::optional<WatchRule> &current, const WatchEdit &edit)
 {
-    EnvironmentWatch watch = current.value_or(EnvironmentWatch());
+    WatchRule watch = current.value_or(WatchRule());
     watch.outsideChanges = edit.outsideChanges.value_or(watch.outsideChanges);
     if (const auto age = edit.maxAgeSeconds) {
         if (*age != 0 && (*age < minAgeSeconds || *age > api::maxTtlSeconds))
@@ -56,7 +56,7 @@ editedWatch(const std::optional<EnvironmentWatch> &current, const WatchEdit &edi
             return failure(channels);
         watch.notificationChannels = *channels;
     }
-    return watch == EnvironmentWatch() ? std::nullopt : std::optional(watch);
+    return watch == WatchRule() ? std::nullopt : std::optional(watch);
 }
 
 } // namespace sb::domain

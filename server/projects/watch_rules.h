@@ -20,7 +20,7 @@ struct WatchEdit
 
 /// Returns the watch after the edit, or nullopt if everything is off and no channel is left. Fails
 /// with 422 invalid_value.
-core::Result<std::optional<api::EnvironmentWatch>>
-editedWatch(const std::optional<api::EnvironmentWatch> &current, const WatchEdit &edit);
+core::Result<std::optional<api::WatchRule>>
+editedWatch(const std::optional<api::WatchRule> &current, const WatchEdit &edit);
 
 } // namespace sb::domain

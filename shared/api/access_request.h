@@ -316,6 +316,7 @@ struct AccessRequest
     /// A body with a field that only answers have is an error.
     static constexpr bool refusesAnswerFields = true;
 
+    // NOLINTNEXTLINE(readability-function-size): a table with one line for each member
     static constexpr auto fields()
     {
         using R = AccessRequest;

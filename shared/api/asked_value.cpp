@@ -43,7 +43,7 @@ QString destinationOf(const WantedValue &wanted)
     QString text = wanted.providerType + u' ' + wanted.effectiveRef;
     // The requester chooses all of these, and the same path elsewhere is another secret.
     for (const auto &[title, name] :
-         {std::pair(u"cluster"_s, wanted.clusterName), std::pair(u"KV mount"_s, wanted.kvMount),
+         {std::pair(u"store"_s, wanted.clusterName), std::pair(u"KV mount"_s, wanted.kvMount),
           std::pair(u"project"_s, wanted.projectName),
           std::pair(u"environment"_s, wanted.environment)}) {
         if (!name.isEmpty())

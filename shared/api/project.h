@@ -69,9 +69,9 @@ struct EnvironmentTarget
 };
 
 /// What the server watches for the secrets of an environment.
-struct EnvironmentWatch
+struct WatchRule
 {
-    static constexpr QLatin1StringView schemaName{"EnvironmentWatch"};
+    static constexpr QLatin1StringView schemaName{"WatchRule"};
 
     /// A secret is due this long after its last change. 0: only secrets with a date come due.
     std::int64_t maxAgeSeconds = 0;
@@ -79,11 +79,11 @@ struct EnvironmentWatch
     /// As in a workflow. URLs are redacted for callers who may not edit the environment.
     QStringList notificationChannels = {};
 
-    bool operator==(const EnvironmentWatch &) const = default;
+    bool operator==(const WatchRule &) const = default;
 
     static constexpr auto fields()
     {
-        using W = EnvironmentWatch;
+        using W = WatchRule;
         return FieldList{
             field("max_age_seconds", &W::maxAgeSeconds).readable().optionalToChange(),
             field("outside_changes", &W::outsideChanges).readable().optionalToChange(),
@@ -99,7 +99,7 @@ struct Environment
     Word<EnvironmentType> type = EnvironmentType::Other;
     std::vector<EnvironmentTarget> targets = {};
     /// Unset if nothing is watched.
-    std::optional<EnvironmentWatch> watch = {};
+    std::optional<WatchRule> watch = {};
     /// Counts edits. Answers have it as their ETag.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
