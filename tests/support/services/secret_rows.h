@@ -1,0 +1,45 @@
+// SQL for tests that write requests and secrets past the server.
+#pragma once
+
+#include <QByteArray>
+
+namespace sb::test {
+
+/// Gives each request, and its job, the secret that its columns name. Run it after a change of
+/// these columns, or after an INSERT with any `secret_id`.
+inline const QByteArray linkSecrets = R"(;
+    INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config, status, is_discovered, known_since, known_until)
+    SELECT DISTINCT coalesce(cluster_name, ''), target_provider_type, effective_ref, jsonb_strip_nulls(jsonb_build_object('kvMount', kv_mount)),
+           'unknown', false, '-infinity'::timestamptz, '-infinity'::timestamptz
+    FROM access_requests ON CONFLICT DO NOTHING;
+    UPDATE access_requests r SET secret_id = s.id FROM secrets s
+    WHERE (s.cluster_name, s.provider_type, s.secret_ref, coalesce(s.kv_mount, '')) =
+          (coalesce(r.cluster_name, ''), r.target_provider_type, r.effective_ref, coalesce(r.kv_mount, ''))
+      AND s.merged_into IS NULL AND r.secret_id <> s.id;
+    UPDATE sync_jobs j SET secret_id = r.secret_id FROM access_requests r WHERE r.id = j.request_id AND j.secret_id <> r.secret_id;)";
+
+/// Adds a secret that a discovery has listed, or adopts the row that a request has made.
+inline QByteArray listedSecret(const QByteArray &store, const QByteArray &provider,
+                               const QByteArray &ref, const QByteArray &mount = {})
+{
+    return "INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config) "
+           "VALUES ('" +
+           store + "', '" + provider + "', '" + ref +
+           "', jsonb_strip_nulls(jsonb_build_object('kvMount', nullif('" + mount + R"(', ''))))
+        ON CONFLICT (cluster_name, provider_type, secret_ref, kv_mount) WHERE merged_into IS NULL
+        DO UPDATE SET status = 'present', is_discovered = true, known_since = now(), known_until = now();)";
+}
+
+/// Says that a discovery has listed all secrets of a store's mount. Only then are others unseen.
+inline QByteArray finishedDiscovery(const QByteArray &store, const QByteArray &provider,
+                                    const QByteArray &mount = {})
+{
+    return "WITH store AS (INSERT INTO stores (name, provider_type, auto_discover) VALUES ('" +
+           store + "', '" + provider + R"(', false)
+                       ON CONFLICT (provider_type, name) DO UPDATE SET last_discovery_at = now() RETURNING id)
+        INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
+        SELECT id, nullif(')" +
+           mount + "', ''), '', '{}', '[]', now() FROM store ON CONFLICT DO NOTHING;";
+}
+
+} // namespace sb::test
