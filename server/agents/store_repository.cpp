@@ -23,7 +23,7 @@ const QString selectStore = uR"(
         SELECT sa.store_id, count(*) AS agent_count,
                to_jsonb((array_agg(jsonb_strip_nulls(jsonb_build_object(
                    'id', a.id, 'name', a.name, 'status', a.status, 'default_mount', sa.report ->> 'default_mount',
-                   'trouble', sa.report ->> 'trouble')) ORDER BY a.name))[1:50]) AS agents,
+                   'trouble', sa.report ->> 'trouble')) ORDER BY a.name))[1 : 50]) AS agents,
                jsonb_agg(DISTINCT coalesce(sa.report ->> 'default_mount', '')) AS agent_mounts,
                CASE WHEN bool_and(jsonb_exists(sa.report, 'trouble')) FILTER (WHERE a.status = 'active')
                     THEN max(sa.report ->> 'trouble') FILTER (WHERE a.status = 'active') END AS trouble,
