@@ -26,18 +26,19 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString cluster = reader.text(u"cluster_name").value_or(QString());
     const QString paused = reader.text(u"paused").value_or(QString());
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
-    const QString mount = api::findProviderOption(type, u"kvMount")
-                              ? reader.text(u"default_mount").value_or(QString())
-                              : QString();
+    QString mount = api::findProviderOption(type, u"kvMount")
+                        ? reader.text(u"default_mount").value_or(QString())
+                        : QString();
     const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
     if (type.size() > maxTypeLength)
         reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);
-    if (const QString fault = mount.isEmpty() ? QString() : domain::validateMountPath(mount);
-        !fault.isEmpty())
-        reader.fault(reader.pointerTo(u"default_mount"), fault);
+    // An agent can work with a mount that no request may name, such as `team/data`. It must stay
+    // online, so its mount counts as unknown.
+    if (!domain::validateMountPath(mount).isEmpty())
+        mount.clear();
     if (const auto read = reader.finish(); !read)
         api::passOn(outer, read);
     QJsonObject store{{u"provider_type"_s, type}};
