@@ -60,6 +60,8 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
         if (auto identity = OwnIdentity::open(config.identityFile))
             m_identity = std::move(*identity);
     }
+    if (config.reportsKeyNames)
+        m_api.addAbility(u"inspect"_s);
     m_nextClaim.setSingleShot(true);
     connect(&m_beat, &QTimer::timeout, this, &Agent::beat);
     connect(&m_nextClaim, &QTimer::timeout, this, &Agent::claim);

@@ -258,6 +258,7 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     readIdentity(settings, config);
     readKey(settings, config);
     readCadence(settings, config);
+    config.reportsKeyNames = settings.flag(u"SB_REPORT_KEY_NAMES"_s, config.reportsKeyNames);
     readStores(settings, mayBePlain, config);
     config.more = storesFromFile(settings, environment, mayBePlain);
     checkNames(settings, config);
@@ -288,6 +289,7 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_SHUTDOWN_GRACE"_s,
                                         u"SB_OUTBOUND_NO_PROXY"_s,
                                         u"SB_CLUSTER_NAME"_s,
+                                        u"SB_REPORT_KEY_NAMES"_s,
                                         u"LOG_LEVEL"_s,
                                         u"SB_STORES_FILE"_s,
                                         u"SB_FILE_ROOT"_s,

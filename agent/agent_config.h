@@ -47,6 +47,8 @@ struct AgentConfig : StoreSettings
     int concurrency = 4;
     std::chrono::milliseconds shutdownGrace{15'000};
     process::LogLevel logLevel = process::LogLevel::Info;
+    /// The server learns the names of keys, and may ask for those of any secret.
+    bool reportsKeyNames = true;
 
     /// The stores of SB_STORES_FILE, each with a name.
     std::vector<StoreSettings> more = {};

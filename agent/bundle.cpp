@@ -187,6 +187,14 @@ std::vector<Bundle::Value> Bundle::values(const QStringList &wanted) const
     return chosen;
 }
 
+QStringList Bundle::keys() const
+{
+    QStringList names;
+    for (const codec::ObjectMember &member : m_members)
+        names.append(member.name);
+    return names;
+}
+
 SecretBytes Bundle::bytesOf(const codec::ObjectMember &member) const
 {
     if (!member.text)

@@ -57,6 +57,8 @@ public:
     /// order.
     [[nodiscard]] std::vector<Value> values(const QStringList &wanted) const;
 
+    [[nodiscard]] QStringList keys() const;
+
     /// Returns JSON in the layout and encoding of the parsed content.
     [[nodiscard]] core::SecretBytes toJson() const;
 

@@ -21,7 +21,7 @@ constexpr qsizetype maxPartBytes = 900 * 1024;
 struct Wanted
 {
     Provider *provider = nullptr;
-    /// Name under which the server lists the secrets.
+    /// Name under which the server lists the secrets. May be empty.
     QString clusterName = {};
     QString providerType = {};
     ListTarget target = {};
@@ -55,9 +55,6 @@ Result<Wanted> wantedFrom(const JobTools &tools, const QJsonObject &payload)
         return noStore(tools.stores, wanted.providerType, cluster);
     wanted.provider = store->second.provider.get();
     wanted.clusterName = store->second.cluster;
-    if (wanted.clusterName.isEmpty())
-        return failure(ErrorCode::InvalidValue,
-                       u"This agent needs the setting SB_CLUSTER_NAME to list secrets."_s);
     return wanted;
 }
 
@@ -86,7 +83,8 @@ std::vector<client::SeenSecrets> partsOf(const Wanted &wanted, const QByteArrayL
 {
     const client::SeenSecrets empty{.clusterName = wanted.clusterName,
                                     .providerType = wanted.providerType,
-                                    .providerConfig = wanted.target.config};
+                                    .providerConfig = wanted.target.config,
+                                    .listedOnly = wanted.provider->listedOnly(wanted.target)};
     std::vector parts{empty};
     qsizetype bytes = 0;
     const auto partWithRoom = [&](qsizetype size) -> client::SeenSecrets & {
@@ -105,18 +103,24 @@ std::vector<client::SeenSecrets> partsOf(const Wanted &wanted, const QByteArrayL
     return parts;
 }
 
-Result<void> report(const JobTools &tools, const client::SeenSecrets &seen,
-                    const std::stop_token &stop)
+Result<void> report(const JobTools &tools, const client::JobClaim &claim,
+                    const client::SeenSecrets &seen, const std::stop_token &stop)
 {
     // A repeated report changes nothing, so a retry is safe.
     const auto posted =
         callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> callback) {
-            tools.api.postSecrets(seen, context, std::move(callback));
+            tools.api.postSecrets(claim, seen, context, std::move(callback));
         });
-    if (!posted)
-        return failure(ErrorCode::Unavailable, u"The secrets cannot be reported to the server. "_s +
-                                                   posted.error().toText());
-    return {};
+    if (posted)
+        return {};
+    // Older servers reject an empty name.
+    if (seen.clusterName.isEmpty() && posted.error().status == 400)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"For this server, the agent needs the setting SB_CLUSTER_NAME to list secrets. "_s +
+                posted.error().toText());
+    return failure(ErrorCode::Unavailable,
+                   u"The secrets cannot be reported to the server. "_s + posted.error().toText());
 }
 
 } // namespace
@@ -130,7 +134,8 @@ Result<JobResult> discover(const JobTools &tools, const client::ClaimedJob &job,
     QStringList notListed;
     QStringList reasons;
     wanted->target.leaveOut = [&](const QString &ref, const QString &why) {
-        notListed.append(ref);
+        if (isListable(ref))
+            notListed.append(ref);
         reasons.append(u"%1 (%2)"_s.arg(ref, why));
     };
     const auto listed = retryProvider<std::vector<ListedSecret>>(tools.random, stop, [&] {
@@ -146,7 +151,7 @@ Result<JobResult> discover(const JobTools &tools, const client::ClaimedJob &job,
             items.append(itemOf(secret));
     }
     for (const client::SeenSecrets &part : partsOf(*wanted, items, notListed)) {
-        if (const auto reported = report(tools, part, stop); !reported)
+        if (const auto reported = report(tools, job.claim, part, stop); !reported)
             return failure(reported);
     }
     const qsizetype found = items.size();
@@ -154,6 +159,32 @@ Result<JobResult> discover(const JobTools &tools, const client::ClaimedJob &job,
     if (!reasons.isEmpty())
         note += u' ' + noteOf(u"Not listed"_s, reasons);
     return JobResult{.note = note};
+}
+
+bool isInspection(const client::ClaimedJob &job)
+{
+    return job.jobType == "discover"_L1 && job.payload.contains("secret_ref"_L1);
+}
+
+Result<JobResult> inspect(const JobTools &tools, const client::ClaimedJob &job,
+                          const std::stop_token &stop)
+{
+    // The agent does not rely on the server's check of its abilities.
+    if (!tools.reportsKeyNames)
+        return failure(ErrorCode::InvalidValue,
+                       u"This agent does not tell the keys of secrets (SB_REPORT_KEY_NAMES)."_s);
+    const auto wanted = wantedFrom(tools, job.payload);
+    if (!wanted)
+        return failure(wanted);
+    const Work work{.target = {.jobId = job.claim.jobId,
+                               .secretRef = job.payload.value("secret_ref"_L1).toString(),
+                               .config = wanted->target.config},
+                    .provider = wanted->provider};
+    if (work.target.secretRef.isEmpty())
+        return badPayload(u"secret_ref must be a string that is not empty"_s);
+    if (const auto stored = readTarget(tools, work, stop); !stored)
+        return explained(u"The secret cannot be read."_s, stored.error());
+    return JobResult{.secret = tools.lastRead};
 }
 
 } // namespace sb::agent

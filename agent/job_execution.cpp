@@ -126,7 +126,7 @@ Result<JobResult> read(const JobTools &tools, const ClaimedJob &job, const std::
     auto note = postAll(tools, job, *work, values, stop);
     if (!note)
         return failure(note);
-    return JobResult{.note = std::move(*note)};
+    return JobResult{.note = std::move(*note), .secret = tools.lastRead};
 }
 
 } // namespace
@@ -138,6 +138,8 @@ Result<JobResult> executeJob(const JobTools &tools, const ClaimedJob &job,
         return patch(tools, job, stop);
     if (job.jobType == "read"_L1)
         return read(tools, job, stop);
+    if (isInspection(job))
+        return inspect(tools, job, stop);
     if (job.jobType == "discover"_L1)
         return discover(tools, job, stop);
     return failure(ErrorCode::JobTypeNotSupported,

@@ -6,6 +6,7 @@
 #include "shared/crypto/random_source.h"
 
 #include <functional>
+#include <optional>
 #include <stop_token>
 
 #include <QStringList>
@@ -24,6 +25,9 @@ struct JobTools
     std::function<bool()> holdsClaim;
     /// Set while a write of this job may have taken effect without an answer.
     bool &isInDoubt;
+    bool reportsKeyNames = false;
+    /// The secret as the job has read it last. Unset if that read has failed.
+    std::optional<client::SecretState> &lastRead;
 };
 
 /// A job that has succeeded.
@@ -34,6 +38,9 @@ struct JobResult
     /// Versions of the secret before and after a patch.
     QString versionBefore = {};
     QString versionAfter = {};
+    /// The secret that a patch has replaced, and the secret at the end of the job.
+    std::optional<client::SecretState> secretBefore = {};
+    std::optional<client::SecretState> secret = {};
 };
 
 /// Runs the job. Returns its result, or an error that the requester may read. Neither contains a

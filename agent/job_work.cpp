@@ -1,6 +1,7 @@
 #include "agent/job_work.h"
 
 #include "agent/retry.h"
+#include "shared/contract/limits.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -14,6 +15,45 @@ using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
+
+namespace {
+
+/// Returns the names as the server gets them, or nullopt if they are too many. A name that no
+/// request can have is only counted: it becomes empty.
+std::optional<QStringList> reportable(QStringList keys)
+{
+    // 253 characters, each of up to two units.
+    constexpr qsizetype maxKeyLength = 506;
+    // Two such lists in JSON stay below 1 MiB, which nginx accepts by default.
+    constexpr qsizetype maxNameBytes = 200 * 1024;
+    if (static_cast<std::size_t>(keys.size()) > contract::maxKeysOfRead)
+        return std::nullopt;
+    const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
+    qsizetype bytes = 0;
+    for (QString &key : keys) {
+        if (key.size() > maxKeyLength || std::any_of(key.cbegin(), key.cend(), isControl))
+            key.clear();
+        bytes += key.toUtf8().size();
+    }
+    return bytes <= maxNameBytes ? std::optional(std::move(keys)) : std::nullopt;
+}
+
+/// Agrees with listings on whether the secret exists. The server would take a difference for a
+/// change outside.
+std::optional<client::SecretState> stateOfRead(const JobTools &tools, const Work &work,
+                                               const StoredSecret &stored)
+{
+    if (stored.isUnlisted)
+        return std::nullopt;
+    if (stored.exists)
+        return stateOf(tools, work, stored, stored.content, stored.shownVersion);
+    client::SecretState state{.exists = stored.isOnlyName};
+    if (stored.isOnlyName && tools.reportsKeyNames)
+        state.keys = QStringList();
+    return state;
+}
+
+} // namespace
 
 Result<Work> workFrom(const JobTools &tools, const client::ClaimedJob &job)
 {
@@ -54,16 +94,30 @@ core::Failure noStore(const Stores &stores, const QString &type, const QString &
     if (cluster.isEmpty())
         return failure(
             ErrorCode::InvalidValue,
-            u"This agent has several stores of the type %1. Name the cluster."_s.arg(type));
+            u"This agent has several stores of the type %1. Name the store."_s.arg(type));
     return failure(ErrorCode::InvalidValue, u"This agent has no store %1 of the type %2."_s.arg(
                                                 core::quoted(cluster), type));
+}
+
+client::SecretState stateOf(const JobTools &tools, const Work &work, const StoredSecret &before,
+                            const core::SecretBytes &content, const QString &version)
+{
+    client::SecretState state{.exists = true, .version = version};
+    if (auto outline = work.provider->outlineOf(work.target, before, content)) {
+        state.form = outline->form;
+        if (tools.reportsKeyNames)
+            state.keys = reportable(std::move(outline->keys));
+    }
+    return state;
 }
 
 Result<StoredSecret> readTarget(const JobTools &tools, const Work &work,
                                 const std::stop_token &stop)
 {
-    return retryProvider<StoredSecret>(tools.random, stop,
-                                       [&] { return work.provider->read(work.target, stop); });
+    auto stored = retryProvider<StoredSecret>(
+        tools.random, stop, [&] { return work.provider->read(work.target, stop); });
+    tools.lastRead = stored ? stateOfRead(tools, work, *stored) : std::nullopt;
+    return stored;
 }
 
 } // namespace sb::agent

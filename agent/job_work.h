@@ -8,7 +8,7 @@
 
 namespace sb::agent {
 
-/// What a patch or a read is about.
+/// What a patch, a read or an inspection is about.
 struct Work
 {
     QUuid requestId = {};
@@ -25,7 +25,12 @@ struct Work
 [[nodiscard]] core::Failure noStore(const Stores &stores, const QString &type,
                                     const QString &cluster);
 
-/// Reads the secret. Retries while the store is unavailable.
+/// Describes the secret once `content` has replaced that of `before`, and has got this version.
+[[nodiscard]] client::SecretState stateOf(const JobTools &tools, const Work &work,
+                                          const StoredSecret &before,
+                                          const core::SecretBytes &content, const QString &version);
+
+/// Reads the secret, and sets `tools.lastRead`. Retries while the store is unavailable.
 [[nodiscard]] core::Result<StoredSecret> readTarget(const JobTools &tools, const Work &work,
                                                     const std::stop_token &stop);
 

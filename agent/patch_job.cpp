@@ -125,7 +125,7 @@ const client::EarlierWrite *earlierWriteAt(const PatchJob &run, const QString &v
 }
 
 /// Finds out what became of a write that began at `version`, in this claim or the one before.
-/// Returns nullopt if it had no effect.
+/// Returns nullopt if it had no effect. `now` is from the last read.
 Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &version,
                                         const StoredSecret &now)
 {
@@ -144,9 +144,14 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
         tools.isInDoubt = false;
         return std::optional<JobResult>();
     case Fate::Written:
-        return std::optional(JobResult{.note = notesOfStore(run, now).join(u' '),
-                                       .versionBefore = version,
-                                       .versionAfter = settled->version});
+        // A later version is not the work of this job. The next discovery is to notice it.
+        return std::optional(JobResult{
+            .note = notesOfStore(run, now).join(u' '),
+            .versionBefore = version,
+            .versionAfter = settled->version,
+            .secret = settled->version == now.shownVersion
+                          ? tools.lastRead
+                          : client::SecretState{.exists = true, .version = settled->version}});
     case Fate::Unknown:
         break;
     }
@@ -185,7 +190,7 @@ Result<void> record(const PatchJob &run, const StoredSecret &before)
                 {.version = before.shownVersion, .exists = before.exists, .mark = run.mark},
                 context, std::move(done));
         });
-    // An earlier claim has found a secret, and there is none any more.
+    // Approvers or an earlier claim have seen a secret, and there is none any more.
     if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
         return failure(ErrorCode::InvalidValue, recorded.error().error.message);
     // A server of an older version does not know the call. It knows `renew`, which proves the
@@ -251,20 +256,21 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
 }
 
 /// Merges the values into the stored secret and writes it. Returns nullopt if the secret has
-/// changed since `before`, and this patch has had no effect.
+/// changed since `before`, which is from the last read, and this patch has had no effect.
 Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before)
 {
     const auto merged = mergedWith(run, before);
     if (!merged)
         return failure(merged);
-    const Bundle &bundle = merged->bundle;
+    const JobTools &tools = run.tools;
     JobResult result{.note = merged->note,
                      .versionBefore = before.shownVersion,
-                     .versionAfter = before.shownVersion};
+                     .versionAfter = before.shownVersion,
+                     .secretBefore = tools.lastRead,
+                     .secret = tools.lastRead};
     // A previous attempt already wrote the values, so nothing is written again (invariant S2).
     if (!merged->isChanged)
         return std::optional(std::move(result));
-    const JobTools &tools = run.tools;
     if (const auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
         !kept)
         return failure(kept);
@@ -275,12 +281,13 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     bool isSent = true;
     Target target = run.work.target;
     target.isSent = &isSent;
+    const core::SecretBytes content = merged->bundle.toJson();
     const auto written = retryProvider<QString>(tools.random, run.stop, [&]() -> Result<QString> {
         if (run.stop.stop_requested())
             return stopped();
         tools.isInDoubt = true;
         isSent = true;
-        auto attempt = run.work.provider->write(target, before, bundle.toJson(), run.stop);
+        auto attempt = run.work.provider->write(target, before, content, run.stop);
         const bool isLost = !attempt && attempt.error().code == ErrorCode::Unavailable && isSent;
         isAnswered = isAnswered && !isLost && !isMaybeWritten(attempt);
         if (!attempt && isAnswered)
@@ -289,6 +296,7 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     });
     if (written) {
         result.versionAfter = *written;
+        result.secret = stateOf(tools, run.work, before, content, *written);
         return std::optional(std::move(result));
     }
     if (written.error().code != ErrorCode::Conflict)
@@ -307,8 +315,10 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
         tools.isInDoubt = false;
         return std::optional<JobResult>();
     }
-    if (settled && *settled)
+    if (settled && *settled) {
         (*settled)->note = result.note;
+        (*settled)->secretBefore = result.secretBefore;
+    }
     return settled;
 }
 

@@ -1,9 +1,11 @@
 #include "agent/running_job.h"
 
+#include "agent/discovery.h"
 #include "agent/retry.h"
 
 #include <algorithm>
 #include <exception>
+#include <utility>
 
 namespace sb::agent {
 
@@ -18,6 +20,17 @@ namespace {
 /// The agent retries for this long.
 constexpr auto completionGrace = 60s;
 constexpr auto minRenewal = 200ms;
+
+/// Returns whether the report had names of keys.
+bool dropKeys(client::JobReport &report)
+{
+    bool hadKeys = false;
+    for (auto *state : {&report.secretBefore, &report.secret}) {
+        if (*state && std::exchange((*state)->keys, std::nullopt))
+            hadKeys = true;
+    }
+    return hadKeys;
+}
 
 } // namespace
 
@@ -121,7 +134,9 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
                                     .privateKey = m_surroundings.privateKey,
                                     .random = m_surroundings.random,
                                     .holdsClaim = holdsClaim,
-                                    .isInDoubt = m_isInDoubt},
+                                    .isInDoubt = m_isInDoubt,
+                                    .reportsKeyNames = m_surroundings.config.reportsKeyNames,
+                                    .lastRead = m_lastRead},
                                    m_job, stop);
     if (!result)
         error = result.error();
@@ -132,7 +147,9 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     if (isOfStore)
         QMetaObject::invokeMethod(
             this, [this, error] { Q_EMIT troubled(error); }, Qt::QueuedConnection);
-    if (result || (!isOfStore && !stop.stop_requested()))
+    // Nobody waits for an inspection, and the server asks again when it needs the keys.
+    const bool waitsForStore = isOfStore && !isInspection(m_job);
+    if (result || (!waitsForStore && !stop.stop_requested()))
         return report(api, result, stop);
     return m_isLost ? JobOutcome::Lost : release(api, isOfStore ? error.message : QString(), stop);
 }
@@ -147,9 +164,12 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         told.note = result->note;
         told.versionBefore = result->versionBefore;
         told.versionAfter = result->versionAfter;
+        told.secretBefore = result->secretBefore;
+        told.secret = result->secret;
     } else {
         told.error = result.error().message;
         told.wroteNothing = !m_isInDoubt;
+        told.secret = m_isInDoubt ? std::nullopt : m_lastRead;
     }
     client::Backoff backoff(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
@@ -158,6 +178,11 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         });
         if (answer)
             return told.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
+        // A firewall or proxy may object to the names of keys. The outcome must still arrive.
+        const bool isRefused = !answer.error().isTransient() &&
+                               answer.error().error.code != core::ErrorCode::ClaimLost;
+        if (isRefused && dropKeys(told))
+            continue;
         const bool isTooLate = BootClock::now() > m_leaseEndsAt.load() + completionGrace;
         // During a shutdown there is only time for one attempt.
         if (!answer.error().isTransient() || isTooLate ||

@@ -83,6 +83,8 @@ private:
     std::atomic<bool> m_isLost = false;
     /// A write may have taken effect without an answer. Only the job's thread uses it.
     bool m_isInDoubt = false;
+    /// See JobTools. Only the job's thread uses it.
+    std::optional<client::SecretState> m_lastRead;
     /// The work is done and its outcome is being reported. A lost lease does not interrupt the
     /// report.
     std::atomic<bool> m_isReporting = false;

@@ -32,7 +32,7 @@ struct VaultSettings
 /// At most one store of each type.
 struct StoreSettings
 {
-    /// Name of the stores (`cluster_name`). Without one, they cannot be discovered.
+    /// Name of the stores (`cluster_name`). May be empty.
     QString clusterName = {};
     /// Empty if this agent does not serve the provider `file`.
     QString fileRoot = {};

@@ -84,7 +84,8 @@ std::vector<client::ServedStore> StoreWatch::served() const
         served.push_back({.type = store->store.type,
                           .cluster = store->store.cluster,
                           .servesScope = store->store.servesScope,
-                          .trouble = store->trouble ? store->trouble->message : QString()});
+                          .trouble = store->trouble ? store->trouble->message : QString(),
+                          .defaultMount = store->store.provider->defaultMount()});
     return served;
 }
 
@@ -96,8 +97,9 @@ client::LeftOut StoreWatch::leftOut() const
     auto told = leftOut.stores.begin();
     for (const auto &[name, store] : m_stores) {
         told->paused = store->paused();
-        // Heartbeats tell it.
+        // Heartbeats tell these.
         told->trouble.clear();
+        told->defaultMount.clear();
         const auto known = byType.emplace(told->type, told->paused).first;
         known->second = std::min(known->second, told->paused);
         ++told;

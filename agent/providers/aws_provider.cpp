@@ -5,6 +5,7 @@
 #include "agent/retry.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_writer.h"
+#include "shared/codec/object_members.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/sha256.h"
 
@@ -242,7 +243,9 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
         return missing;
     };
     bool isPending = false;
-    if (target.config.contains("tagFilter"_L1) || !target.patchedKeys.isEmpty()) {
+    const bool isDescribed =
+        target.config.contains("tagFilter"_L1) || !target.patchedKeys.isEmpty();
+    if (isDescribed) {
         const auto facts = describe(target.secretRef, stop);
         if (!facts)
             return absentOr(facts.error());
@@ -257,6 +260,9 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
         .endObject();
     const auto answer = call("GetSecretValue", json.take(), stop);
     auto secret = answer ? awsSecretFrom(target, answer->root()) : absentOr(answer.error());
+    // AWS answers the same for a secret that has no value yet.
+    if (secret && !secret->exists)
+        secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
     if (secret && isPending)
         secret->remark =
             u"An older version has the label AWSPENDING. A running rotation may replace "
@@ -307,6 +313,18 @@ QString AwsProvider::noteOnValue(const StoredSecret &secret, const QString &key,
                                  const SecretBytes &value) const
 {
     return key == api::keyOfPlainSecret ? noteOnAwsForm(secret, value) : QString();
+}
+
+std::optional<Outline> AwsProvider::outlineOf(const Target &target, const StoredSecret &before,
+                                              const SecretBytes &content) const
+{
+    const auto value = awsValueOf(target, before, content);
+    if (!value)
+        return std::nullopt;
+    if (codec::membersOf(viewOf(value->bytes)))
+        return Provider::outlineOf(target, before, value->bytes);
+    return Outline{.form = value->isBinary ? u"binary"_s : u"text"_s,
+                   .keys = {api::keyOfPlainSecret.toString()}};
 }
 
 Result<QString> AwsProvider::checkFacts(const Target &target, const Facts &facts) const

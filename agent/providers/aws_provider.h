@@ -25,6 +25,8 @@ public:
                                                     const core::SecretBytes &value) const override;
     [[nodiscard]] QString noteOnValue(const StoredSecret &secret, const QString &key,
                                       const core::SecretBytes &value) const override;
+    [[nodiscard]] std::optional<Outline> outlineOf(const Target &target, const StoredSecret &before,
+                                                   const core::SecretBytes &content) const override;
     [[nodiscard]] core::Result<QString> write(const Target &target, const StoredSecret &before,
                                               const core::SecretBytes &content,
                                               const std::stop_token &stop) override;

@@ -40,11 +40,16 @@ core::Failure unreadable(const std::error_code &why, const fs::path &directory,
                        placeOf(directory, root), words));
 }
 
+bool isDirectory(const fs::directory_entry &entry)
+{
+    std::error_code why;
+    return entry.symlink_status(why).type() == fs::file_type::directory;
+}
+
 /// True for a directory that this user may not list or enter.
 bool isShut(const fs::directory_entry &entry)
 {
-    std::error_code why;
-    return entry.symlink_status(why).type() == fs::file_type::directory &&
+    return isDirectory(entry) &&
            ::faccessat(AT_FDCWD, entry.path().c_str(), R_OK | X_OK, AT_EACCESS) != 0 &&
            errno == EACCES;
 }
@@ -59,14 +64,15 @@ bool isOfFileSystem(const fs::recursive_directory_iterator &entry)
 /// names that are not UTF-8.
 std::optional<QString> refOf(const fs::path &file, const fs::path &root)
 {
-    if (file.filename().native().starts_with('.'))
-        return std::nullopt;
     const QByteArray bytes = QByteArray::fromStdString(file.lexically_relative(root).native());
     const QString name = QString::fromUtf8(bytes);
     if (name.toUtf8() != bytes || !name.endsWith(suffix))
         return std::nullopt;
     QString ref = name.chopped(suffix.size());
-    return isListable(ref) ? std::optional(std::move(ref)) : std::nullopt;
+    // Files such as `.json` and `..json` have no name that a request can have.
+    const QString last = ref.section(u'/', -1);
+    return isListable(ref) && last.count(u'.') < last.size() ? std::optional(std::move(ref))
+                                                             : std::nullopt;
 }
 
 /// Returns nullopt if the file no longer exists or is not a regular file.
@@ -105,7 +111,10 @@ Result<std::vector<ListedSecret>> FileProvider::list(const ListTarget &target,
             return failure(ErrorCode::Unavailable, u"stopped"_s);
         last = entry->path();
         const QString name = QString::fromStdString(last.filename().native());
-        if (entry.depth() >= deepestListed || api::isKeptForFiles(name) || isOfFileSystem(entry)) {
+        if (api::isKeptForFiles(name) || isOfFileSystem(entry)) {
+            entry.disable_recursion_pending();
+        } else if (entry.depth() >= deepestListed && isDirectory(*entry)) {
+            target.leaveOut(placeOf(last, root) + u'/', u"too deep"_s);
             entry.disable_recursion_pending();
         } else if (isShut(*entry)) {
             target.leaveOut(placeOf(last, root) + u'/', u"permission denied"_s);

@@ -97,6 +97,9 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
                                  mayOthersHaveWrittenSince(metadata->root()) ? othersWrote : u""_s,
                                  textIn(notes, writesNote)}
                          .join(u' ');
+    // As in pageCall().
+    secret.isUnlisted =
+        type == "helm.sh/release.v1"_L1 || type == "kubernetes.io/service-account-token"_L1;
     SecretOwner owner = ownerOf(metadata->root(), type, keys);
     if (!textIn(metadata->root(), u"deletionTimestamp").isEmpty())
         secret.locked = u"Kubernetes is deleting this Secret. Request the change again once a new "
@@ -450,6 +453,16 @@ Result<std::vector<ListedSecret>> KubernetesProvider::list(const ListTarget &tar
         target.leaveOut(name + u'/', u"permission denied"_s);
     }
     return listed;
+}
+
+QStringList KubernetesProvider::listedOnly(const ListTarget &target) const
+{
+    if (target.scope.value_or(QString()).contains(u'/'))
+        return {};
+    QStringList folders;
+    for (const QString &name : m_namespaces)
+        folders.append(name + u'/');
+    return folders;
 }
 
 Result<void> KubernetesProvider::probe(const std::stop_token &stop)

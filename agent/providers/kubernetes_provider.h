@@ -30,6 +30,7 @@ public:
     /// which Kubernetes and Helm keep their own data.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
+    [[nodiscard]] QStringList listedOnly(const ListTarget &target) const override;
     /// Checks that the API server accepts the credentials. It needs no right for that.
     [[nodiscard]] core::Result<void> probe(const std::stop_token &stop) override;
 

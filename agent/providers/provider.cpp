@@ -1,5 +1,6 @@
 #include "agent/providers/provider.h"
 
+#include "agent/bundle.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
@@ -68,6 +69,15 @@ QString Provider::noteOnValue(const StoredSecret &, const QString &,
     return {};
 }
 
+std::optional<Outline> Provider::outlineOf(const Target &, const StoredSecret &,
+                                           const core::SecretBytes &content) const
+{
+    const auto bundle = Bundle::parse(content);
+    if (!bundle)
+        return std::nullopt;
+    return Outline{.form = u"keys"_s, .keys = bundle->keys()};
+}
+
 core::Result<Settled> Provider::settle(const Target &, const QString &version,
                                        const StoredSecret &now,
                                        const std::function<Holds(const StoredSecret &)> &holds,
@@ -120,8 +130,10 @@ bool isListable(const QString &secretRef)
 {
     constexpr qsizetype maxRefLength = 1024;
     // The server has the same rule: no control characters (C0, DEL, C1), no line or paragraph
-    // separators, and no characters that reorder text.
+    // separators, and no characters that reorder text. Some scripts need the two joiners.
     const auto isHidden = [](QChar c) {
+        if (c == u'\u200C' || c == u'\u200D')
+            return false;
         return c.category() == QChar::Other_Control || c.category() == QChar::Separator_Line ||
                c.category() == QChar::Separator_Paragraph || c.category() == QChar::Other_Format;
     };

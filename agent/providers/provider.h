@@ -85,6 +85,19 @@ struct StoredSecret
     /// What users must know after a patch, such as a tool that may restore the old value. Of an
     /// earlier version: what they must know after an undo.
     QString remark = {};
+    /// It does not exist for reads and patches, but listings have it: it has no value yet.
+    bool isOnlyName = false;
+    /// Listings leave it out.
+    bool isUnlisted = false;
+};
+
+/// A secret without its values.
+struct Outline
+{
+    /// `keys`, or for a single value `text` or `binary`.
+    QString form = {};
+    /// The names that a read returns.
+    QStringList keys = {};
 };
 
 /// The version of a secret that a patch has replaced.
@@ -139,6 +152,7 @@ struct ListedSecret
     QString secretRef = {};
     /// All values are strings.
     QJsonObject labels = {};
+    /// The `shownVersion` of a read. Otherwise each patch would look like a change outside.
     QString version = {};
     std::optional<core::Timestamp> createdAt = {};
     std::optional<core::Timestamp> updatedAt = {};
@@ -227,6 +241,11 @@ public:
     /// Returns what users must know after this value was set in the secret. Here that is nothing.
     [[nodiscard]] virtual QString noteOnValue(const StoredSecret &secret, const QString &key,
                                               const core::SecretBytes &value) const;
+    /// Returns what a read finds once `content` has replaced that of `before`. Makes no call.
+    /// Returns nullopt if such a read would fail.
+    [[nodiscard]] virtual std::optional<Outline> outlineOf(const Target &target,
+                                                           const StoredSecret &before,
+                                                           const core::SecretBytes &content) const;
     /// Replaces the whole content if the secret still has the version of `before`. Returns the new
     /// version for users. Returns Conflict, without any write, if another writer changed it. Also
     /// succeeds without a write if the store shows that an earlier write of this job took effect.
@@ -245,6 +264,13 @@ public:
     /// InvalidValue for more.
     [[nodiscard]] virtual core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) = 0;
+
+    /// Returns the only folders that `list` looks into, each with a slash at its end. Empty if it
+    /// lists all of the target.
+    [[nodiscard]] virtual QStringList listedOnly(const ListTarget &) const { return {}; }
+
+    /// Returns the mount of targets that name none. Empty for a store without mounts.
+    [[nodiscard]] virtual QString defaultMount() const { return {}; }
 
     /// Checks whether the store can serve this agent's reads now. Runs in its own thread when the
     /// agent starts, every few minutes, and every few seconds while the store has a fault. It may

@@ -141,6 +141,8 @@ void VaultListing::note(const QString &directory, const QString &name)
         m_secrets.append(ref);
     else if (ref.count(u'/') <= deepestListed)
         m_directories.append(ref);
+    else
+        m_leaveOut(ref, u"too deep"_s);
 }
 
 /// Returns the folder part of the prefix. Folders above it do not matter.

@@ -62,6 +62,19 @@ Result<HttpResponse> found(Result<HttpResponse> response)
     return response;
 }
 
+/// For status 404. A proxy whose Vault is gone answers with it too, and so does Vault for a
+/// namespace that it lacks. Neither says that a secret does not exist.
+Result<void> checkIsAbsence(const HttpResponse &response)
+{
+    const auto errors = memberJson(response.body, u"errors"_s);
+    if (errors && errors->view() != "[]")
+        return vaultRefusal(response);
+    if (errors || memberJson(response.body, u"data"_s))
+        return {};
+    return storeTrouble(u"The address of Vault does not answer like Vault (status 404). Check "
+                        "SB_VAULT_ADDR and the network between."_s);
+}
+
 QJsonObject metadataIn(const HttpResponse &response)
 {
     const auto json = memberJson(memberJson(response.body, u"data"_s), u"metadata"_s);
@@ -232,6 +245,10 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
         auto answer = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
         if (!answer)
             return failure(answer);
+        if (answer->status == 404) {
+            if (const auto absent = checkIsAbsence(*answer); !absent)
+                return failure(absent);
+        }
         answers.push_back(std::move(*answer));
     }
     return answers;
@@ -297,9 +314,12 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
     }
     // For a deleted version Vault answers 404 with metadata. The next write needs its number for
     // cas.
-    if (response->status == 404)
+    if (response->status == 404) {
+        if (const auto absent = checkIsAbsence(*response); !absent)
+            return failure(absent);
         return StoredSecret{.version = QString::number(version.value_or(0)),
                             .shownVersion = QString::number(version.value_or(0))};
+    }
     auto content = memberJson(outer, u"data"_s);
     if (!version || !content)
         return vaultNonsense();

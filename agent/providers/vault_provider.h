@@ -46,6 +46,8 @@ public:
     /// Checks that Vault is unsealed and accepts the agent's token.
     [[nodiscard]] core::Result<void> probe(const std::stop_token &stop) override;
 
+    [[nodiscard]] QString defaultMount() const override { return m_settings.kvMount; }
+
     /// Set only for a given token, because logins are repeated.
     [[nodiscard]] std::optional<core::Timestamp> accessEnd() const override
     {

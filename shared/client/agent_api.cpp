@@ -184,7 +184,8 @@ ApiResult<FetchedWrap> fetchedWrap(const HttpResponse &response)
 }
 
 /// What this client can do beyond the first version of the protocol.
-const QStringList agentAbilities{u"versions"_s, u"generate"_s, u"remove"_s, u"undo"_s};
+const QStringList agentAbilities{u"versions"_s, u"generate"_s, u"remove"_s, u"undo"_s,
+                                 u"discover_unnamed"_s};
 
 void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
 {
@@ -193,7 +194,8 @@ void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
         json.beginObject()
             .field(u"provider_type", store.type)
             .fieldIfPresent(u"cluster_name", store.cluster)
-            .fieldIfPresent(u"trouble", store.trouble);
+            .fieldIfPresent(u"trouble", store.trouble)
+            .fieldIfPresent(u"default_mount", store.defaultMount);
         if (store.servesScope)
             json.field(u"serves_scope", true);
         if (store.paused != Paused::None)
@@ -201,6 +203,20 @@ void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
         json.endObject();
     }
     json.endArray();
+}
+
+void writeState(JsonWriter &json, QStringView member, const std::optional<SecretState> &state)
+{
+    if (!state)
+        return;
+    json.key(member)
+        .beginObject()
+        .field(u"exists", state->exists)
+        .fieldIfPresent(u"version", state->version)
+        .fieldIfPresent(u"form", state->form);
+    if (state->keys)
+        json.field(u"keys", *state->keys);
+    json.endObject();
 }
 
 QByteArray envelopeJson(const QUuid &requestId, const QString &keyName,
@@ -226,7 +242,8 @@ QByteArray envelopeJson(const QUuid &requestId, const QString &keyName,
 
 AgentApi::AgentApi(HttpClient &client, const QUrl &server, const QUuid &agentId,
                    core::SecretBytes secret)
-    : m_channel(client, server), m_agentId(agentId), m_secret(std::move(secret))
+    : m_channel(client, server), m_agentId(agentId), m_secret(std::move(secret)),
+      m_abilities(agentAbilities)
 {}
 
 template <typename T, typename Read>
@@ -302,7 +319,7 @@ void AgentApi::heartbeat(const QString &version, const std::vector<ServedStore> 
     JsonWriter json;
     json.beginObject().field(u"status", u"active"_s).field(u"agent_version", version);
     writeStores(json, stores);
-    json.field(u"abilities", agentAbilities).endObject();
+    json.field(u"abilities", m_abilities).endObject();
     send<std::optional<std::chrono::seconds>>(
         {.method = "POST"_ba,
          .path = contract::pathOf(routes::agentHeartbeat, m_agentId),
@@ -322,7 +339,7 @@ void AgentApi::claim(std::chrono::seconds wait, const std::optional<LeftOut> &le
         if (!leftOut->patchesOf.isEmpty())
             json.field(u"except_patches_of", leftOut->patchesOf);
         writeStores(json, leftOut->stores);
-        json.field(u"abilities", agentAbilities).endObject();
+        json.field(u"abilities", m_abilities).endObject();
     }
     send<std::optional<ClaimedJob>>(
         {.method = "POST"_ba,
@@ -391,6 +408,8 @@ void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject 
         .fieldIfPresent(u"version_after", report.versionAfter);
     if (report.wroteNothing)
         json.field(u"wrote_nothing", true);
+    writeState(json, u"secret_before", report.secretBefore);
+    writeState(json, u"secret", report.secret);
     json.endObject();
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::agentJobComplete, m_agentId, claim.jobId),
@@ -433,7 +452,7 @@ QByteArray AgentApi::seenSecretJson(const SeenSecret &secret)
     return json.take();
 }
 
-void AgentApi::postSecrets(const SeenSecrets &seen, QObject *context,
+void AgentApi::postSecrets(const JobClaim &claim, const SeenSecrets &seen, QObject *context,
                            ApiCallback<void> callback) const
 {
     JsonWriter json;
@@ -444,9 +463,12 @@ void AgentApi::postSecrets(const SeenSecrets &seen, QObject *context,
         json.field(u"provider_config", seen.providerConfig);
     if (!seen.notListed.isEmpty())
         json.field(u"not_listed", seen.notListed);
+    if (!seen.listedOnly.isEmpty())
+        json.field(u"listed_only", seen.listedOnly);
     json.key(u"items").raw("[" + seen.items.join(',') + "]").endObject();
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::agentSecretsBulk, m_agentId),
+                .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = bulkCall},
                context, std::move(callback), noContent);

@@ -65,6 +65,8 @@ struct ServedStore
     Paused paused = Paused::None;
     /// Why it does not work. Heartbeats tell it.
     QString trouble = {};
+    /// The mount of jobs that name none. Heartbeats tell it.
+    QString defaultMount = {};
 };
 
 /// Which jobs the agent wants from a claim.
@@ -76,6 +78,18 @@ struct LeftOut
     QStringList patchesOf = {};
     /// All stores of the agent. Older servers know only the two lists above.
     std::vector<ServedStore> stores = {};
+};
+
+/// What an agent tells about one secret. It has no value, and no length or digest of one.
+struct SecretState
+{
+    bool exists = false;
+    /// As in listings. Empty if it is not known.
+    QString version = {};
+    /// `keys`, `text` or `binary`. Empty if it is not known.
+    QString form = {};
+    /// The names that a read would return. Unset if the agent does not tell them.
+    std::optional<QStringList> keys = {};
 };
 
 struct JobReport
@@ -90,6 +104,9 @@ struct JobReport
     QString versionAfter = {};
     /// No write of a failed job has taken effect.
     bool wroteNothing = false;
+    /// The secret that a patch has replaced, and the secret at the end of the job.
+    std::optional<SecretState> secretBefore = {};
+    std::optional<SecretState> secret = {};
 };
 
 /// Why the agent returns a job.
@@ -133,6 +150,7 @@ struct SeenSecret
 
 struct SeenSecrets
 {
+    /// Empty for a store without a name.
     QString clusterName = {};
     QString providerType = {};
     QJsonObject providerConfig = {};
@@ -140,6 +158,8 @@ struct SeenSecrets
     QByteArrayList items = {};
     /// Secrets and folders that the agent has no permission to list. Folders end with a slash.
     QStringList notListed = {};
+    /// The only folders that the agent has looked into. Empty: all that the job names.
+    QStringList listedOnly = {};
 };
 
 template <typename T> using ApiCallback = std::function<void(ApiResult<T>)>;
@@ -153,6 +173,9 @@ public:
 
     /// Replaces the secret of all later calls.
     void setSecret(core::SecretBytes secret) { m_secret = std::move(secret); }
+
+    /// Later heartbeats and claims name this ability too.
+    void addAbility(const QString &ability) { m_abilities.append(ability); }
 
     /// Gives a new agent the secret with this SHA-256 (hexadecimal). Returns the agent's ID. The
     /// call can be repeated with the same secret.
@@ -185,7 +208,8 @@ public:
                   const crypto::DekEnvelope &envelope, QObject *context,
                   ApiCallback<void> callback) const;
     /// The body may have at most 32 MiB, the server's limit for this route.
-    void postSecrets(const SeenSecrets &seen, QObject *context, ApiCallback<void> callback) const;
+    void postSecrets(const JobClaim &claim, const SeenSecrets &seen, QObject *context,
+                     ApiCallback<void> callback) const;
     [[nodiscard]] static QByteArray seenSecretJson(const SeenSecret &secret);
     void getWrap(const JobClaim &claim, const QUuid &wrapId, QObject *context,
                  ApiCallback<FetchedWrap> callback) const;
@@ -198,6 +222,7 @@ private:
     ApiChannel m_channel;
     QUuid m_agentId;
     core::SecretBytes m_secret;
+    QStringList m_abilities;
 };
 
 } // namespace sb::client

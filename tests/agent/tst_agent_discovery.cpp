@@ -238,8 +238,14 @@ private Q_SLOTS:
         QVERIFY(m_fixture->plane.reports().empty());
     }
 
-    void withoutAClusterNameNothingIsReported()
+    void anOlderServerNeedsTheNameOfTheStore()
     {
+        m_fixture->plane.intercept([](const ScriptedRequest &request) {
+            return request.body.contains(R"("cluster_name":"")")
+                       ? std::optional(ScriptedResponse{.status = 400,
+                                                        .body = R"({"error":"invalid_field"})"})
+                       : std::nullopt;
+        });
         m_fixture->variables.erase(u"SB_CLUSTER_NAME"_s);
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"file"_s}});
         m_fixture->start();

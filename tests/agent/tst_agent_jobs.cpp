@@ -267,8 +267,8 @@ private Q_SLOTS:
                                 {u"target_secret_ref"_s, u"app"_s}};
         const QJsonObject file{{u"target_provider_type"_s, u"file"_s},
                                {u"target_secret_ref"_s, u"app"_s}};
-        QTest::newRow("a discovery")
-            << u"discover"_s << file << u"needs the setting SB_CLUSTER_NAME"_s;
+        QTest::newRow("a discovery of a provider it has not")
+            << u"discover"_s << vault << u"does not serve the provider type vault"_s;
         QTest::newRow("a type of later") << u"rotate"_s << file << u"of the type rotate"_s;
         QTest::newRow("a provider it has not")
             << u"read"_s << vault << u"does not serve the provider type vault"_s;

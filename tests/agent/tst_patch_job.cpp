@@ -81,12 +81,14 @@ private:
         if (!isKnown || !job || !*job)
             qFatal("there is no job");
         bool isInDoubt = false;
+        std::optional<client::SecretState> lastRead;
         return agent::executeJob({.api = api,
                                   .stores = m_stores,
                                   .privateKey = keys.privateKey,
                                   .random = m_random,
                                   .holdsClaim = [this] { return m_holdsClaim.load(); },
-                                  .isInDoubt = isInDoubt},
+                                  .isInDoubt = isInDoubt,
+                                  .lastRead = lastRead},
                                  **job, {});
     }
 

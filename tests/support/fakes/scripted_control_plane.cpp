@@ -300,7 +300,9 @@ ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job
                      .note = body.value(u"note"_s).toString(),
                      .versionBefore = body.value(u"version_before"_s).toString(),
                      .versionAfter = body.value(u"version_after"_s).toString(),
-                     .wroteNothing = body.value(u"wrote_nothing"_s).toBool()};
+                     .wroteNothing = body.value(u"wrote_nothing"_s).toBool(),
+                     .secretBefore = body.value(u"secret_before"_s).toObject(),
+                     .secret = body.value(u"secret"_s).toObject()};
     return {.status = 204};
 }
 

@@ -38,6 +38,9 @@ struct JobEnd
     QString versionBefore = {};
     QString versionAfter = {};
     bool wroteNothing = false;
+    /// Empty if the agent has sent none.
+    QJsonObject secretBefore = {};
+    QJsonObject secret = {};
 };
 
 class ScriptedControlPlane

@@ -1,0 +1,481 @@
+// sb-agent as a process with a store of each type: what it tells about stores and single secrets.
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/kv2_server.h"
+
+#include <memory>
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryFile>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+const QString shopDb = u"shop/db"_s;
+const QJsonObject absent{{u"exists"_s, false}};
+
+QJsonObject stateWith(const QString &version, const QStringList &keys,
+                      const QString &form = u"keys"_s)
+{
+    return {{u"exists"_s, true},
+            {u"version"_s, version},
+            {u"form"_s, form},
+            {u"keys"_s, QJsonArray::fromStringList(keys)}};
+}
+
+/// An agent with four empty stores without a name.
+struct FourStores : AgentFixture
+{
+    FourStores()
+    {
+        const QByteArray text =
+            "current-context: c\ncontexts: [{name: c, context: {cluster: k, user: u}}]\n"
+            "clusters: [{name: k, cluster: {server: \"" +
+            cluster.url().toString().toLatin1() +
+            "\"}}]\nusers: [{name: u, user: {token: " + cluster.token() + "}}]\n";
+        if (!kubeconfig.open() || kubeconfig.write(text) != text.size() || !kubeconfig.flush() ||
+            !QDir(root.path()).mkdir(u"shop"_s))
+            qFatal("cannot prepare the stores");
+        variables.insert({{u"SB_VAULT_ADDR"_s, vault.url().toString()},
+                          {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(vault.token())},
+                          {u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                          {u"SB_AWS_ENDPOINT"_s, aws.url().toString()},
+                          {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                          {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
+                          {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s},
+                          {u"SB_KUBERNETES_CONFIG"_s, kubeconfig.fileName()}});
+    }
+
+    /// Writes `shop/db` like another client.
+    void put(const QString &type, const QStringList &keys)
+    {
+        QJsonObject object;
+        QMap<QString, QByteArray> values;
+        for (const QString &key : keys) {
+            object.insert(key, u"canary-of-content"_s);
+            values.insert(key, "canary-of-content");
+        }
+        const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
+        if (type == "file"_L1)
+            writeSecret(shopDb, json);
+        else if (type == "vault"_L1)
+            vault.put("kv/data/shop/db", json);
+        else if (type == "aws-sm"_L1)
+            aws.put(shopDb, json);
+        else
+            cluster.put(shopDb, values);
+    }
+
+    JobEnd run(const QUuid &job)
+    {
+        if (!agent)
+            start();
+        return endOf(job);
+    }
+
+    JobEnd inspect(const QString &type, const QString &ref = shopDb, const QJsonObject &config = {})
+    {
+        return run(plane.addJob(u"discover"_s, {{u"target_provider_type"_s, type},
+                                                {u"target_provider_config"_s, config},
+                                                {u"secret_ref"_s, ref}}));
+    }
+
+    JobEnd patch(const QString &type, const QString &key, const QByteArray &value = "new",
+                 const QJsonObject &config = {})
+    {
+        return run(plane.addPatch(type, shopDb, {{.key = key, .value = value}}, config));
+    }
+
+    /// `more` makes it a removal or an undo.
+    JobEnd change(const QString &type, const QString &key, QJsonObject more)
+    {
+        more.insert(u"target_provider_type"_s, type);
+        more.insert(u"target_secret_ref"_s, shopDb);
+        more.insert(u"target_keys"_s, QJsonArray{key});
+        return run(plane.addJob(u"patch"_s, more));
+    }
+
+    /// Returns the report of a full discovery.
+    QJsonObject discover(const QString &type, const QJsonValue &scope = {})
+    {
+        const JobEnd end = run(
+            plane.addJob(u"discover"_s, {{u"target_provider_type"_s, type}, {u"scope"_s, scope}}));
+        return end.status == "succeeded"_L1 ? plane.reports().back() : QJsonObject();
+    }
+
+    QString listedVersion(const QString &type)
+    {
+        return discover(type).value(u"items"_s)[0][u"version"_s].toString();
+    }
+
+    QJsonObject lastBodyOf(QByteArrayView suffix)
+    {
+        QJsonObject body;
+        for (const ScriptedRequest &request : plane.server().requests()) {
+            if (request.target.endsWith(suffix))
+                body = QJsonDocument::fromJson(request.body).object();
+        }
+        return body;
+    }
+
+    Kv2Server vault;
+    AwsSecretsServer aws;
+    KubernetesServer cluster;
+    QTemporaryFile kubeconfig;
+};
+
+void addStoreTypes()
+{
+    QTest::addColumn<QString>("type");
+    for (const char *type : {"file", "vault", "aws-sm", "kubernetes"})
+        QTest::newRow(type) << QString::fromLatin1(type);
+}
+
+} // namespace
+
+class TestAgentReports : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<FourStores> m_stores;
+
+private Q_SLOTS:
+
+    void init() { m_stores = std::make_unique<FourStores>(); }
+
+    void cleanup()
+    {
+        m_stores->agent.reset();
+        const auto requests = m_stores->plane.server().requests();
+        m_stores.reset();
+        for (const ScriptedRequest &request : requests) {
+            QVERIFY(!request.body.contains("canary-of-content"));
+            QVERIFY(request.body.size() < 1024 * 1024);
+        }
+    }
+
+    void heartbeatsNameMountsAndAbilities()
+    {
+        m_stores->variables[u"SB_VAULT_KV_MOUNT"_s] = u"team/kv/"_s;
+        m_stores->start();
+        QTRY_VERIFY(m_stores->plane.count("/claim") > 0 && m_stores->plane.count("/heartbeat") > 0);
+        QJsonObject mounts;
+        for (const QJsonValue store :
+             m_stores->lastBodyOf("/heartbeat").value(u"stores"_s).toArray())
+            mounts.insert(store[u"provider_type"_s].toString(), store[u"default_mount"_s]);
+        QCOMPARE(mounts, (QJsonObject{{u"vault"_s, u"team/kv"_s}}));
+        for (const char *call : {"/heartbeat", "/claim"}) {
+            const QJsonArray abilities = m_stores->lastBodyOf(call).value(u"abilities"_s).toArray();
+            QVERIFY(abilities.contains(u"inspect"_s) && abilities.contains(u"discover_unnamed"_s));
+        }
+    }
+
+    void allJobsTellTheVersionOfListings_data() { addStoreTypes(); }
+
+    /// Also for files, whose writes compare a digest.
+    void allJobsTellTheVersionOfListings()
+    {
+        QFETCH(QString, type);
+        m_stores->put(type, {u"A"_s, u"B"_s});
+        const QJsonObject first = stateWith(m_stores->listedVersion(type), {u"A"_s, u"B"_s});
+        const JobEnd inspected = m_stores->inspect(type);
+        QCOMPARE(inspected.status, u"succeeded"_s);
+        QCOMPARE(inspected.secret, first);
+        QCOMPARE(m_stores->plane.reports().size(), std::size_t(1));
+        QCOMPARE(m_stores->run(m_stores->plane.addRead(type, shopDb, {u"A"_s})).secret, first);
+        const JobEnd misspelt = m_stores->run(m_stores->plane.addRead(type, shopDb, {u"a"_s}));
+        QCOMPARE(misspelt.status, u"failed"_s);
+        QCOMPARE(misspelt.secret, first);
+
+        const JobEnd added = m_stores->patch(type, u"C"_s);
+        QCOMPARE(added.secretBefore, first);
+        QCOMPARE(added.secret, stateWith(m_stores->listedVersion(type), {u"A"_s, u"B"_s, u"C"_s}));
+        QCOMPARE(added.note, u"Added, because the secret had no such key: “C”."_s);
+        const JobEnd repeated = m_stores->patch(type, u"C"_s);
+        QCOMPARE(repeated.secretBefore, added.secret);
+        QCOMPARE(repeated.secret, added.secret);
+        const JobEnd removed = m_stores->change(type, u"A"_s, {{u"remove"_s, QJsonArray{u"A"_s}}});
+        QCOMPARE(removed.secretBefore, added.secret);
+        QCOMPARE(removed.secret, stateWith(m_stores->listedVersion(type), {u"B"_s, u"C"_s}));
+        if (type != "vault"_L1 && type != "aws-sm"_L1)
+            return;
+        const JobEnd undone = m_stores->change(
+            type, u"A"_s, {{u"undo"_s, QJsonObject{{u"version_before"_s, removed.versionBefore}}}});
+        QCOMPARE(undone.secretBefore, removed.secret);
+        QCOMPARE(undone.secret, stateWith(m_stores->listedVersion(type), {u"B"_s, u"C"_s, u"A"_s}));
+    }
+
+    void aSecretThatDoesNotExistIsTold_data() { addStoreTypes(); }
+
+    void aSecretThatDoesNotExistIsTold()
+    {
+        QFETCH(QString, type);
+        QCOMPARE(m_stores->discover(type), (QJsonObject{{u"cluster_name"_s, u""_s},
+                                                        {u"provider_type"_s, type},
+                                                        {u"items"_s, QJsonArray()}}));
+        const JobEnd inspected = m_stores->inspect(type);
+        QCOMPARE(inspected.status, u"succeeded"_s);
+        QCOMPARE(inspected.secret, absent);
+        for (const JobEnd &end :
+             {m_stores->run(m_stores->plane.addRead(type, shopDb, {})),
+              m_stores->change(type, u"A"_s, {{u"remove"_s, QJsonArray{u"A"_s}}})}) {
+            QCOMPARE(end.status, u"failed"_s);
+            QCOMPARE(end.secret, absent);
+        }
+        const JobEnd created = m_stores->patch(type, u"A"_s);
+        QCOMPARE(created.secretBefore, absent);
+        QCOMPARE(created.secret, stateWith(m_stores->listedVersion(type), {u"A"_s}));
+    }
+
+    void nothingIsCreatedAgainstTheServer_data() { addStoreTypes(); }
+
+    void nothingIsCreatedAgainstTheServer()
+    {
+        QFETCH(QString, type);
+        m_stores->plane.intercept([](const ScriptedRequest &request) {
+            return request.target.endsWith("/write") && request.body.contains(R"("exists":false)")
+                       ? std::optional(ScriptedResponse{
+                             .status = 409, .body = R"({"error":"wrong_state","message":"Gone."})"})
+                       : std::nullopt;
+        });
+        const JobEnd end = m_stores->patch(type, u"A"_s);
+        QCOMPARE(end.error, u"Gone."_s);
+        QVERIFY(end.wroteNothing);
+        QCOMPARE(end.secret, absent);
+        QCOMPARE(m_stores->inspect(type).secret, absent);
+    }
+
+    void aLaterVersionIsNotToldAsThatOfThePatch()
+    {
+        m_stores->put(u"vault"_s, {u"A"_s});
+        m_stores->vault.put("kv/data/shop/db", R"({"A":"new"})");
+        m_stores->put(u"vault"_s, {u"B"_s});
+        const QUuid job =
+            m_stores->plane.addPatch(u"vault"_s, shopDb, {{.key = u"A"_s, .value = "new"}});
+        m_stores->plane.setRecord(job, {{u"version"_s, u"1"_s}});
+        QCOMPARE(m_stores->run(job).secret,
+                 (QJsonObject{{u"exists"_s, true}, {u"version"_s, u"2"_s}}));
+    }
+
+    void singleValuesInAwsHaveTheirForm()
+    {
+        const QString aws = u"aws-sm"_s;
+        const QStringList only{u"value"_s};
+        m_stores->aws.putBytes(shopDb, "\xfe\xed");
+        QCOMPARE(m_stores->inspect(aws).secret,
+                 stateWith(m_stores->listedVersion(aws), only, u"binary"_s));
+        m_stores->aws.put(shopDb, "canary-of-content");
+        const QJsonObject text = stateWith(m_stores->listedVersion(aws), only, u"text"_s);
+        QCOMPARE(m_stores->inspect(aws).secret, text);
+        // The keys are those of a read, which does not take a JSON object for one value.
+        const QJsonObject whole{{u"wholeValue"_s, true}};
+        const JobEnd file = m_stores->patch(aws, u"value"_s, R"({"id":1})", whole);
+        QCOMPARE(file.secretBefore, text);
+        QCOMPARE(file.secret, stateWith(m_stores->listedVersion(aws), {u"id"_s}));
+        QCOMPARE(m_stores->patch(aws, u"value"_s, "plain", whole).secretBefore, file.secret);
+    }
+
+    /// The server would take a difference for a change outside.
+    void inspectionsAgreeWithListings()
+    {
+        m_stores->aws.createEmpty(shopDb);
+        QCOMPARE(m_stores->discover(u"aws-sm"_s).value(u"items"_s).toArray().size(), 1);
+        const QJsonObject empty{{u"exists"_s, true}, {u"keys"_s, QJsonArray()}};
+        QCOMPARE(m_stores->inspect(u"aws-sm"_s).secret, empty);
+        QCOMPARE(m_stores->patch(u"aws-sm"_s, u"A"_s).secretBefore, empty);
+
+        m_stores->cluster.put(shopDb, {{u"release"_s, "x"}},
+                              {{u"type"_s, u"helm.sh/release.v1"_s}});
+        const JobEnd release = m_stores->inspect(u"kubernetes"_s);
+        QCOMPARE(release.status, u"succeeded"_s);
+        QCOMPARE(release.secret, QJsonObject());
+
+        const QString deep = u"d/"_s.repeated(33);
+        QVERIFY(QDir(m_stores->root.path()).mkpath(deep));
+        for (const QString &ref :
+             {u".env"_s, u"a\u200Cb"_s, u"."_s, u"shop/"_s, QString(deep + u'x')})
+            m_stores->writeSecret(ref, "{}");
+        const QJsonObject files = m_stores->discover(u"file"_s);
+        QStringList refs;
+        for (const QJsonValue item : files.value(u"items"_s).toArray())
+            refs.append(item[u"secret_ref"_s].toString());
+        refs.sort();
+        QCOMPARE(refs, (QStringList{u".env"_s, u"a\u200Cb"_s}));
+        QCOMPARE(files.value(u"not_listed"_s).toArray(), QJsonArray{deep});
+        m_stores->vault.put("kv/data/" + deep.toLatin1() + 'x', "{}");
+        QCOMPARE(m_stores->discover(u"vault"_s).value(u"not_listed"_s).toArray(), QJsonArray{deep});
+    }
+
+    void fullDiscoveriesReadNoValues()
+    {
+        for (const QString &type : {u"vault"_s, u"aws-sm"_s, u"kubernetes"_s}) {
+            m_stores->put(type, {u"A"_s});
+            QVERIFY(!m_stores->listedVersion(type).isEmpty());
+        }
+        QVERIFY(m_stores->vault.requests("/data/").empty());
+        QCOMPARE(m_stores->aws.count("GetSecretValue"), 0);
+        for (const ScriptedRequest &request : m_stores->cluster.requests())
+            QVERIFY(request.target == "/api" ||
+                    request.header("accept").contains("as=PartialObjectMetadataList"));
+    }
+
+    void aListingNamesItsClaimAndItsNamespaces()
+    {
+        m_stores->variables[u"SB_KUBERNETES_NAMESPACES"_s] = u"shop,hr"_s;
+        QCOMPARE(m_stores->discover(u"kubernetes"_s).value(u"listed_only"_s).toArray(),
+                 (QJsonArray{u"shop/"_s, u"hr/"_s}));
+        // The agent has listed all of this scope.
+        const QJsonObject other = m_stores->discover(u"kubernetes"_s, u"other/"_s);
+        QVERIFY(other.contains(u"items"_s) && !other.contains(u"listed_only"_s));
+        for (const ScriptedRequest &request : m_stores->plane.server().requests())
+            QVERIFY(!request.target.endsWith("/bulk") || !request.header("x-claim-id").isEmpty());
+    }
+
+    void aVaultThatCannotTellFailsTheInspection_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("body");
+        QTest::addColumn<QString>("cause");
+        QTest::newRow("sealed") << 503 << R"({"errors":["Vault is sealed"]})"_ba << u"sealed"_s;
+        QTest::newRow("forbidden") << 403 << R"({"errors":["permission denied"]})"_ba << u"403"_s;
+        QTest::newRow("mount gone")
+            << 404 << R"({"errors":["no handler for route"]})"_ba << u"does not have this mount"_s;
+        QTest::newRow("namespace gone")
+            << 404 << R"({"errors":["namespace not found"]})"_ba << u"404"_s;
+        QTest::newRow("only its proxy is left")
+            << 404 << "default backend - 404"_ba << u"does not answer like Vault"_s;
+    }
+
+    void aVaultThatCannotTellFailsTheInspection()
+    {
+        QFETCH(int, status);
+        QFETCH(QByteArray, body);
+        QFETCH(QString, cause);
+        // The agent has checked the mount by now.
+        QCOMPARE(m_stores->inspect(u"vault"_s).secret, absent);
+        m_stores->vault.intercept([status, body](const ScriptedRequest &request) {
+            return request.target.startsWith("/v1/kv/")
+                       ? std::optional(ScriptedResponse{.status = status, .body = body})
+                       : std::nullopt;
+        });
+        const JobEnd end = m_stores->inspect(u"vault"_s);
+        QCOMPARE(end.status, u"failed"_s);
+        QVERIFY2(end.error.contains(cause), qPrintable(end.error));
+        QCOMPARE(end.secret, QJsonObject());
+        // Nor is the store listed as empty.
+        const QUuid job =
+            m_stores->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"vault"_s}});
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_stores->plane.endOf(job) || !m_stores->plane.storeTroubles().isEmpty(), 30'000);
+        QVERIFY(m_stores->plane.reports().empty());
+    }
+
+    void inspectionsHaveTheLimitsOfReads()
+    {
+        const auto fails = [](const JobEnd &end, const QString &cause) {
+            return end.status == "failed"_L1 && end.error.contains(cause) && end.secret.isEmpty();
+        };
+        m_stores->put(u"vault"_s, {u"A"_s});
+        m_stores->variables[u"SB_VAULT_KV_PREFIX"_s] = u"team"_s;
+        QCOMPARE(m_stores->inspect(u"vault"_s).secret, absent);
+        QVERIFY(fails(m_stores->inspect(u"vault"_s, u"../shop/db"_s), u"“..”"_s));
+        QVERIFY(
+            fails(m_stores->inspect(u"vault"_s, shopDb, {{u"address"_s, u"x"_s}}), u"option"_s));
+        QVERIFY(fails(m_stores->inspect(u"file"_s, u"../x"_s), u"“..”"_s));
+        QVERIFY(fails(m_stores->inspect(u"file"_s, u""_s), u"secret_ref"_s));
+        m_stores->cluster.deny(u"shop"_s);
+        QVERIFY(fails(m_stores->inspect(u"kubernetes"_s), u"denies"_s));
+        m_stores->aws.intercept([](const QByteArray &) {
+            return std::optional(AwsFault{.type = "AccessDeniedException"});
+        });
+        QVERIFY(fails(m_stores->inspect(u"aws-sm"_s), u"denies"_s));
+        QVERIFY(QDir(m_stores->root.path()).removeRecursively());
+        QVERIFY(fails(m_stores->inspect(u"file"_s), u"SB_FILE_ROOT"_s));
+    }
+
+    void manyOrOddKeysStopNoPatch_data()
+    {
+        QTest::addColumn<QStringList>("keys");
+        // -1: no names are told.
+        QTest::addColumn<int>("told");
+        QTest::addColumn<int>("blank");
+        const auto numbered = [](int count, const QString &start) {
+            QStringList keys{u"A"_s};
+            while (keys.size() < count)
+                keys.append(start + QString::number(keys.size()));
+            return keys;
+        };
+        QTest::newRow("1,000") << numbered(1000, u"K"_s) << 1000 << 0;
+        QTest::newRow("1,001") << numbered(1001, u"K"_s) << -1 << 0;
+        QTest::newRow("long names") << numbered(1000, u"語"_s.repeated(250)) << -1 << 0;
+        QTest::newRow("odd names")
+            << QStringList{u"A"_s, u"a\0b"_s, u"a\nb"_s, u""_s, u"x"_s.repeated(600), u"ü \"🔑\""_s}
+            << 6 << 4;
+    }
+
+    void manyOrOddKeysStopNoPatch()
+    {
+        QFETCH(QStringList, keys);
+        QFETCH(int, told);
+        QFETCH(int, blank);
+        m_stores->put(u"file"_s, keys);
+        const JobEnd end = m_stores->patch(u"file"_s, u"A"_s);
+        QCOMPARE(end.status, u"succeeded"_s);
+        for (const QJsonObject &state : {end.secretBefore, end.secret}) {
+            QVERIFY(state.value(u"exists"_s).toBool());
+            const QStringList names = state.value(u"keys"_s).toVariant().toStringList();
+            QCOMPARE(state.contains(u"keys"_s) ? names.size() : -1, told);
+            QCOMPARE(names.count(QString()), blank);
+        }
+    }
+
+    void aFileThatCannotBeReadHasNoKeys()
+    {
+        for (const QByteArray &content : {"canary-of-content"_ba, R"({"\udc00":"x"})"_ba}) {
+            m_stores->writeSecret(shopDb, content);
+            QCOMPARE(m_stores->inspect(u"file"_s).secret,
+                     (QJsonObject{{u"exists"_s, true},
+                                  {u"version"_s, m_stores->listedVersion(u"file"_s)}}));
+        }
+    }
+
+    void aRefusedCompletionIsSentWithoutKeys()
+    {
+        m_stores->put(u"file"_s, {u"A"_s});
+        m_stores->plane.intercept([](const ScriptedRequest &request) {
+            return request.body.contains(R"("keys":[)")
+                       ? std::optional(ScriptedResponse{.status = 403})
+                       : std::nullopt;
+        });
+        const JobEnd end = m_stores->patch(u"file"_s, u"A"_s);
+        QCOMPARE(end.status, u"succeeded"_s);
+        QCOMPARE(end.secret.value(u"version"_s).toString(), end.versionAfter);
+    }
+
+    void namesCanBeSwitchedOff()
+    {
+        m_stores->variables[u"SB_REPORT_KEY_NAMES"_s] = u"false"_s;
+        m_stores->put(u"vault"_s, {u"A"_s, u"UNTOLD"_s});
+        const JobEnd inspected = m_stores->inspect(u"vault"_s);
+        QVERIFY2(inspected.error.contains(u"SB_REPORT_KEY_NAMES"_s), qPrintable(inspected.error));
+        QVERIFY(m_stores->vault.requests("/data/").empty());
+        QCOMPARE(
+            m_stores->patch(u"vault"_s, u"A"_s).secret,
+            (QJsonObject{{u"exists"_s, true}, {u"version"_s, u"2"_s}, {u"form"_s, u"keys"_s}}));
+        QCOMPARE(m_stores->run(m_stores->plane.addRead(u"vault"_s, shopDb, {u"A"_s})).status,
+                 u"succeeded"_s);
+        for (const ScriptedRequest &request : m_stores->plane.server().requests())
+            QVERIFY(!request.body.contains("UNTOLD") && !request.body.contains("inspect"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAgentReports)
+#include "tst_agent_reports.moc"
