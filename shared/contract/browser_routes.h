@@ -12,7 +12,8 @@ inline constexpr char oidcBrowserLogin[] = "/api/v1/auth/oidc/browser-login";
 inline constexpr char securityKeyChallenge[] = "/api/v1/auth/second-factor/security-keys/challenge";
 
 /// For people. resources/web/main.js and domain::isPageAddress know the same pages.
-inline constexpr std::array pages{"/", "/login", "/new", "/requests/{id}"};
+inline constexpr std::array pages{"/",        "/login",       "/new", "/requests/{id}",
+                                  "/secrets", "/secrets/{id}"};
 /// For somebody without an account. The secret of the link follows as the fragment.
 inline constexpr char enterPage[] = "/enter";
 inline constexpr char pageFile[] = "/web/{file}";

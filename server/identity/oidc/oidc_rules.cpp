@@ -77,7 +77,7 @@ bool isPageAddress(const QString &address)
 {
     constexpr qsizetype maxAddressLength = 4000;
     static const QRegularExpression page(
-        uR"(\A/(?:login|new|requests/[0-9A-Fa-f-]{36})?(?:\?[A-Za-z0-9%&=+*._~-]*)?\z)"_s);
+        uR"(\A/(?:login|new|secrets|(?:requests|secrets)/[0-9A-Fa-f-]{36})?(?:\?[A-Za-z0-9%&=+*._~-]*)?\z)"_s);
     return address.size() <= maxAddressLength && page.match(address).hasMatch();
 }
 

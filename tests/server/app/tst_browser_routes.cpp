@@ -19,6 +19,7 @@ namespace {
 const QString loginPath = u"/api/v1/auth/browser-login"_s;
 const QString mePath = u"/api/v1/users/me"_s;
 const QString linked = u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s;
+const QString secretPage = u"/secrets/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s;
 const HttpHeaders::value_type ownHeader{"X-Secret-Broker"_ba, "1"_ba};
 
 QByteArray loginBody(const QByteArray &name, const QByteArray &password = BrokerFixture::password)
@@ -91,7 +92,8 @@ private Q_SLOTS:
 
     void everyPageIsOneGuardedDocument()
     {
-        for (const QString &path : {u"/"_s, u"/login"_s, u"/new?ref=a&utm_source=mail"_s, linked}) {
+        for (const QString &path : {u"/"_s, u"/login"_s, u"/new?ref=a&utm_source=mail"_s, linked,
+                                    u"/secrets"_s, secretPage}) {
             const Reply reply = page(path);
             QCOMPARE(reply.status, 200);
             QCOMPARE(reply.header("content-type"), "text/html; charset=utf-8"_ba);
@@ -109,7 +111,7 @@ private Q_SLOTS:
     void filesAreFoundBelowThePathOfThePublicUrl()
     {
         static const QRegularExpression reference(uR"re((?:href|src)="([^"]+)")re"_s);
-        for (const QString &path : {u"/"_s, u"/new"_s, linked}) {
+        for (const QString &path : {u"/"_s, u"/new"_s, linked, u"/secrets"_s, secretPage}) {
             const QUrl address(ProviderFixture::publicUrl + path);
             int files = 0;
             for (const auto &match : reference.globalMatch(QString::fromUtf8(page(path).body))) {
@@ -271,7 +273,8 @@ private Q_SLOTS:
 
     void providerReturnsToThePage()
     {
-        for (const QString &page : {u"/"_s, u"/login"_s, u"/new?ref=shop%2Fdb&key=A+B"_s, linked}) {
+        for (const QString &page : {u"/"_s, u"/login"_s, u"/new?ref=shop%2Fdb&key=A+B"_s, linked,
+                                    u"/secrets?search=db"_s, secretPage}) {
             const QByteArray end = m_fixture->logIn(returningTo(page));
             QVERIFY2(end.startsWith((ProviderFixture::publicUrl + page + u"#code="_s).toLatin1()),
                      end.constData());
@@ -290,7 +293,8 @@ private Q_SLOTS:
         for (const QString &page :
              {u"https://example.net/"_s, u"//example.net"_s, u"/\\example.net"_s, u"@example.net"_s,
               u".example.net"_s, u"/new#a"_s, u"/new\n"_s, u"/new/../.."_s, u"/requests/x"_s,
-              u"/api/v1/auth/oidc/end-session"_s, QString(u"/?"_s + QString(4000, u'a'))})
+              u"/secrets/x"_s, u"/api/v1/auth/oidc/end-session"_s,
+              QString(u"/?"_s + QString(4000, u'a'))})
             QVERIFY2(get(start + returningTo(page), {}).status == 400, qPrintable(page));
         QCOMPARE(get(start + u"&port=1"_s + returningTo(u"/"_s), {}).error(), u"invalid_query"_s);
     }
@@ -354,7 +358,8 @@ private Q_SLOTS:
         restartWith([](config::ServerConfig &) {});
         const HttpHeaders headers = withCookieOf(logIn("admin"));
         restartWith([](config::ServerConfig &config) { config.hasPages = false; });
-        for (const QString &path : {u"/"_s, u"/login"_s, u"/new"_s, linked, u"/web/main.js"_s})
+        for (const QString &path :
+             {u"/"_s, u"/login"_s, u"/new"_s, linked, secretPage, u"/web/main.js"_s})
             QCOMPARE(page(path).status, 404);
         QCOMPARE(get(mePath, headers).status, 401);
         QCOMPARE(broker().call("GET", mePath, u"admin"_s, {}, headers).status, 200);
