@@ -912,6 +912,21 @@ CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolea
                                OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
     END $$;
 
+CREATE FUNCTION sb_watch_report(wanted uuid, listed jsonb[]) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET "TimeZone" TO 'UTC'
+    AS $$ BEGIN
+    RETURN (
+        SELECT jsonb_strip_nulls(jsonb_build_object(
+            'environment_id', e.id, 'project_name', p.name, 'environment', e.name, 'environment_type', e.type,
+            'secrets', (SELECT jsonb_agg(jsonb_build_object('secret_id', s.id, 'provider_type', s.provider_type, 'cluster_name', s.cluster_name,
+                                                            'kv_mount', s.kv_mount, 'secret_ref', s.secret_ref, 'state', one.state, 'at', one.at)
+                                         ORDER BY one.at, s.secret_ref, s.id)
+                        FROM jsonb_to_recordset(to_jsonb(listed)) AS one (secret_id uuid, state text, at timestamptz)
+                        JOIN secrets s ON s.id = one.secret_id)))
+        FROM environments e JOIN projects p ON p.id = e.project_id WHERE e.id = wanted);
+END $$;
+
 CREATE TABLE api_tokens (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     user_id uuid NOT NULL,
@@ -1090,6 +1105,8 @@ CREATE TABLE environment_watches (
     outside_changes boolean DEFAULT false NOT NULL,
     notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
+    told jsonb DEFAULT '{}'::jsonb NOT NULL,
+    told_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
     CONSTRAINT environment_watches_max_age_seconds_check CHECK ((max_age_seconds >= 0))
 );
 
@@ -1312,7 +1329,7 @@ CREATE TABLE login_counters (
 
 CREATE TABLE notification_outbox (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
-    request_id uuid NOT NULL,
+    request_id uuid,
     event text NOT NULL,
     channel text NOT NULL,
     attempts integer DEFAULT 0 NOT NULL,
@@ -1328,7 +1345,8 @@ CASE
 END) STORED NOT NULL,
     requester_id uuid,
     turn_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
-    actor_id uuid
+    actor_id uuid,
+    report jsonb
 );
 
 CREATE TABLE open_asks (
@@ -1698,6 +1716,79 @@ CREATE TABLE users (
     CONSTRAINT users_email_check CHECK (((email = lower(email)) AND (btrim(email) <> ''::text))),
     CONSTRAINT users_kind_check CHECK ((kind = ANY (ARRAY['person'::text, 'service'::text])))
 );
+
+CREATE VIEW watch_gaps AS
+ WITH watched AS (
+         SELECT w.environment_id
+           FROM ((environment_watches w
+             JOIN environments e ON ((e.id = w.environment_id)))
+             JOIN projects p ON ((p.id = e.project_id)))
+          WHERE (p.status = 'active'::text)
+        ), looks AS (
+         SELECT t.id AS target_id,
+            t.environment_id,
+            t.provider_type,
+            COALESCE(st.name, t.cluster_name, ''::text) AS cluster_name,
+            COALESCE(t.kv_mount, d.kv_mount, st.default_mount) AS kv_mount,
+            t.secret_ref_prefix AS claimed,
+            d.prefix AS listed,
+            d.not_listed,
+            d.finished_at
+           FROM (((watched
+             JOIN environment_targets t USING (environment_id))
+             LEFT JOIN stores st ON (((st.provider_type = t.provider_type) AND (st.name = COALESCE(t.cluster_name, st.name)))))
+             LEFT JOIN discoveries d ON (((d.store_id = st.id) AND ((t.kv_mount IS NULL) OR (t.kv_mount = COALESCE(d.kv_mount, st.default_mount))) AND (starts_with(t.secret_ref_prefix, d.prefix) OR starts_with(d.prefix, t.secret_ref_prefix)))))
+        ), gaps AS (
+         SELECT looks.target_id,
+            looks.environment_id,
+            'not_discovered'::text AS kind,
+            looks.provider_type,
+            looks.cluster_name,
+            looks.kv_mount,
+            looks.claimed AS place
+           FROM looks
+          GROUP BY looks.target_id, looks.environment_id, looks.provider_type, looks.cluster_name, looks.kv_mount, looks.claimed
+         HAVING ((max(looks.finished_at) > (now() - '2 days'::interval)) IS NOT TRUE)
+        UNION ALL
+         SELECT l.target_id,
+            l.environment_id,
+            'not_listed'::text,
+            l.provider_type,
+            l.cluster_name,
+            l.kv_mount,
+                CASE
+                    WHEN starts_with(closed.place, l.claimed) THEN closed.place
+                    ELSE l.claimed
+                END AS claimed
+           FROM (looks l
+             CROSS JOIN LATERAL jsonb_array_elements_text(l.not_listed) closed(place))
+          WHERE ((starts_with(closed.place, l.claimed) OR (("right"(closed.place, 1) = '/'::text) AND starts_with(l.claimed, closed.place))) AND (NOT (EXISTS ( SELECT
+                   FROM looks newer
+                  WHERE ((newer.target_id = l.target_id) AND (newer.cluster_name = l.cluster_name) AND (NOT (newer.kv_mount IS DISTINCT FROM l.kv_mount)) AND (newer.finished_at > l.finished_at) AND (starts_with(closed.place, newer.listed) OR starts_with(l.claimed, newer.listed)))))))
+        )
+ SELECT g.environment_id,
+    g.kind,
+    g.provider_type,
+    g.cluster_name,
+    g.kv_mount,
+    g.place
+   FROM gaps g
+  WHERE (g.target_id = ( SELECT t.id
+           FROM environment_targets t
+          WHERE ((t.provider_type = g.provider_type) AND starts_with(g.place, t.secret_ref_prefix) AND ((t.cluster_name IS NULL) OR (t.cluster_name = g.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = g.kv_mount)))
+          ORDER BY (length(t.secret_ref_prefix)) DESC, (num_nonnulls(t.cluster_name, t.kv_mount)) DESC, (t.cluster_name IS NULL)
+         LIMIT 1))
+UNION
+ SELECT w.environment_id,
+    'no_targets'::text AS kind,
+    ''::text AS provider_type,
+    ''::text AS cluster_name,
+    NULL::text AS kv_mount,
+    ''::text AS place
+   FROM watched w
+  WHERE (NOT (EXISTS ( SELECT
+           FROM environment_targets t
+          WHERE (t.environment_id = w.environment_id))));
 
 CREATE TABLE workflow_definitions (
     id uuid DEFAULT gen_random_uuid() NOT NULL,

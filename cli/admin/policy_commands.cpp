@@ -119,6 +119,17 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
     }
 }
 
+/// Names the rules that have gained reach. That is no mistake either.
+void noteGainsOfReach(Session &session)
+{
+    auto answer = session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
+    // Older servers do not know the parameter, and have no default mounts.
+    if (!answer && answer.error().status == 400)
+        return;
+    for (const QJsonValue &note : session.orStop(std::move(answer)).value.toArray())
+        printNote(harmless(note[u"detail"].toString()));
+}
+
 int lint(Session &session, const Invocation &)
 {
     session.requireLogin();
@@ -130,6 +141,11 @@ int lint(Session &session, const Invocation &)
         noteLonelyApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
         printNote(u"Could not check which policies have a single approver."_s);
+    }
+    try {
+        noteGainsOfReach(session);
+    } catch (const Stop &) {
+        printNote(u"Could not check which rules have gained reach."_s);
     }
     return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
 }
@@ -207,7 +223,8 @@ std::vector<Command> policyCommands()
          .examples = {u"sbctl policy simulate vault shop/db --project shop --environment prod"_s},
          .run = simulate},
         {.words = {u"policy"_s, u"lint"_s},
-         .help = u"Find likely mistakes in policies\n\nThe exit code is 1 if there are any."_s,
+         .help =
+             u"Find likely mistakes in policies\n\nPlaces that the watch of an environment does not see count, too. The exit code is 1 if there are any."_s,
          .examples = {u"sbctl policy lint"_s},
          .run = lint},
     };

@@ -38,6 +38,7 @@ constexpr NamedAction namedActions[] = {
     {"auth.scim_token", "Use SCIM token"},
     {"auth.token", "Use API token"},
     {"dek.issue", "Issue data key"},
+    {"discovery.lapse", "Lose contact during automatic discovery"},
     {"discovery.missing", "Mark secrets as missing"},
     {"discovery.upsert", "Report secrets"},
     {"environment.create", "Create environment"},

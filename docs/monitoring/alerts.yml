@@ -64,7 +64,7 @@ groups:
           severity: critical
         annotations:
           summary: "An approved {{ $labels.type }} has waited for an agent for more than ten minutes"
-          description: "No live agent serves its provider and cluster, or all of them are busy: sbctl agent list, sbctl job list --status queued. “sbctl request show” names a problem with the secret store."
+          description: "No live agent serves its store, or all of them are busy: sbctl agent list, sbctl job list --status queued. “sbctl request show” names a problem with the secret store."
 
       - alert: SecretBrokerStoreInTrouble
         expr: min by (instance, store) (sb_agent_store_ready) == 0
@@ -82,7 +82,7 @@ groups:
           severity: warning
         annotations:
           summary: "A discovery has waited for an agent for more than two hours"
-          description: "The inventory of that cluster becomes outdated, and its secrets will be marked as missing. Look for its agent: sbctl agent list."
+          description: "The list of that store’s secrets becomes outdated. Look for its agent: sbctl agent list."
 
       - alert: SecretBrokerLeasesLost
         expr: sum(increase(sb_job_leases_lost_total[15m])) > 5
@@ -136,6 +136,15 @@ groups:
         annotations:
           summary: "An approval in an emergency waits for its review"
           description: "Somebody has approved a request without votes. “sbctl request list --to-review” lists these requests. One of their approvers ends this alert with “sbctl request review”."
+
+      - alert: SecretBrokerSecretsOverdue
+        expr: max(sb_secrets_overdue) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Secrets are overdue: {{ $value }}"
+          description: "“sbctl secret list --due-within 30d” lists them. Request new values, or move a date with “sbctl secret set-due”."
 
       - alert: SecretBrokerNotificationsWait
         expr: max(sb_notification_oldest_waiting_age_seconds) > 900

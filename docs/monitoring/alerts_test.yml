@@ -162,14 +162,14 @@ tests:
           - exp_labels: {severity: critical, type: patch}
             exp_annotations:
               summary: "An approved patch has waited for an agent for more than ten minutes"
-              description: "No live agent serves its provider and cluster, or all of them are busy: sbctl agent list, sbctl job list --status queued. “sbctl request show” names a problem with the secret store."
+              description: "No live agent serves its store, or all of them are busy: sbctl agent list, sbctl job list --status queued. “sbctl request show” names a problem with the secret store."
       - eval_time: 14m
         alertname: SecretBrokerDiscoveryWaits
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: "A discovery has waited for an agent for more than two hours"
-              description: "The inventory of that cluster becomes outdated, and its secrets will be marked as missing. Look for its agent: sbctl agent list."
+              description: "The list of that store’s secrets becomes outdated. Look for its agent: sbctl agent list."
 
   - interval: 1m
     name: a store that stays unavailable, and one that fails for a moment
@@ -464,3 +464,25 @@ tests:
             exp_annotations:
               summary: "A notification has not been delivered for more than fifteen minutes"
               description: "Its receiver rejects it or does not respond, or no server delivers. The log has the channel and the error. sb_sweeper_runs_total shows whether a server tries."
+
+  - interval: 1m
+    name: overdue secrets until they are changed
+    input_series:
+      - series: 'sb_secrets_overdue{instance="a"}'
+        values: '0x9 3x90 0x30'
+      - series: 'sb_secrets_overdue{instance="b"}'
+        values: '0x9 3x90 0x30'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: SecretBrokerSecretsOverdue
+        exp_alerts: []
+      - eval_time: 90m
+        alertname: SecretBrokerSecretsOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Secrets are overdue: 3"
+              description: "“sbctl secret list --due-within 30d” lists them. Request new values, or move a date with “sbctl secret set-due”."
+      - eval_time: 120m
+        alertname: SecretBrokerSecretsOverdue
+        exp_alerts: []

@@ -238,6 +238,9 @@ Result<void> Application::Parts::prepareSchema()
     for (const QString &grant : grantsThatGainReach(m_database))
         process::logLine(process::LogLevel::Warning, u"sb.upgrade",
                          u"This grant now also covers secrets in KV mounts: "_s + grant);
+    for (const QString &rule : rulesThatGainByDefaultMounts(m_database))
+        process::logLine(process::LogLevel::Warning, u"sb.upgrade",
+                         u"The default mount of a store may give more reach to the "_s + rule);
     m_migrator.apply();
     return {};
 }
@@ -378,6 +381,7 @@ void Application::Parts::startSweepers()
     sweepers::Sweepers all;
     addRequestSweepers(all, set.expiry, set.decision, times.requestsExpired, times.wrapsExpired);
     addApproverReminders(all, m_outbox, times.requestsExpired);
+    addWatchMessages(all, m_outbox, times.secretsStale, times.requestsExpired);
     addGrantSweepers(all, set.grantAdmin, times.requestsExpired);
     addJobRecovery(all, set.jobQueue, times.jobsRecovery);
     addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);

@@ -109,7 +109,7 @@ std::vector<DryRunCall> callsFrom(const Request &request)
 void addFindings(const DryRunParts &parts, const Request &outer, api::DryRun &result)
 {
     if (outer.call.actor.holdsGlobally(permissions::policyEdit))
-        result.findings = orRefuse(parts.policies.lint());
+        result.findings = orRefuse(parts.policies.lint(outer.call));
 }
 
 /// The inner request has the credential of the outer one, so that the same checks apply.

@@ -70,7 +70,8 @@ void MetricsCollector::collect() const
              .waitingNotifications = static_cast<double>(figures.waitingNotifications),
              .oldestNotification = static_cast<double>(figures.oldestNotification),
              .auditRows = static_cast<double>(figures.auditRows),
-             .openReviews = static_cast<double>(figures.openReviews)});
+             .openReviews = static_cast<double>(figures.openReviews),
+             .overdueSecrets = static_cast<double>(figures.overdueSecrets)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "figures cannot be read: %s", error.what());
         m_metrics.countStatsFailure();

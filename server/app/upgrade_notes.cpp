@@ -1,6 +1,7 @@
 #include "server/app/upgrade_notes.h"
 
 #include "server/identity/roles/widened_grants.h"
+#include "server/policies/reach_gain_repository.h"
 #include "shared/core/wording.h"
 
 namespace sb::app {
@@ -31,6 +32,16 @@ QStringList grantsThatGainReach(const storage::Database &database)
         lines.append(u"%1%2: role %3, %4"_s.arg(gain.isGroup ? u"group "_s : QString(),
                                                 core::quoted(gain.holder), core::quoted(gain.role),
                                                 placeOf(gain)));
+    return lines;
+}
+
+QStringList rulesThatGainByDefaultMounts(const storage::Database &database)
+{
+    storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
+    QStringList lines;
+    for (const domain::ReachGain &gain : storage::reach_gains::listBeforeUpgrade(tx))
+        lines.append(domain::reachGainText(gain));
+    tx.commit();
     return lines;
 }
 

@@ -10,5 +10,8 @@ namespace sb::app {
 /// Returns one line for each grant that will cover more secrets once this program has migrated the
 /// database.
 [[nodiscard]] QStringList grantsThatGainReach(const storage::Database &database);
+/// Returns one line for each policy, target and grant that may apply to more requests after the
+/// migration, once a request without a mount gets the default mount of its store.
+[[nodiscard]] QStringList rulesThatGainByDefaultMounts(const storage::Database &database);
 
 } // namespace sb::app

@@ -1,5 +1,6 @@
 // `sb-server doctor`: checks the environment of this server and prints one line per check.
 #include "server/agents/agent_repository.h"
+#include "server/agents/store_repository.h"
 #include "server/app/service_set.h"
 #include "server/app/tls_reloader.h"
 #include "server/commands/dependency_checks.h"
@@ -7,12 +8,14 @@
 #include "server/commands/settings_file.h"
 #include "server/config/environment_reader.h"
 #include "server/config/serve_refusals.h"
+#include "server/inventory/mount_rules.h"
 #include "server/kms/vault_transit_kms.h"
 #include "server/maintenance/overdue_work_repository.h"
 #include "server/platform/database/conninfo.h"
 #include "server/platform/database/storage_error.h"
 #include "shared/api/store_names.h"
 #include "shared/codec/file_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <sys/stat.h>
@@ -94,7 +97,7 @@ void checkAgents(CheckReport &report, const storage::Database &database)
         SELECT count(*) FILTER (WHERE status = 'active') AS alive,
                count(*) FILTER (WHERE status = 'stale') AS silent,
                (SELECT count(*) FROM sync_jobs
-                WHERE status = 'queued' AND created_at < now() - interval '1 minute') AS waiting
+                WHERE status = 'queued' AND NOT is_automatic AND created_at < now() - interval '1 minute') AS waiting
         FROM agents)"_s;
     Transaction tx(database.connection(), storage::Access::ReadOnly);
     const auto row = tx.queryRow(count).value();
@@ -110,8 +113,7 @@ void checkAgents(CheckReport &report, const storage::Database &database)
         report.warn(
             u"agents"_s,
             u"%1 jobs have waited for an agent for more than a minute. Check that an online agent "
-            "serves their store. “sbctl job list --status queued” shows the jobs."_s
-                .arg(waiting));
+            "serves their store. “sbctl job list --status queued” shows the jobs."_s.arg(waiting));
 }
 
 void checkStoreNames(CheckReport &report, const storage::Database &database)
@@ -127,6 +129,25 @@ void checkStoreNames(CheckReport &report, const storage::Database &database)
     tx.commit();
     for (const QString &warning : api::storeNameWarnings(agents))
         report.warn(u"stores"_s, warning);
+}
+
+void checkDefaultMounts(CheckReport &report, const storage::Database &database)
+{
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    domain::PageRequest wanted{.limit = 1000};
+    do {
+        auto page = storage::stores::list(tx, wanted);
+        for (storage::StoreRow &store : page.items) {
+            domain::judgeMounts(store, store.agentMounts);
+            const QString name =
+                store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
+            if (!store.mountNote.isEmpty())
+                report.warn(u"stores"_s, u"Store %1 for %2: %3"_s.arg(name, store.providerType,
+                                                                      store.mountNote));
+        }
+        wanted.after = page.next;
+    } while (wanted.after);
+    tx.commit();
 }
 
 /// Checks that some server runs the sweepers.
@@ -290,6 +311,7 @@ QString checkStorage(CheckReport &report, const config::ServerConfig &config)
                 checkSweepers(report, config, *database);
                 checkAgents(report, *database);
                 checkStoreNames(report, *database);
+                checkDefaultMounts(report, *database);
                 files = databaseDirectory(*database);
             } else {
                 database.reset();

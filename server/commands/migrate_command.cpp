@@ -41,6 +41,13 @@ void sayWhoGainsReach(const Database &database)
         say(u"A role for a project or environment now also covers its secrets in KV mounts. These "
             "grants cover more secrets than before:\n  "_s +
             grants.join(u"\n  "_s));
+    const QStringList rules = rulesThatGainByDefaultMounts(database);
+    if (!rules.isEmpty())
+        say(u"Once the agents of a Vault store report their default mount, a request that names it "
+            "and one without a mount count as the same. So a rule for that mount also applies to "
+            "requests without one, and a grant without kv_mount also covers that mount. These may "
+            "gain reach, and “sbctl policy lint” will name those that have:\n  "_s +
+            rules.join(u"\n  "_s));
 }
 
 /// Returns whether the service's role finds the schema current or may migrate it.

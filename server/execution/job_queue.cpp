@@ -92,9 +92,16 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const JobOutcom
                                isPatch ? outcome.secret->keys : std::nullopt);
 }
 
+/// Nobody waits for an automatic job. Its lost claim has an action of its own, which no alert
+/// counts.
+QString lostClaimAction(const api::Job &job, const QString &action)
+{
+    return job.isAutomatic ? u"discovery.lapse"_s : action;
+}
+
 core::Failure claimLost(const api::Job &job, const QString &action)
 {
-    return refused(job, action,
+    return refused(job, lostClaimAction(job, action),
                    {.code = ErrorCode::ClaimLost,
                     .message = u"This agent no longer holds the job: its claim has ended."_s});
 }
@@ -389,9 +396,9 @@ Result<bool> JobQueue::recover(const domain::CallContext &system, const QUuid &j
         // The job was completed, renewed or claimed again after it was listed.
         if (!locked || !storage::jobs::leaseHasLapsed(tx, jobId))
             return MaybeAudited<bool>{};
-        auto events =
-            giveBack(tx, *locked, domain::afterLapse(*locked, claimLimits()),
-                     eventFor(*locked, u"job.lapse"_s), storage::jobs::Claim::KeepClaimer);
+        auto events = giveBack(tx, *locked, domain::afterLapse(*locked, claimLimits()),
+                               eventFor(*locked, lostClaimAction(*locked, u"job.lapse"_s)),
+                               storage::jobs::Claim::KeepClaimer);
         if (!events)
             return failure(events);
         return MaybeAudited<bool>{.value = true, .events = std::move(*events)};

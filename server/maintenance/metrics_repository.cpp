@@ -24,15 +24,17 @@ DatabaseMetrics stats::read(Transaction &tx)
         SELECT status AS word, '' AS second, count(*) AS how_many FROM access_requests GROUP BY status)"_s;
     static const QString countJobs = uR"(
         SELECT job_type AS word, status AS second, count(*) AS how_many
-        FROM sync_jobs GROUP BY job_type, status)"_s;
+        FROM sync_jobs WHERE NOT is_automatic GROUP BY job_type, status)"_s;
     static const QString findOldestJobs = uR"(
         SELECT job_type AS word, '' AS second,
                greatest(0, extract(epoch FROM now() - min(created_at)))::bigint AS how_many
-        FROM sync_jobs WHERE status = 'queued' GROUP BY job_type)"_s;
+        FROM sync_jobs WHERE status = 'queued' AND NOT is_automatic GROUP BY job_type)"_s;
     static const QString countAgents = uR"(
         SELECT status AS word, '' AS second, count(*) AS how_many FROM agents GROUP BY status)"_s;
     static const QString countSecrets = uR"(
-        SELECT status AS word, '' AS second, count(*) AS how_many FROM secrets GROUP BY status)"_s;
+        SELECT status AS word, '' AS second, count(*) AS how_many FROM secrets WHERE status <> 'unknown' GROUP BY status)"_s;
+    static const QString countOverdue =
+        u"SELECT count(*) AS how_many FROM due_secrets WHERE due_at <= now()"_s;
     static const QString countWaiting = uR"(
         SELECT count(*) AS how_many,
                coalesce(greatest(0, extract(epoch FROM now() - min(created_at))), 0)::bigint AS oldest
@@ -56,7 +58,8 @@ DatabaseMetrics stats::read(Transaction &tx)
             .waitingNotifications = waiting.integer("how_many"_L1),
             .oldestNotification = waiting.integer("oldest"_L1),
             .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
-            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1)};
+            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1),
+            .overdueSecrets = tx.queryRow(countOverdue).value().integer("how_many"_L1)};
 }
 
 } // namespace sb::storage

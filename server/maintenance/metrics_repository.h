@@ -22,7 +22,7 @@ struct DatabaseMetrics
 {
     /// By status.
     std::vector<WordCount> requests = {};
-    /// By type and status.
+    /// By type and status. This and the next leave out automatic jobs.
     std::vector<WordCount> jobs = {};
     /// By type. The count is the age in seconds of the oldest queued job.
     std::vector<WordCount> oldestJobs = {};
@@ -37,6 +37,7 @@ struct DatabaseMetrics
     std::int64_t auditRows = 0;
     /// Emergencies that nobody has reviewed yet.
     std::int64_t openReviews = 0;
+    std::int64_t overdueSecrets = 0;
 };
 
 namespace stats {

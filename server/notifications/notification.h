@@ -1,7 +1,8 @@
-// A message about a request to one channel of its workflow. It contains no secret value, no
-// justification and no reason.
+// A message to one channel, about a request or a watched environment. It contains no secret value,
+// no justification and no reason.
 #pragma once
 
+#include "server/notifications/watch_report.h"
 #include "server/requests/access_request.h"
 #include "server/requests/notification_event.h"
 
@@ -103,6 +104,8 @@ struct Notification
     QString emergencyBy = {};
     bool isReviewed = false;
     Reminder reminder = {};
+    /// Set for a message about a watched environment. The members about a request are empty then.
+    std::optional<WatchReport> report = {};
 };
 
 /// Returns the keys whose values the receiver of a mail has still to enter.

@@ -1,6 +1,7 @@
 #include "server/notifications/notification_outbox.h"
 
 #include "server/notifications/reminder_repository.h"
+#include "server/notifications/watch_message_repository.h"
 
 #include <QRandomGenerator>
 
@@ -21,6 +22,23 @@ int NotificationOutbox::remindApprovers(const domain::CallContext &system, int l
         return Unaudited<int>{AuditExemption::Outbox, storage::reminders::queueDue(tx, limit)};
     });
     return taken.value_or(0);
+}
+
+int NotificationOutbox::tellDueSecrets(const domain::CallContext &system) const
+{
+    const auto told = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
+        return Unaudited<int>{AuditExemption::Outbox, storage::watch_messages::queueDueLists(tx)};
+    });
+    return told.value_or(0);
+}
+
+bool NotificationOutbox::tellOutsideChanges(const domain::CallContext &system) const
+{
+    const auto told = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+        return Unaudited<bool>{AuditExemption::Outbox,
+                               storage::watch_messages::queueOutsideChanges(tx)};
+    });
+    return told.value_or(false);
 }
 
 std::vector<domain::Notification>

@@ -25,6 +25,8 @@ api::AskedValues askedValuesFrom(const Row &row)
 
 domain::Notification notificationFrom(const Row &row)
 {
+    std::optional<domain::WatchReport> report;
+    readColumn(row, "report"_L1, report);
     return {.id = row.uuid("id"_L1),
             .event = domain::notificationEventFromWord(row.text("event"_L1)).value(),
             .channel = row.text("channel"_L1),
@@ -32,9 +34,10 @@ domain::Notification notificationFrom(const Row &row)
             .attempts = static_cast<int>(row.integer("attempts"_L1)),
             .at = row.time("at"_L1),
             .age = std::chrono::seconds(row.integer("age"_L1)),
-            .requestId = row.uuid("request_id"_L1),
+            .requestId = row.optionalUuid("request_id"_L1).value_or(QUuid()),
             .isPending = row.flag("is_pending"_L1),
-            .type = api::fromWord<domain::RequestType>(row.text("type"_L1)).value(),
+            .type = report ? domain::RequestType::Patch
+                           : api::fromWord<domain::RequestType>(row.text("type"_L1)).value(),
             .requesterName = row.text("requester_name"_L1),
             .requesterEmail = row.text("requester_email"_L1),
             .providerType = row.text("target_provider_type"_L1),
@@ -64,7 +67,8 @@ domain::Notification notificationFrom(const Row &row)
             .actorId = row.optionalUuid("actor_id"_L1),
             .emergencyBy =
                 core::personText(row.text("emergency_name"_L1), row.text("emergency_email"_L1)),
-            .isReviewed = row.flag("is_reviewed"_L1)};
+            .isReviewed = row.flag("is_reviewed"_L1),
+            .report = report};
 }
 
 } // namespace
@@ -103,8 +107,8 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
             SET claim_id = ?, attempts = attempts + 1,
                 due_at = now() + CASE WHEN starts_with(channel, 'email:') THEN ?::bigint ELSE ?::bigint END * interval '1 second'
             WHERE id IN (SELECT id FROM free)
-            RETURNING id, request_id, event, channel, receiver, attempts, created_at, actor_id)
-        SELECT c.id, c.request_id, c.event, c.channel, c.receiver, c.attempts, sb_us(c.created_at) AS at,
+            RETURNING id, request_id, event, channel, receiver, attempts, created_at, actor_id, report)
+        SELECT c.id, c.request_id, c.event, c.channel, c.receiver, c.attempts, sb_us(c.created_at) AS at, c.report,
                floor(extract(epoch FROM now() - c.created_at))::bigint AS age, r.type,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
                r.removed_keys, r.undoes_id, r.target_provider_config @> '{"wholeValue": true}' AS is_whole_value,
@@ -121,7 +125,7 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
                                  valuesExpireAt + uR"( END AS values_expire_at,
                (SELECT )"_s + quorumColumn +
                                  uR"( WHERE c.event = 'submitted') AS quorum, r.status
-        FROM claimed c JOIN access_requests r ON r.id = c.request_id JOIN users u ON u.id = r.requester_id
+        FROM claimed c LEFT JOIN access_requests r ON r.id = c.request_id LEFT JOIN users u ON u.id = r.requester_id
         LEFT JOIN sync_jobs j ON j.id = r.job_id LEFT JOIN users actor ON actor.id = c.actor_id
         LEFT JOIN emergencies e ON e.request_id = r.id AND c.event <> 'submitted' LEFT JOIN users urgent ON urgent.id = e.user_id
         ORDER BY c.created_at)"_s;

@@ -1,5 +1,7 @@
 #include "server/notifications/notification_text.h"
 
+#include "server/notifications/message_parts.h"
+#include "server/notifications/watch_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/request_text.h"
@@ -11,11 +13,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include <QDateTime>
 #include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-#include <QRegularExpression>
 
 namespace sb::notify {
 
@@ -42,6 +40,8 @@ QString happened(const Notification &notification)
     case NotificationEvent::Failed:
         return u"failed"_s;
     case NotificationEvent::Expired:
+    case NotificationEvent::SecretsDue:
+    case NotificationEvent::ChangedOutside:
         break;
     case NotificationEvent::Cancelled:
         return u"was withdrawn"_s;
@@ -60,14 +60,6 @@ QString happened(const Notification &notification)
                (notification.isReviewed ? QString() : u" and needs a review"_s);
     }
     return u"expired"_s;
-}
-
-/// Readers are in any time zone.
-QString utcText(const std::optional<core::Timestamp> &time)
-{
-    return time ? QDateTime::fromSecsSinceEpoch(time->seconds(), Qt::UTC)
-                      .toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)
-                : QString();
 }
 
 QString untilText(const Notification &notification)
@@ -159,18 +151,6 @@ QString requesterOf(const Notification &notification)
     return core::personText(notification.requesterName, notification.requesterEmail);
 }
 
-QString escapedForSlack(QString text)
-{
-    return text.replace(u'&', u"&amp;"_s).replace(u'<', u"&lt;"_s).replace(u'>', u"&gt;"_s);
-}
-
-/// In code, Slack and Mattermost read no markup, emoji or mention. Slack cannot escape a backquote,
-/// so a similar character stands for it.
-QString asCode(QString name)
-{
-    return name.isEmpty() ? name : u'`' + name.replace(u'`', u'\u02cb').replace(u'\n', u' ') + u'`';
-}
-
 bool isProduction(const Notification &notification)
 {
     if (notification.event == NotificationEvent::Waiting)
@@ -200,18 +180,6 @@ QString keysText(const QStringList &keys)
     if (keys.size() <= most)
         return keys.isEmpty() ? u"all"_s : keys.join(u", "_s);
     return keys.first(most).join(u", "_s) + u" and %1 more"_s.arg(keys.size() - most);
-}
-
-struct Line
-{
-    QString title = {};
-    QString value = {};
-};
-
-std::vector<Line> withValues(std::vector<Line> lines)
-{
-    std::erase_if(lines, [](const Line &line) { return line.value.isEmpty(); });
-    return lines;
 }
 
 /// Returns `1 from “team” and 1 from “security”`. Empty for a request with one group.
@@ -330,25 +298,6 @@ std::vector<Line> commandsOf(const Notification &notification, const OwnAddresse
          {u"Reveal"_s, command(notification.valuesExpireAt.has_value(), u"reveal"_s)}});
 }
 
-QString plainLines(const std::vector<Line> &lines)
-{
-    QString text;
-    for (const Line &line : lines)
-        text += u"%1: %2\n"_s.arg(line.title, line.value);
-    return text;
-}
-
-/// Mail programs drop style sheets, so each element has its own style.
-QString htmlTable(const std::vector<Line> &lines, const QString &styleOfValues)
-{
-    QString html = u"<table role=\"presentation\" style=\"border-spacing:0;margin:16px 0\">\n"_s;
-    for (const Line &line : lines)
-        html += u"<tr><td style=\"padding:2px 16px 2px 0;vertical-align:top\">%1</td>"
-                "<td style=\"padding:2px 0;word-break:break-word;%2\">%3</td></tr>\n"_s.arg(
-                    line.title, styleOfValues, line.value.toHtmlEscaped());
-    return html + u"</table>\n"_s;
-}
-
 QString reminderHeadline(const Notification &notification)
 {
     const domain::Reminder &reminder = notification.reminder;
@@ -407,34 +356,18 @@ QString reminderText(const domain::Reminder &reminder, const OwnAddresses &own)
 QString reminderHtml(const domain::Reminder &reminder, const OwnAddresses &own)
 {
     QString html;
-    for (const domain::WaitingRequest &request : reminder.requests) {
-        const QString link = api::requestUrl(own.pages, request.id).toHtmlEscaped();
-        const QString title = waitingTitle(request).toHtmlEscaped();
-        html += u"<p style=\"word-break:break-word\"><b>%1</b><br>%2</p>\n"_s.arg(
-            link.isEmpty() ? title : u"<a href=\"%1\">%2</a>"_s.arg(link, title),
-            waitingDetails(request).toHtmlEscaped().replace(u'\n', u"<br>"_s));
-    }
+    for (const domain::WaitingRequest &request : reminder.requests)
+        html += htmlEntry(waitingTitle(request), waitingDetails(request),
+                          api::requestUrl(own.pages, request.id));
     return html + htmlTable(reminderEnd(reminder, own), u"font-family:monospace"_s);
-}
-
-/// Unlike a TextBlock or a FactSet, a TextRun has no Markdown. It still formats `{{DATE(…)}}`.
-QJsonObject textRun(QString text, bool isBold)
-{
-    static const QRegularExpression firstOfTwoBraces(uR"(\{(?=\{))"_s);
-    return {{u"type"_s, u"TextRun"_s},
-            {u"text"_s, text.replace(firstOfTwoBraces, u"{\u2060"_s)},
-            {u"weight"_s, isBold ? u"Bolder"_s : u"Default"_s}};
-}
-
-QJsonObject textBlock(const QJsonArray &runs)
-{
-    return {{u"type"_s, u"RichTextBlock"_s}, {u"spacing"_s, u"Small"_s}, {u"inlines"_s, runs}};
 }
 
 } // namespace
 
 QString headlineOf(const Notification &notification)
 {
+    if (notification.report)
+        return watch_text::headline(notification);
     if (notification.event == NotificationEvent::Waiting)
         return reminderHeadline(notification);
     return u"%1Request to %2 %3 %4 %5"_s.arg(
@@ -454,6 +387,8 @@ QString subjectOf(const Notification &notification)
 
 QString mailTextOf(const Notification &notification, const OwnAddresses &own)
 {
+    if (notification.report)
+        return watch_text::mailText(notification, own);
     QString text = headlineOf(notification) + u".\n\n"_s;
     if (notification.event == NotificationEvent::Waiting)
         return text + reminderText(notification.reminder, own);
@@ -465,28 +400,26 @@ QString mailTextOf(const Notification &notification, const OwnAddresses &own)
 
 QString mailHtmlOf(const Notification &notification, const OwnAddresses &own)
 {
-    QString html =
-        u"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-        "<meta name=\"viewport\" content=\"width=device-width\"></head>\n"
-        "<body style=\"font-family:sans-serif\">\n"
-        "<p style=\"font-size:18px;font-weight:bold;word-break:break-word%1\">%2</p>\n"_s.arg(
-            isProduction(notification) ? u";border-left:6px solid #d97706;padding-left:10px"_s
-                                       : QString(),
-            headlineOf(notification).toHtmlEscaped());
+    if (notification.report)
+        return watch_text::mailHtml(notification, own);
     if (notification.event == NotificationEvent::Waiting)
-        return html + reminderHtml(notification.reminder, own) + u"</body></html>\n"_s;
+        return htmlMail(headlineOf(notification), isProduction(notification),
+                        reminderHtml(notification.reminder, own));
+    QString html;
     if (const QString link = linkOf(notification, own); !link.isEmpty())
         html +=
             u"<p><a href=\"%1\" style=\"display:inline-block;padding:12px 20px;border-radius:6px;"
             "background:#1d4ed8;color:#fff;text-decoration:none\">%2</a></p>\n"_s.arg(
                 link.toHtmlEscaped(), openRequest);
-    return html + htmlTable(factsOf(notification, own, true), {}) +
-           htmlTable(commandsOf(notification, own), u"font-family:monospace"_s) +
-           u"</body></html>\n"_s;
+    html += htmlTable(factsOf(notification, own, true), {}) +
+            htmlTable(commandsOf(notification, own), u"font-family:monospace"_s);
+    return htmlMail(headlineOf(notification), isProduction(notification), html);
 }
 
 QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &own)
 {
+    if (notification.report)
+        return watch_text::webhookBody(notification, own);
     JsonWriter json;
     json.beginObject()
         .field(u"type", u"request."_s + domain::toWord(notification.event))
@@ -539,6 +472,8 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
 
 QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own)
 {
+    if (notification.report)
+        return watch_text::slackBody(notification, own);
     JsonWriter json;
     const QString link = linkOf(notification, own);
     const QString place =
@@ -567,23 +502,14 @@ QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own
 
 QByteArray teamsBodyOf(const Notification &notification, const OwnAddresses &own)
 {
+    if (notification.report)
+        return watch_text::teamsBody(notification, own);
     QJsonArray blocks{textBlock({textRun(headlineOf(notification), true)})};
     for (const Line &line : factsOf(notification, own, false))
         blocks.append(textBlock({textRun(line.title + u": "_s, true), textRun(line.value, false)}));
-    QJsonObject card{{u"$schema"_s, u"http://adaptivecards.io/schemas/adaptive-card.json"_s},
-                     {u"type"_s, u"AdaptiveCard"_s},
-                     {u"version"_s, u"1.2"_s},
-                     {u"body"_s, blocks}};
-    if (const QString link = linkOf(notification, own); !link.isEmpty())
-        card.insert(u"actions"_s, QJsonArray{QJsonObject{{u"type"_s, u"Action.OpenUrl"_s},
-                                                         {u"title"_s, openRequest},
-                                                         {u"url"_s, link}}});
-    const QJsonObject attachment{{u"contentType"_s, u"application/vnd.microsoft.card.adaptive"_s},
-                                 {u"contentUrl"_s, QJsonValue::Null},
-                                 {u"content"_s, card}};
-    return QJsonDocument(
-               QJsonObject{{u"type"_s, u"message"_s}, {u"attachments"_s, QJsonArray{attachment}}})
-        .toJson(QJsonDocument::Compact);
+    const QString link = linkOf(notification, own);
+    return teamsCard(blocks,
+                     link.isEmpty() ? QJsonArray() : QJsonArray{openUrlAction(openRequest, link)});
 }
 
 } // namespace sb::notify

@@ -12,4 +12,16 @@ void addApproverReminders(Sweepers &sweepers, const services::NotificationOutbox
     });
 }
 
+void addWatchMessages(Sweepers &sweepers, const services::NotificationOutbox &outbox,
+                      std::chrono::milliseconds dueInterval,
+                      std::chrono::milliseconds outsideInterval)
+{
+    sweepers.add(u"secrets-due"_s, dueInterval,
+                 [&] { return Swept{.changed = outbox.tellDueSecrets(systemCall())}; });
+    sweepers.add(u"outside-changes-told"_s, outsideInterval, [&] {
+        const bool hasTold = outbox.tellOutsideChanges(systemCall());
+        return Swept{.changed = hasTold ? 1 : 0, .more = hasTold};
+    });
+}
+
 } // namespace sb::sweepers

@@ -7,5 +7,9 @@ namespace sb::sweepers {
 
 void addApproverReminders(Sweepers &sweepers, const services::NotificationOutbox &outbox,
                           std::chrono::milliseconds interval);
+/// The look for due secrets reads all secrets. That for changes outside is cheap.
+void addWatchMessages(Sweepers &sweepers, const services::NotificationOutbox &outbox,
+                      std::chrono::milliseconds dueInterval,
+                      std::chrono::milliseconds outsideInterval);
 
 } // namespace sb::sweepers

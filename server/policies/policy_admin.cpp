@@ -168,10 +168,17 @@ Result<void> PolicyAdmin::remove(const domain::CallContext &call, const QUuid &i
     return {};
 }
 
-Result<std::vector<api::LintFinding>> PolicyAdmin::lint() const
+Result<std::vector<api::LintFinding>> PolicyAdmin::lint(const domain::CallContext &call) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::LintFinding>> {
-        return m_findings.all(tx);
+        return m_findings.all(tx, call.actor);
+    });
+}
+
+Result<std::vector<api::LintFinding>> PolicyAdmin::lintNotes(const domain::CallContext &call) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::LintFinding>> {
+        return m_findings.notes(tx, call.actor);
     });
 }
 

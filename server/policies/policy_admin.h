@@ -32,7 +32,11 @@ public:
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
                                             const domain::RevisionMatch &match) const;
     /// Returns all findings for the current policies.
-    [[nodiscard]] core::Result<std::vector<api::LintFinding>> lint() const;
+    [[nodiscard]] core::Result<std::vector<api::LintFinding>>
+    lint(const domain::CallContext &call) const;
+    /// Returns what is worth knowing, but no mistake.
+    [[nodiscard]] core::Result<std::vector<api::LintFinding>>
+    lintNotes(const domain::CallContext &call) const;
     /// Returns who can approve requests of the policy, at most maxApproversNamed people. Returns
     /// NotFound for an unknown ID.
     [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id) const;

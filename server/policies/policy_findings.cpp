@@ -1,14 +1,18 @@
 #include "server/policies/policy_findings.h"
 
 #include "server/policies/policy_rule_repository.h"
+#include "server/policies/reach_gain_repository.h"
 #include "server/policies/workflow_repository.h"
 #include "server/projects/environment_repository.h"
 #include "server/projects/project_repository.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 
 namespace sb::services {
 
+using namespace Qt::StringLiterals;
 using api::LintFinding;
 using storage::Transaction;
 
@@ -33,12 +37,40 @@ domain::LintInput PolicyFindings::input(Transaction &tx) const
             .workflows = storage::workflows::list(tx),
             .projects = storage::projects::listAll(tx),
             .environments = storage::environments::listAll(tx),
-            .voters = storage::policies::possibleVoters(tx)};
+            .voters = storage::policies::possibleVoters(tx),
+            .storesWithDefault = storage::policies::vaultStores(tx, true),
+            .storesWithoutDefault = storage::policies::vaultStores(tx, false)};
 }
 
-std::vector<LintFinding> PolicyFindings::all(Transaction &tx) const
+std::vector<LintFinding> PolicyFindings::all(Transaction &tx, const domain::Caller &caller) const
 {
-    return domain::lintPolicies(input(tx));
+    std::vector<LintFinding> findings = domain::lintPolicies(input(tx));
+    for (auto &[environment, gap] : storage::environments::listWatchGaps(tx)) {
+        if (gap.kind == "not_listed"_L1 && !caller.holdsGlobally(model::permissions::secretList))
+            gap.place.clear();
+        const QString place = domain::gapPlaceText(gap);
+        // Clients know a closed list of codes. This is the nearest one.
+        const LintFinding finding{.code = api::LintCode::NeverMatches,
+                                  .detail = u"The watch of %1 has a gap%2. %3"_s.arg(
+                                      core::quoted(environment),
+                                      place.isEmpty() ? place : u" in "_s + place,
+                                      domain::gapCauseText(gap))};
+        if (findings.empty() || findings.back() != finding)
+            findings.push_back(finding);
+    }
+    return findings;
+}
+
+std::vector<LintFinding> PolicyFindings::notes(Transaction &tx, const domain::Caller &caller) const
+{
+    std::vector<LintFinding> notes;
+    for (domain::ReachGain &gain : storage::reach_gains::listRecent(tx)) {
+        if (!caller.holdsGlobally(model::permissions::userRoleEdit))
+            gain.holders.clear();
+        notes.push_back(
+            {.code = api::LintCode::LaxWhenLeftOut, .detail = domain::reachGainSentence(gain)});
+    }
+    return notes;
 }
 
 std::vector<LintFinding> PolicyFindings::ofPolicy(Transaction &tx, const QUuid &policyId) const

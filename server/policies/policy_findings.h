@@ -2,6 +2,7 @@
 // workflows.
 #pragma once
 
+#include "server/platform/common/caller.h"
 #include "server/platform/database/transaction.h"
 #include "server/policies/policy_lint.h"
 
@@ -12,7 +13,14 @@ namespace sb::services {
 class PolicyFindings
 {
 public:
-    [[nodiscard]] std::vector<api::LintFinding> all(storage::Transaction &tx) const;
+    /// Includes the gaps of watched environments. What an agent may not list is named only to a
+    /// caller who may list all secrets.
+    [[nodiscard]] std::vector<api::LintFinding> all(storage::Transaction &tx,
+                                                    const domain::Caller &caller) const;
+    /// Returns what is no mistake: the rules that have gained reach lately. The holders of grants
+    /// are named only to a caller who may edit grants.
+    [[nodiscard]] std::vector<api::LintFinding> notes(storage::Transaction &tx,
+                                                      const domain::Caller &caller) const;
     /// Returns the findings that concern the policy.
     [[nodiscard]] std::vector<api::LintFinding> ofPolicy(storage::Transaction &tx,
                                                          const QUuid &policyId) const;

@@ -355,8 +355,17 @@ private:
         return LiveRule{.workflow = &*fallback};
     }
 
-    /// A request may leave out cluster and mount, and agents fill in their own mount. So a request
-    /// can avoid a rule that names them.
+    /// Whether the server fills in the mount of each request that the selector may match.
+    [[nodiscard]] bool isMountFilledIn(const Selector &selector) const
+    {
+        const auto store = selector.find(clusterKey);
+        if (store != selector.end() && m_input.storesWithDefault.contains(store->second))
+            return true;
+        return !m_input.storesWithDefault.isEmpty() && m_input.storesWithoutDefault.isEmpty();
+    }
+
+    /// A request may leave out store and mount. Where the server does not know the default mount,
+    /// agents fill in their own. So a request can avoid a rule that names them.
     void lookForWayOut(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
@@ -365,6 +374,8 @@ private:
             if (rule.policy->selector.contains(key))
                 named.append(key);
         }
+        if (isMountFilledIn(rule.policy->selector))
+            named.removeAll(mountKey);
         std::vector<QStringList> ways;
         for (const QString &key : named)
             ways.push_back({key});

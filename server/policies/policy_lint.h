@@ -19,6 +19,9 @@ struct LintInput
     /// Including the locations they claim.
     std::vector<api::Environment> environments = {};
     std::vector<PossibleVoter> voters = {};
+    /// The names of the Vault stores whose default mount is known, and of the others.
+    QStringList storesWithDefault = {};
+    QStringList storesWithoutDefault = {};
 };
 
 /// Returns the findings for enabled policies, ordered by rank. The last one may name production

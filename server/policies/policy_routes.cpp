@@ -1,3 +1,4 @@
+#include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 #include "server/policies/policy_admin.h"
 #include "server/policies/routes.h"
@@ -10,6 +11,7 @@ namespace {
 
 const std::vector<domain::KeyKind> policySortKeys{domain::KeyKind::Integer,
                                                   domain::KeyKind::Integer, domain::KeyKind::Uuid};
+const QString notesQuery = QStringLiteral("notes");
 
 } // namespace
 
@@ -43,8 +45,12 @@ void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
     routes.remove(paths::policy, policyEdit,
                   [&](const Request &request) { return removeFrom(policies, request); });
 
-    routes.get(paths::policiesLint, policyEdit,
-               [&](const Request &) { return respondWith(orRefuse(policies.lint())); });
+    routes.get(paths::policiesLint, {.permission = permissions::policyEdit, .query = {notesQuery}},
+               [&](const Request &request) {
+                   const bool wantsNotes = orRefuse(flagQuery(request, notesQuery));
+                   return respondWith(orRefuse(wantsNotes ? policies.lintNotes(request.call)
+                                                          : policies.lint(request.call)));
+               });
 
     routes.get(paths::policyApprovers, policyEdit, [&](const Request &request) {
         return respondWith(orRefuse(policies.approvers(idOf(request))));

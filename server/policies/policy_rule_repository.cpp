@@ -110,9 +110,18 @@ std::vector<domain::PossibleVoter> policies::possibleVoters(Transaction &tx)
 {
     // With joins in place of the arrays, PostgreSQL expects many voters and reads all grants twice.
     static const QString listGrants = uR"(
+        WITH defaults AS (
+            SELECT DISTINCT jsonb_strip_nulls(jsonb_build_object('kv_mount', default_mount, 'cluster_name', CASE
+                WHEN (SELECT count(DISTINCT coalesce(o.default_mount, '')) > 1 FROM stores o WHERE o.provider_type = 'vault')
+                THEN nullif(name, '') END)) AS place
+            FROM stores WHERE default_mount IS NOT NULL
+            UNION ALL
+            SELECT '{}')
         SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,
-               g.role_id, r.name AS role_name, r.permissions, g.scope
+               g.role_id, r.name AS role_name, r.permissions, d.place || g.scope AS scope
         FROM users u JOIN held_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
+        JOIN defaults d ON d.place = '{}' OR g.scope <> '{}' AND NOT jsonb_exists(g.scope, 'kv_mount')
+            AND (g.scope ->> 'provider_type' = 'vault' AND g.scope -> 'cluster_name' = d.place -> 'cluster_name') IS NOT FALSE
         WHERE u.enabled AND u.kind = 'person'
           AND u.id = ANY (ARRAY(
               SELECT held.user_id FROM held_roles held
@@ -134,6 +143,14 @@ std::vector<domain::PossibleVoter> policies::possibleVoters(Transaction &tx)
              .scope = domain::scopeFromStored(row.jsonObject("scope"_L1))});
     }
     return people;
+}
+
+QStringList policies::vaultStores(Transaction &tx, bool withDefault)
+{
+    static const QString listNames = uR"(
+        SELECT jsonb_agg(name) AS names FROM stores WHERE provider_type = 'vault' AND (default_mount IS NOT NULL) = ?)"_s;
+
+    return tx.queryRow(listNames, {withDefault}).value().textList("names"_L1);
 }
 
 } // namespace sb::storage

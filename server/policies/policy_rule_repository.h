@@ -37,8 +37,10 @@ void insert(Transaction &tx, const api::Policy &policy);
 void update(Transaction &tx, const api::Policy &policy);
 void remove(Transaction &tx, const QUuid &id);
 /// Lists every enabled person who may approve in some scope, also in an emergency, with all
-/// their permissions.
+/// their permissions. A scope without a mount has a copy for each default mount that it covers.
 [[nodiscard]] std::vector<domain::PossibleVoter> possibleVoters(Transaction &tx);
+/// Lists the names of the Vault stores whose default mount is known, or of the others.
+[[nodiscard]] QStringList vaultStores(Transaction &tx, bool withDefault);
 
 } // namespace policies
 

@@ -192,6 +192,21 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
     tx.execute(changeType, {api::toWord(type), id});
 }
 
+std::vector<std::pair<QString, domain::WatchGap>> environments::listWatchGaps(Transaction &tx)
+{
+    static const QString listGaps = uR"(
+        SELECT * FROM (
+            SELECT g.*, p.name || '/' || e.name AS name,
+                   row_number() OVER (PARTITION BY e.id ORDER BY g.kind, g.provider_type, g.cluster_name, g.kv_mount, g.place) AS nth
+            FROM watch_gaps g JOIN environments e ON e.id = g.environment_id JOIN projects p ON p.id = e.project_id) AS gaps
+        WHERE nth <= 100 ORDER BY name, nth)"_s;
+
+    std::vector<std::pair<QString, domain::WatchGap>> gaps;
+    for (const Row &row : tx.query(listGaps))
+        gaps.emplace_back(row.text("name"_L1), objectFrom<domain::WatchGap>(row));
+    return gaps;
+}
+
 void environments::setWatch(Transaction &tx, const QUuid &id,
                             const std::optional<api::WatchRule> &watch)
 {

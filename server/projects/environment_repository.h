@@ -5,6 +5,7 @@
 #include "server/platform/common/key_page.h"
 #include "server/platform/database/transaction.h"
 #include "server/projects/environment_match.h"
+#include "server/projects/watch_gap.h"
 
 #include <optional>
 #include <vector>
@@ -44,6 +45,8 @@ namespace environments {
 void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
 /// Increases the revision.
 void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::WatchRule> &watch);
+/// Lists up to 100 gaps of each watched environment, with its name as `project/environment`.
+[[nodiscard]] std::vector<std::pair<QString, domain::WatchGap>> listWatchGaps(Transaction &tx);
 /// Also deletes its targets and its watch.
 void remove(Transaction &tx, const QUuid &id);
 /// Serializes changes of targets until the transaction ends.

@@ -6,7 +6,7 @@ namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 14> eventWords{
+constexpr WordTable<NotificationEvent, 16> eventWords{
     {{NotificationEvent::Submitted, u"submitted"},
      {NotificationEvent::Approved, u"approved"},
      {NotificationEvent::Rejected, u"rejected"},
@@ -20,7 +20,9 @@ constexpr WordTable<NotificationEvent, 14> eventWords{
      {NotificationEvent::Waiting, u"waiting"},
      {NotificationEvent::ValueAsked, u"value_asked"},
      {NotificationEvent::ValueUnneeded, u"value_unneeded"},
-     {NotificationEvent::Answered, u"answered"}}};
+     {NotificationEvent::Answered, u"answered"},
+     {NotificationEvent::SecretsDue, u"secrets_due"},
+     {NotificationEvent::ChangedOutside, u"changed_outside"}}};
 
 } // namespace
 

@@ -1,4 +1,4 @@
-// The kinds of messages about a request.
+// The kinds of messages.
 #pragma once
 
 #include <optional>
@@ -29,6 +29,9 @@ enum class NotificationEvent {
     ValueUnneeded,
     /// To such a colleague who has commented, when the requester comments.
     Answered,
+    /// This and the next are about a watched environment, not about a request.
+    SecretsDue,
+    ChangedOutside,
 };
 
 /// Words used in the database.

@@ -83,6 +83,8 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
       openReviews(gauges(registry, "sb_emergency_reviews_open",
                          "Emergency approvals that nobody has reviewed yet.")
                       .Add({})),
+      overdueSecrets(
+          gauges(registry, "sb_secrets_overdue", "Secrets whose due date has passed.").Add({})),
       waitingNotifications(
           gauges(registry, "sb_notifications_waiting", "Notifications that are not delivered yet.")
               .Add({})),
@@ -114,6 +116,7 @@ void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
     setAll(agents, m_told.agents, now.agents, "status");
     setAll(secrets, m_told.secrets, now.secrets, "status");
     openReviews.Set(now.openReviews);
+    overdueSecrets.Set(now.overdueSecrets);
     waitingNotifications.Set(now.waitingNotifications);
     oldestNotification.Set(now.oldestNotification);
     auditRows.Set(now.auditRows);

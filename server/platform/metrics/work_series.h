@@ -39,6 +39,7 @@ struct Metrics::DatabaseSeries
     prometheus::Family<prometheus::Gauge> &agents;
     prometheus::Family<prometheus::Gauge> &secrets;
     prometheus::Gauge &openReviews;
+    prometheus::Gauge &overdueSecrets;
     prometheus::Gauge &waitingNotifications;
     prometheus::Gauge &oldestNotification;
     prometheus::Gauge &auditRows;

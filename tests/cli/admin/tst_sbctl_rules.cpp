@@ -1,6 +1,7 @@
 // Commands for workflows, policies, projects and environments, against a real server.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/support/programs/terminal.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -38,6 +39,7 @@ private Q_SLOTS:
     void fishCompletesNames();
     void completionIsSilent();
     void lints();
+    void gainsOfReachAreNotes();
     void namesApprovers();
     void projects();
     void environments();
@@ -229,6 +231,24 @@ void TestSbctlRules::lints()
     QCOMPARE(found.exitCode, 1);
     QVERIFY(found.out.contains("never_matches"));
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"dead"_s}).exitCode, 0);
+}
+
+void TestSbctlRules::gainsOfReachAreNotes()
+{
+    QCOMPARE(admin({u"policy"_s, u"create"_s, u"mounted"_s, u"--workflow"_s, u"standard"_s,
+                    u"--match"_s, u"kv_mount=kv"_s})
+                 .exitCode,
+             0);
+    const QString database = m_fixture->programs.databaseUrl();
+    test::runSql(database, R"(
+        INSERT INTO secrets (cluster_name, provider_type, secret_ref, first_seen_at) VALUES ('eu', 'vault', 'db', '2020-01-01');
+        INSERT INTO stores (provider_type, name, default_mount, default_mount_since) VALUES ('vault', 'eu', 'kv', now()))");
+    const SbctlRun noted = admin({u"policy"_s, u"lint"_s});
+    QCOMPARE(noted.exitCode, 0);
+    QVERIFY2(noted.error.contains("The policy “mounted” (kv_mount “kv”) now also applies"),
+             noted.error.constData());
+    test::runSql(database, "DELETE FROM stores WHERE provider_type = 'vault'");
+    QCOMPARE(admin({u"policy"_s, u"delete"_s, u"mounted"_s}).exitCode, 0);
 }
 
 void TestSbctlRules::namesApprovers()

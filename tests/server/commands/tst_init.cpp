@@ -374,6 +374,18 @@ void TestInit::doctorMissesAgents()
     const QByteArray named = runServer({u"doctor"_s}, settings).out;
     QVERIFY2(named.contains("warn  stores       : The agents for vault report 2 stores"),
              named.constData());
+
+    runSql(database, "INSERT INTO stores (provider_type, name) VALUES ('vault', 'well');"
+                     "INSERT INTO sync_jobs (job_type, correlation_id, is_automatic, created_at) "
+                     "VALUES ('discover', gen_random_uuid(), true, now() - interval '5 minutes')");
+    const QByteArray stored = runServer({u"doctor"_s}, settings).out;
+    QVERIFY2(stored.contains(
+                 "warn  stores       : Store “well” for vault: An agent reports no default mount."),
+             stored.constData());
+    QVERIFY2(!stored.contains("have waited"), stored.constData());
+    runSql(database, "UPDATE sync_jobs SET is_automatic = false");
+    QVERIFY(runServer({u"doctor"_s}, settings).out.contains("1 jobs have waited"));
+    runSql(database, "DELETE FROM sync_jobs");
 }
 
 void TestInit::doctorMissesTheSweepers()
@@ -385,8 +397,9 @@ void TestInit::doctorMissesTheSweepers()
                      "target_secret_ref, effective_ref, workflow_id, workflow_name, min_approvers, "
                      "allow_self_approval, require_justification, wrap_ttl_created_seconds, "
                      "wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds, request_ttl_seconds, "
-                     "expires_at) SELECT id, 'read', 'file', 'app/db', 'app/db', "
-                     "gen_random_uuid(), 'standard', 1, false, false, 60, 60, 60, 60, now() - "
+                     "secret_id, expires_at) SELECT id, 'read', 'file', 'app/db', 'app/db', "
+                     "gen_random_uuid(), 'standard', 1, false, false, 60, 60, 60, 60, "
+                     "gen_random_uuid(), now() - "
                      "interval '1 hour' FROM users LIMIT 1");
     const Ended ended = runServer({u"doctor"_s}, settings);
     QCOMPARE(ended.exitCode, 1);

@@ -57,6 +57,7 @@ private Q_SLOTS:
     void privateAddressesAreNotCalled();
     void chatsAndMailAreServed();
     void nothingIsToldOfWhatDidNotHappen();
+    void aWatchTellsEachChannelOnce();
 };
 
 void TestNotifications::aLifeIsToldByWebhook()
@@ -375,6 +376,82 @@ void TestNotifications::nothingIsToldOfWhatDidNotHappen()
     QCOMPARE(fixture.count("notification_outbox"), 0);
     QTest::qWait(500);
     QVERIFY(receiver.requests().empty());
+}
+
+void TestNotifications::aWatchTellsEachChannelOnce()
+{
+    ScriptedHttpServer hook(always(200), receiverIdentity().configuration);
+    ScriptedHttpServer slack(always(200), receiverIdentity().configuration);
+    ScriptedHttpServer teams(always(202), receiverIdentity().configuration);
+    SmtpServer mail(receiverIdentity().configuration);
+    BrokerFixture fixture([&](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.pagesUrl = u"https://sb.example.org"_s;
+        config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+        config.notifications.mail.from = u"sb@example.org"_s;
+        config.sweeps.secretsStale = config.sweeps.requestsExpired = 100ms;
+    });
+    const auto second = fixture.startAnother();
+    const auto agent = fixture.mintAgent();
+    const auto discover = [&](const QByteArray &version) {
+        const QString job =
+            fixture
+                .post(
+                    u"/api/v1/jobs"_s, u"admin"_s,
+                    R"({"job_type":"discover","payload":{"target_provider_type":"file","cluster_name":"eu"}})")
+                .object()
+                .value("id"_L1)
+                .toString();
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
+        QCOMPARE(
+            fixture
+                .asAgent(
+                    agent, "POST", u"/secrets/bulk"_s,
+                    R"({"cluster_name":"eu","provider_type":"file","items":[{"secret_ref":"shop/pay",)"
+                    R"("updated_at_source":"2020-01-02T03:04:05Z","version":")" +
+                        version + "\"}]}")
+                .status,
+            200);
+        QCOMPARE(fixture
+                     .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s,
+                              R"({"status":"succeeded"})")
+                     .status,
+                 204);
+    };
+    discover("1");
+    fixture.sql(R"(
+        UPDATE secrets SET key_names = 'CANARY_KEY';
+        INSERT INTO projects (name) VALUES ('shop');
+        INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' FROM projects;
+        INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) SELECT id, 'file', 'shop/' FROM environments)");
+    const QString rule =
+        uR"({"max_age_seconds":7776000,"outside_changes":true,"notification_channels":["%1","%2","%3","email:shop@example.org"]})"_s
+            .arg(hookAt(hook), hookAt(slack, u"slack"_s), hookAt(teams, u"teams"_s));
+    const QString watch =
+        u"/api/v1/environments/%1/watch"_s.arg(fixture.value("SELECT id FROM environments"));
+    QCOMPARE(fixture.call("PUT", watch, u"admin"_s, rule.toUtf8()).status / 100, 2);
+    const QByteArray delivered =
+        "notification_outbox WHERE finished_at IS NOT NULL AND fault IS NULL";
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count(delivered), 4, 60'000);
+    discover("2");
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count(delivered), 8, 60'000);
+
+    QCOMPARE(fixture.count("notification_outbox"), 8);
+    QCOMPARE(typesOf(hook.requests()),
+             (QStringList{u"secrets.due"_s, u"secrets.changed_outside"_s}));
+    const QByteArray id = fixture.value("SELECT id FROM secrets").toLatin1();
+    for (const std::size_t at : {0U, 1U}) {
+        const QByteArray link =
+            (at == 0 ? "https://sb.example.org/new?secret=" : "https://sb.example.org/secrets/") +
+            id;
+        for (const QByteArray &text :
+             {hook.requests().at(at).body, slack.requests().at(at).body,
+              teams.requests().at(at).body, mail.mails().at(at).part("text/plain"),
+              mail.mails().at(at).part("text/html")}) {
+            QVERIFY2(text.contains(link) && text.contains("shop/pay") && !text.contains("CANARY"),
+                     text.constData());
+        }
+    }
 }
 
 QTEST_GUILESS_MAIN(TestNotifications)

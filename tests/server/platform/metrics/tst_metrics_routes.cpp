@@ -49,6 +49,8 @@ class TestMetricsRoutes : public QObject
 private Q_SLOTS:
     void workIsCounted();
     void figuresOfTheDatabase();
+    void overdueSecretsAreCounted();
+    void automaticJobsAreNotCounted();
     void rolledBackIsNotCounted();
     void readinessIsToldThoughNobodyAsks();
     void withoutTheDatabase();
@@ -158,6 +160,62 @@ void TestMetricsRoutes::figuresOfTheDatabase()
     QCOMPARE(valueOf(text, R"(sb_jobs{status="failed",type="patch"})"), 1.0);
     QCOMPARE(valueOf(text, "sb_notifications_waiting"), 0.0);
     QCOMPARE(valueOf(text, "sb_notification_oldest_waiting_age_seconds"), 0.0);
+}
+
+void TestMetricsRoutes::overdueSecretsAreCounted()
+{
+    BrokerFixture fixture(quickStats);
+    fixture.sql(R"(
+        INSERT INTO secrets (cluster_name, provider_type, secret_ref, status, own_due_at)
+        SELECT 'eu', 'file', status || days, status, now() + days * interval '1 day'
+        FROM unnest('{present,missing,unknown}'::text[]) AS status, unnest('{-2,-1,1}'::integer[]) AS days)");
+    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), "sb_secrets_overdue"), 2.0, 60'000);
+    const QByteArray text = scraped(fixture);
+    QCOMPARE(valueOf(text, R"(sb_discovered_secrets{status="present"})"), 3.0);
+    QVERIFY(!text.contains(R"(status="unknown")"));
+    fixture.sql("UPDATE secrets SET own_due_at = NULL");
+    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), "sb_secrets_overdue"), 0.0, 60'000);
+}
+
+void TestMetricsRoutes::automaticJobsAreNotCounted()
+{
+    BrokerFixture fixture([](config::ServerConfig &config) {
+        quickStats(config);
+        config.sweeps.jobsRecovery = 100ms;
+    });
+    const auto agent = fixture.mintAgent();
+    fixture.sql(R"(
+        INSERT INTO sync_jobs (job_type, payload, correlation_id, is_automatic, created_at)
+        SELECT 'discover', '{"target_provider_type": "file"}', gen_random_uuid(), true, now() - interval '100 seconds'
+        FROM generate_series(1, 2))");
+    const auto claim = [&] {
+        return u"/jobs/"_s +
+               fixture.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    };
+    QCOMPARE(fixture
+                 .asAgent(agent, "POST", claim() + u"/complete"_s,
+                          R"({"status":"failed","error":"denied"})")
+                 .status,
+             204);
+    const QString lapsed = claim();
+    fixture.sql("UPDATE sync_jobs SET claim_expires_at = now() WHERE status = 'claimed'");
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE status = 'queued'"), 1, 60'000);
+    QCOMPARE(
+        fixture
+            .asAgent(agent, "POST", lapsed + u"/renew"_s, "{}",
+                     {{"X-Claim-Id"_ba, QUuid::createUuid().toByteArray(QUuid::WithoutBraces)}})
+            .status,
+        409);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.lapse'"), 2);
+
+    fixture.approve(fixture.submitPatch());
+    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), R"(sb_jobs{status="queued",type="patch"})"),
+                              1.0, 60'000);
+    const QByteArray text = scraped(fixture);
+    QCOMPARE(text.count("\nsb_jobs{"), 1);
+    QCOMPARE(valueOf(text, R"(sb_job_oldest_queued_age_seconds{type="discover"})"), 0.0);
+    QCOMPARE(valueOf(text, R"(sb_job_leases_lost_total{how="lapsed"})"), 0.0);
+    QCOMPARE(valueOf(text, R"(sb_job_leases_lost_total{how="refused"})"), 0.0);
 }
 
 void TestMetricsRoutes::rolledBackIsNotCounted()

@@ -1,0 +1,74 @@
+// The content of a message about a watched environment. It names no key and no person.
+#pragma once
+
+#include "server/projects/watch_gap.h"
+#include "shared/api/field.h"
+#include "shared/core/timestamp.h"
+
+#include <vector>
+
+#include <QString>
+#include <QUuid>
+
+namespace sb::domain {
+
+struct WatchedSecret
+{
+    QUuid id = {};
+    QString providerType = {};
+    QString clusterName = {};
+    QString kvMount = {};
+    QString secretRef = {};
+    /// `overdue`, `within_7_days` or `within_30_days`. For a change outside: `changed`, `appeared`
+    /// or `gone`.
+    QString state = {};
+    /// When it is due, or when the change was noticed.
+    core::Timestamp at = {};
+
+    static constexpr auto fields()
+    {
+        using api::field;
+        using S = WatchedSecret;
+        return api::FieldList{field("secret_id", &S::id).readable(),
+                              field("provider_type", &S::providerType).readable(),
+                              field("cluster_name", &S::clusterName).readable(),
+                              field("kv_mount", &S::kvMount).readable(),
+                              field("secret_ref", &S::secretRef).readable(),
+                              field("state", &S::state).readable(),
+                              field("at", &S::at).readable()};
+    }
+};
+
+/// The lists are cut. The counts include what they leave out.
+struct WatchReport
+{
+    QUuid environmentId = {};
+    QString projectName = {};
+    QString environment = {};
+    QString environmentType = {};
+    std::vector<WatchedSecret> secrets = {};
+    int secretCount = 0;
+    int overdueCount = 0;
+    /// Due within 7 days, and not overdue.
+    int soonCount = 0;
+    std::vector<WatchGap> gaps = {};
+    int gapCount = 0;
+
+    static constexpr auto fields()
+    {
+        using api::field;
+        using R = WatchReport;
+        return api::FieldList{field("environment_id", &R::environmentId).readable(),
+                              field("project_name", &R::projectName).readable(),
+                              field("environment", &R::environment).readable(),
+                              field("environment_type", &R::environmentType).readable(),
+                              field("secrets", &R::secrets).readable(),
+                              field("secret_count", &R::secretCount).readable(),
+                              field("overdue_count", &R::overdueCount).readable(),
+                              field("soon_count", &R::soonCount).readable(),
+                              field("gaps", &R::gaps).readable(),
+                              field("gap_count", &R::gapCount).readable()};
+    }
+};
+
+} // namespace sb::domain

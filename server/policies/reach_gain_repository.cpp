@@ -1,0 +1,92 @@
+#include "server/policies/reach_gain_repository.h"
+
+#include "server/platform/common/scope_match.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// %1 selects the defaults, in which NULL is any store or mount. %2 adds grants. A grant without a
+/// mount gains nothing if its environments have targets: it has covered those, and they take no
+/// other requests.
+const QString listGainsByDefaults = uR"(
+    WITH defaults (store, mount, since) AS (%1),
+    grants (holder, role_id, scope, created_at) AS (
+        SELECT u.email, g.role_id, g.scope, g.granted_at FROM user_roles g JOIN users u ON u.id = g.user_id
+        WHERE g.scope <> '{}' AND NOT coalesce((to_jsonb(g) ->> 'from_group')::boolean, false) %2),
+    rules (kind, name, holder, scope, created_at) AS (
+        SELECT 'policy', name, NULL, selector, created_at FROM policy_rules WHERE enabled AND jsonb_exists(selector, 'kv_mount')
+        UNION ALL
+        SELECT 'target', p.name || '/' || e.name, NULL,
+               jsonb_strip_nulls(jsonb_build_object('cluster_name', t.cluster_name, 'kv_mount', t.kv_mount,
+                                                    'secret_ref_prefix', nullif(t.secret_ref_prefix, ''))), e.created_at
+        FROM environment_targets t JOIN environments e ON e.id = t.environment_id JOIN projects p ON p.id = e.project_id
+        WHERE t.kv_mount IS NOT NULL
+        UNION ALL
+        SELECT 'grant', r.name, g.holder, g.scope, g.created_at FROM grants g JOIN roles r ON r.id = g.role_id
+        WHERE g.scope <> '{}' AND (jsonb_exists(g.scope, 'kv_mount') OR NOT jsonb_exists_any(g.scope, '{environment,environment_type}') OR EXISTS (
+            SELECT FROM environments e
+            WHERE (g.scope ->> 'project_id' = e.project_id::text AND g.scope ->> 'environment' = e.name
+                   AND g.scope ->> 'environment_type' = e.type) IS NOT FALSE
+              AND NOT EXISTS (SELECT FROM environment_targets t WHERE t.environment_id = e.id))))
+    SELECT r.kind, r.name, CASE WHEN p.name IS NULL THEN r.scope ELSE r.scope - 'project_id' || jsonb_build_object('project', p.name) END AS scope,
+           jsonb_agg(DISTINCT r.holder) FILTER (WHERE r.holder IS NOT NULL) AS holders,
+           jsonb_agg(DISTINCT d.mount) FILTER (WHERE d.mount IS NOT NULL) AS mounts
+    FROM rules r JOIN defaults d ON r.created_at < d.since
+     AND (r.scope ->> 'provider_type' = 'vault' AND r.scope ->> 'cluster_name' = d.store AND r.scope ->> 'kv_mount' = d.mount) IS NOT FALSE
+    LEFT JOIN projects p ON p.id::text = r.scope ->> 'project_id'
+    GROUP BY r.kind, r.name, r.scope, p.name
+    ORDER BY r.kind = 'grant', r.kind, r.name, p.name, r.scope::text)"_s;
+
+const QString grantsOfGroups =
+    u"UNION ALL SELECT 'group ' || group_name, role_id, scope, created_at FROM group_roles"_s;
+
+std::vector<domain::ReachGain> reachGainsFrom(const std::vector<Row> &rows)
+{
+    std::vector<domain::ReachGain> gains;
+    gains.reserve(rows.size());
+    for (const Row &row : rows)
+        gains.push_back({.kind = row.text("kind"_L1),
+                         .name = row.text("name"_L1),
+                         .scope = domain::scopeFromStored(row.jsonObject("scope"_L1)),
+                         .holders = row.textList("holders"_L1),
+                         .mounts = row.textList("mounts"_L1)});
+    return gains;
+}
+
+} // namespace
+
+std::vector<domain::ReachGain> reach_gains::listBeforeUpgrade(Transaction &tx)
+{
+    static const QString lookAround = uR"(
+        SELECT to_regclass('group_roles') IS NOT NULL AS has_groups FROM pg_class c
+        WHERE c.oid = to_regclass('secrets') AND pg_has_role(c.relowner, 'USAGE') AND to_regclass('stores') IS NULL)"_s;
+    static const QString anyDefault = uR"(
+        SELECT NULL::text, NULL::text, 'infinity'::timestamptz
+        WHERE EXISTS (SELECT FROM secrets WHERE provider_type = 'vault')
+           OR EXISTS (SELECT FROM access_requests WHERE target_provider_type = 'vault'))"_s;
+    static const QString listAll = listGainsByDefaults.arg(anyDefault, grantsOfGroups);
+    static const QString listWithoutGroups = listGainsByDefaults.arg(anyDefault, QString());
+
+    const auto around = tx.queryRow(lookAround);
+    if (!around)
+        return {};
+    return reachGainsFrom(tx.query(around->flag("has_groups"_L1) ? listAll : listWithoutGroups));
+}
+
+std::vector<domain::ReachGain> reach_gains::listRecent(Transaction &tx)
+{
+    // A store without a name also takes the requests for names that no other store has.
+    static const QString recentDefaults = uR"(
+        SELECT nullif(st.name, ''), st.default_mount, st.default_mount_since FROM stores st
+        WHERE st.default_mount_since > now() - interval '30 days'
+          AND EXISTS (SELECT FROM secrets s WHERE s.provider_type = st.provider_type AND s.first_seen_at < st.default_mount_since
+                                              AND (st.name = '' OR s.cluster_name IN ('', st.name))))"_s;
+    static const QString listAll = listGainsByDefaults.arg(recentDefaults, grantsOfGroups);
+
+    return reachGainsFrom(tx.query(listAll));
+}
+
+} // namespace sb::storage

@@ -1,0 +1,38 @@
+#include "server/projects/watch_gap.h"
+
+#include "shared/core/wording.h"
+
+#include <QStringList>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+QString watchedPlaceText(const QString &providerType, const QString &name, const QString &store,
+                         const QString &mount)
+{
+    QStringList parts;
+    if (!store.isEmpty())
+        parts.append(u"store "_s + core::quoted(store));
+    if (!mount.isEmpty())
+        parts.append(u"KV mount "_s + core::quoted(mount));
+    const QString text = name.isEmpty() ? providerType : providerType + u' ' + core::quoted(name);
+    return parts.isEmpty() ? text : u"%1 (%2)"_s.arg(text, parts.join(u", "_s));
+}
+
+QString gapPlaceText(const WatchGap &gap)
+{
+    return watchedPlaceText(gap.providerType, gap.place, gap.clusterName, gap.kvMount);
+}
+
+QString gapCauseText(const WatchGap &gap)
+{
+    if (gap.kind == "no_targets"_L1)
+        return u"The environment has no targets, so no secret belongs to it. Give it targets."_s;
+    if (gap.kind == "not_listed"_L1)
+        return u"The agent may not list everything there. Allow that in the store."_s;
+    return u"No discovery has finished there in the last two days. “sbctl store list” shows the "
+           "agents and the discovery of each store."_s;
+}
+
+} // namespace sb::domain

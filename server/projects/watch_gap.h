@@ -1,0 +1,40 @@
+// Places that the watch of an environment does not see, so that its silence proves nothing.
+#pragma once
+
+#include "shared/api/field.h"
+
+#include <QString>
+
+namespace sb::domain {
+
+/// A row of the view watch_gaps.
+struct WatchGap
+{
+    /// `not_discovered`, `not_listed` or `no_targets`. The last one has no place.
+    QString kind = {};
+    QString providerType = {};
+    QString clusterName = {};
+    QString kvMount = {};
+    /// The name of a secret, or the beginning of names.
+    QString place = {};
+
+    static constexpr auto fields()
+    {
+        using api::field;
+        return api::FieldList{field("kind", &WatchGap::kind).readable(),
+                              field("provider_type", &WatchGap::providerType).readable(),
+                              field("cluster_name", &WatchGap::clusterName).readable(),
+                              field("kv_mount", &WatchGap::kvMount).readable(),
+                              field("place", &WatchGap::place).readable()};
+    }
+};
+
+/// Returns `vault “shop/pay” (store “eu”, KV mount “kv”)`, in one line of limited length.
+[[nodiscard]] QString watchedPlaceText(const QString &providerType, const QString &name,
+                                       const QString &store, const QString &mount);
+/// Empty for a gap without a place.
+[[nodiscard]] QString gapPlaceText(const WatchGap &gap);
+/// Returns sentences that say why nothing is seen there, and what to do.
+[[nodiscard]] QString gapCauseText(const WatchGap &gap);
+
+} // namespace sb::domain
