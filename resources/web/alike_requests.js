@@ -9,7 +9,7 @@ import {projectName} from './project_names.js';
 import {factsToDecide} from './request_facts.js';
 import {actionText, approvalEffect, historyText, isProduction, laterTag, progressText, secretText} from './request_text.js';
 import {me} from './session.js';
-import {counted, personText, visible} from './words.js';
+import {counted, personText, storeText, visible} from './words.js';
 
 /** From shared/api/alike_requests.h, like the rule below. */
 const maxAtOnce = 50;
@@ -82,9 +82,8 @@ class Entry {
   /** @param {AccessRequest} request With its warnings, which lists do not have. */
   show(request) {
     this.request = request;
-    const {provider_type: provider, cluster_name: cluster, kv_mount: mount} = request.location;
     const history = historyText(request);
-    update(this.facts, ...factsToDecide(request, `${actionText(request)} (${[provider, cluster, mount].filter(Boolean).join(' · ')})`),
+    update(this.facts, ...factsToDecide(request, `${actionText(request)} (${storeText(request.location)})`),
       Boolean(request.access_seconds) && h('p', {}, accessTag(request)),
       laterTag(request) && h('p', {}, laterTag(request)),
       Boolean(request.comment_count) && h('p', {class: 'hint'}, `Its page has ${counted(request.comment_count ?? 0, 'comment')}.`),

@@ -43,7 +43,8 @@ const apiFailure = () => new Problem('offline', 'The server does not answer. Che
 const fieldNames = {
   '/code': 'The code',
   '/comment': 'The comment',
-  '/cluster_name': 'The cluster',
+  '/cluster_name': 'The store',
+  '/due_at': 'The due date',
   '/environment': 'The environment',
   '/justification': 'The justification',
   '/new_password': 'The new password',
@@ -134,6 +135,14 @@ async function callSignedIn(path, options) {
  */
 export function get(path, query) {
   return callSignedIn(query ? `${path}?${new URLSearchParams(query)}` : path, {});
+}
+
+/**
+ * @param {string} path
+ * @param {unknown} body
+ */
+export function put(path, body) {
+  return callSignedIn(path, {method: 'PUT', body});
 }
 
 /**

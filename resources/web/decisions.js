@@ -2,7 +2,7 @@
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
 import {changeText} from './change_text.js';
-import {h, say} from './dom.js';
+import {h, say, update} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {factsToDecide} from './request_facts.js';
@@ -37,12 +37,27 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
   return decided;
 }
 
+/** @param {AccessRequest} first An agent may report the keys, and so cause a warning, while the dialog is open. */
+function liveFacts(first) {
+  const element = h('div', {'class': 'remarks', 'aria-live': 'polite'});
+  /** @param {AccessRequest} request */
+  function show(request) {
+    const isRefreshing = Boolean(request.key_changes?.is_refreshing);
+    update(element, ...factsToDecide(request));
+    element.setAttribute('aria-busy', String(isRefreshing));
+    // After a failure, the dialog goes on saying what it knows, and asks again.
+    if (isRefreshing) setTimeout(() => element.isConnected && get(`requests/${first.id}`).then(show, () => show(request)), 1000);
+  }
+  show(first);
+  return element;
+}
+
 /** @param {AccessRequest} request */
 export function approve(request) {
   let shown = request;
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  const fields = [effect, ...factsToDecide(request), field('Comment', comment, 'Optional. The requester sees it.')];
+  const fields = [effect, liveFacts(request), field('Comment', comment, 'Optional. The requester sees it.')];
   return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
     try {
       // With the count, nobody gives the last approval without knowing it.
@@ -101,7 +116,7 @@ export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const effect = h('p', {class: 'note bad'},
     `${progressText(request)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`);
-  const fields = [effect, ...factsToDecide(request), field('Reason', reason, noValue)];
+  const fields = [effect, liveFacts(request), field('Reason', reason, noValue)];
   return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
     return post('emergency', {reason: reason.value.trim()});

@@ -1,6 +1,7 @@
 // What the form for a request begins with: an address, an earlier request, or nothing.
 import {waitsUntil} from './request_text.js';
 import {navigate} from './router.js';
+import {secondsUntil} from './time.js';
 
 /** @type {Draft | undefined} */
 let handedOver;
@@ -27,6 +28,7 @@ export function draftOf(request) {
     justification: request.justification,
     accessSeconds: request.access_seconds,
     notBefore: request.may_correct ? request.not_before : waitsUntil(request),
+    dueAt: request.due_at && secondsUntil(request.due_at) > 0 ? request.due_at : undefined,
     corrects: request.may_correct ? request.id : undefined,
   };
 }
@@ -42,11 +44,13 @@ export async function openForm(draft) {
 export function firstDraft() {
   const query = new URLSearchParams(location.search);
   const text = (/** @type {string} */ name) => query.get(name) ?? '';
+  const random = text('action') === 'rotate' ? 32 : undefined;
   return handedOver ?? {
     type: text('action') === 'read' ? 'read' : 'patch',
-    ref: text('ref'),
+    secretId: text('secret'),
+    ref: text('secret') ? '' : text('ref'),
     place: {provider: text('provider'), cluster: text('cluster'), mount: text('mount'), project: '', environment: ''},
-    keys: query.getAll('key').map((key) => ({key})),
+    keys: (query.has('key') ? query.getAll('key') : ['']).map((key) => ({key, random})),
     justification: text('justification'),
   };
 }

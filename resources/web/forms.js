@@ -22,6 +22,23 @@ export function field(label, control, hint) {
   return h('div', {class: 'field'}, h('label', {for: control.id}, label), control, below);
 }
 
+/**
+ * Lets the person choose one of a few things. The first is chosen unless `first` names another.
+ * @param {string} name For screen readers.
+ * @param {Record<string, string>} labels By their values.
+ * @param {string | null} [first]
+ */
+export function choices(name, labels, first) {
+  const group = newId();
+  const inputs = Object.keys(labels).map((value) => h('input', {type: 'radio', name: group, value}));
+  (inputs.find(({value}) => value === first) ?? inputs[0]).checked = true;
+  return {
+    element: h('div', {'class': 'choices', 'role': 'radiogroup', 'aria-label': name},
+      ...inputs.map((input) => h('label', {class: 'choice'}, input, labels[input.value]))),
+    read: () => inputs.find((input) => input.checked)?.value ?? '',
+  };
+}
+
 /** Something that the person must correct in a field. */
 export class Slip extends Error {
   /**

@@ -1,19 +1,26 @@
 // The keys of a new request, each with a value that is typed, pasted, loaded, or left to an agent or another person.
-import {button, h, say} from './dom.js';
+import {button, fill, h, say, update} from './dom.js';
 import {readEnv} from './env_text.js';
-import {Slip, ask, faultLine, field, verbatim} from './forms.js';
+import {Slip, ask, faultLine, field, newId, verbatim} from './forms.js';
+import {keyState, keySummary} from './key_changes.js';
 import {hiddenText, valueField} from './value_field.js';
 import {fileButton, fileText} from './value_files.js';
 import {alphabetText, visible} from './words.js';
 
-const maxKeys = 100;
+export const maxKeys = 100;
+/** The field of a key offers all of them. */
+const maxKeyButtons = 12;
 
 /**
  * @param {DraftKey} first
+ * @param {HTMLDataListElement} known The keys of the secret.
  * @param {() => void} remove
  */
-function keyRow(first, remove) {
-  const key = h('input', {...verbatim, name: 'key', class: 'secret', value: first.key});
+function keyRow(first, known, remove) {
+  const key = h('input', {...verbatim, name: 'key', class: 'secret', list: known.id, value: first.key});
+  const state = h('span');
+  // A key of the secret may really end with a space.
+  const keyName = () => [...known.options].some((each) => each.value === key.value) ? key.value : key.value.trim();
   const value = valueField(first);
   value.tools.classList.add('for-values');
   const isKept = () => Boolean(first.isKept) && !first.ask && key.value === first.key;
@@ -31,6 +38,7 @@ function keyRow(first, remove) {
   const askFields = h('div', {class: 'fields'},
     field('Colleague', email, 'Their e-mail address. Leave empty for a link, which works without an account.'),
     field('Note', note, 'Optional. What to enter. That person does not see the justification.'));
+  const valuePart = h('div', {class: 'for-values'}, value.element, randomField, askFields, removedNote);
 
   function followKind() {
     value.element.hidden = value.tools.hidden = isRandom.checked || isAsked.checked || isRemoved.checked;
@@ -49,9 +57,12 @@ function keyRow(first, remove) {
 
   return {
     key,
+    keyName,
+    state,
+    isRemoved: () => isRemoved.checked,
     hide: value.hide,
     hasValue: () => !value.isEmpty(),
-    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, value.element, randomField, askFields, removedNote), h('div', {class: 'tools'},
+    element: h('li', {}, field('Key', key, state), valuePart, h('div', {class: 'tools'},
       h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isAsked, 'Ask somebody'),
       h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
       value.tools, button('Remove row', remove, {class: 'quiet'}))),
@@ -60,7 +71,7 @@ function keyRow(first, remove) {
      * @returns {DraftKey | undefined} Nothing for an empty row.
      */
     read(withValue) {
-      const name = key.value.trim();
+      const name = keyName();
       if (!name && withValue && (!value.isEmpty() || kinds.some((kind) => kind.checked))) throw new Slip(key, 'A value has no key. Enter its name.');
       if (!name || !withValue) return name ? {key: name} : undefined;
       if (isRemoved.checked) return {key: name, isRemoved: true};
@@ -77,11 +88,17 @@ function keyRow(first, remove) {
   };
 }
 
-/** @param {DraftKey[]} first */
-export function keyRows(first) {
+/**
+ * @param {DraftKey[]} first
+ * @param {() => void} changed Runs when keys come or go without typing.
+ */
+export function keyRows(first, changed) {
   /** @type {ReturnType<typeof keyRow>[]} */
   let rows = [];
   const list = h('ul', {class: 'key-rows'});
+  const known = h('datalist', {id: newId()});
+  const offers = h('div', {'class': 'key-offers', 'role': 'group', 'aria-label': 'Other keys of the secret'});
+  const summary = h('p', {class: 'hint'});
   const addButton = button('Add key', () => add({key: ''}).key.focus());
 
   /** @param {ReturnType<typeof keyRow>} row */
@@ -92,11 +109,12 @@ export function keyRows(first) {
 
   /** @param {DraftKey} draft */
   function add(draft) {
-    const row = keyRow(draft, async () => {
+    const row = keyRow(draft, known, async () => {
       const fields = [h('p', {}, 'The value that you have entered is lost.')];
       if (row.hasValue() && !await ask({title: 'Remove this key?', fields, submit: 'Remove key', isDangerous: true})) return;
       drop(row);
       addButton.focus();
+      changed();
     });
     rows.push(row);
     list.append(row.element);
@@ -122,14 +140,35 @@ export function keyRows(first) {
       const names = keys.map((each) => each.key);
       rows.filter((row) => row.key.value ? names.includes(row.key.value.trim()) : !row.hasValue()).forEach(drop);
       keys.forEach(add);
+      changed();
     }});
+  }
+
+  /** @param {string} name Goes into the first row without a key. */
+  function take(name) {
+    const {key} = rows.find((row) => !row.key.value) ?? add({key: ''});
+    key.value = name;
+    key.focus();
+    changed();
   }
 
   (first.length > 0 ? first.slice(0, maxKeys) : [{key: ''}]).forEach(add);
 
   return {
-    element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list,
-      h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'}))),
+    element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list, known,
+      offers, summary, h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'}))),
+    /** The keys so far, whatever is wrong with their rows. */
+    peek: () => rows.filter((row) => row.keyName()).map((row) => ({key: row.keyName(), isRemoved: row.isRemoved()})),
+    /** @param {RequestPreview} [preview] */
+    show(preview) {
+      const names = preview?.secret_keys ?? [];
+      update(known, ...names.map((value) => h('option', {value})));
+      const unused = names.filter((name) => !rows.some((row) => row.key.value === name)).slice(0, maxKeyButtons);
+      update(offers, ...unused.map((name) => button(visible(name), () => take(name), {'aria-label': `Add ${visible(name)}`})));
+      const changes = new Map(preview?.key_changes.keys.map((each) => [each.key_name, each]));
+      for (const row of rows) fill(row.state, ...keyState(changes.get(row.keyName())));
+      say(summary, keySummary(preview?.key_changes));
+    },
     hasValues: () => rows.some((row) => row.hasValue()),
     hide() {
       rows.forEach((row) => row.hide());

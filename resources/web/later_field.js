@@ -1,4 +1,4 @@
-// The field for the time before which nothing is written, in the reader's clock.
+// The fields for the time before which nothing is written, and for a due date, in the reader's clock.
 import {h} from './dom.js';
 import {Slip, field} from './forms.js';
 
@@ -22,6 +22,25 @@ export function laterField(first) {
       const time = new Date(input.value);
       if (Number.isNaN(time.getTime()) || localText(time) !== input.value) throw new Slip(input, 'Your clock has no such time. Enter another one.');
       return time.toISOString();
+    },
+  };
+}
+
+/**
+ * A secret is due from the beginning of the day.
+ * @param {string | undefined} first
+ * @param {string} [hint]
+ */
+export function dueField(first, hint) {
+  const firstText = first ? localText(new Date(first)).slice(0, 10) : '';
+  const input = h('input', {type: 'date', name: 'due', min: '2000-01-01', max: '9999-12-31', value: firstText});
+  return {
+    input,
+    element: h('div', {class: 'for-values'}, field('Due date', input, hint)),
+    read() {
+      if (input.value === firstText && !input.validity.badInput) return first;
+      if (!input.validity.valid) throw new Slip(input, 'Enter the day, the month and a year of four digits.');
+      return input.value ? new Date(`${input.value}T00:00`).toISOString() : undefined;
     },
   };
 }

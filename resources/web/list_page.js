@@ -14,7 +14,7 @@ import {ago, timeLeft} from './time.js';
 import {counted, nameText, personText, visible} from './words.js';
 
 /** The most that the API returns at once. */
-const maxListSize = 1000;
+export const maxListSize = 1000;
 const step = 20;
 
 /** The lists outlive the page, so that coming back shows the same place at once. */
@@ -79,7 +79,7 @@ function timeText(request) {
  * @param {AccessRequest} request
  * @param {boolean} withStatus
  */
-function row(request, withStatus) {
+export function row(request, withStatus) {
   const keys = markedKeys(request).join(', ');
   const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
   return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
@@ -92,7 +92,7 @@ function row(request, withStatus) {
 }
 
 /** @param {string} title */
-function section(title) {
+export function section(title) {
   const top = h('h2', {'aria-live': 'polite'}, title);
   const list = h('ul', {class: 'rows'});
   const below = h('div', {class: 'below'});

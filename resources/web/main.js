@@ -9,6 +9,8 @@ import {newPage} from './new_page.js';
 import {refreshNotices} from './notices.js';
 import {requestPage} from './request_page.js';
 import {addressOf, currentPath, discardPage, mayLeave, refreshPage, startRouter} from './router.js';
+import {secretPage} from './secret_page.js';
+import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {me, signOut, startSession} from './session.js';
 import {personText} from './words.js';
 
@@ -16,13 +18,15 @@ import {personText} from './words.js';
 function pageAt(path) {
   if (path === 'new') return newPage();
   if (path.startsWith('requests/')) return requestPage(path.slice('requests/'.length));
+  if (path === 'secrets') return secretsPage();
+  if (path.startsWith('secrets/')) return secretPage(path.slice('secrets/'.length));
   if (path === 'login') history.replaceState(null, '', addressOf(''));
   return listPage();
 }
 
 function showHeader() {
-  const link = (/** @type {string} */ path, /** @type {string} */ label) =>
-    h('a', {'href': addressOf(path), 'aria-current': currentPath() === path && 'page'}, label);
+  const link = (/** @type {string} */ path, /** @type {Child[]} */ ...label) =>
+    h('a', {'href': addressOf(path), 'aria-current': currentPath() === path && 'page'}, ...label);
   const account = () => ask({
     title: 'Your account',
     fields: [h('p', {}, `You are signed in as ${personText(me().display_name, me().email)}.`)],
@@ -31,7 +35,8 @@ function showHeader() {
     action: async () => await mayLeave() && signOut(),
   });
   fill(part('header'), h('div', {}, brand(),
-    h('nav', {'aria-label': 'Pages'}, link('', 'Requests'), me().permissions.includes('secret.request') && link('new', 'Create request')),
+    h('nav', {'aria-label': 'Pages'}, me().permissions.includes('secret.list') && link('secrets', 'Secrets'), link('', 'Requests'),
+      me().permissions.includes('secret.request') && link('new', 'Create', h('span', {class: 'wide'}, ' request'))),
     button('Account', account, {class: 'quiet', title: me().email})));
 }
 
@@ -60,6 +65,12 @@ async function load() {
   }
 }
 
+/** False for somebody who has chosen “Requests”, and reloads it or opens it in a new tab. */
+function hasJustArrived() {
+  const [{type}] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  return currentPath() === 'login' || currentPath() === '' && type === 'navigate' && !document.referrer.startsWith(addressOf(''));
+}
+
 async function start() {
   if (!window.isSecureContext) {
     showGate('This address is not secure', h('p', {}, 'Others could read your password here. Open an address that starts with https.'));
@@ -70,6 +81,7 @@ async function start() {
     return;
   }
   await startSession();
+  if (hasJustArrived() && await startsAtSecrets()) history.replaceState(null, '', addressOf('secrets'));
   window.addEventListener('pagechange', () => {
     showHeader();
     load();

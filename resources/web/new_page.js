@@ -1,14 +1,16 @@
 // The form for a new request.
 import {accessField} from './access.js';
 import {Problem, poster, sizeOf} from './api.js';
-import {h, heading} from './dom.js';
+import {h, heading, say} from './dom.js';
 import {firstDraft} from './drafts.js';
-import {Slip, field, form} from './forms.js';
+import {Slip, faultLine, field, form} from './forms.js';
 import {keyRows} from './key_rows.js';
-import {laterField} from './later_field.js';
+import {dueField, laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
+import {previewer} from './preview.js';
 import {navigate} from './router.js';
+import {findSecret} from './secret_page.js';
 import {secretPicker} from './secret_picker.js';
 import {me} from './session.js';
 
@@ -17,23 +19,31 @@ function askOf({email, note}) {
   return {ask: email ? {email, note} : {link: true, note}};
 }
 
+/** @param {Pick<Draft, 'ref' | 'place' | 'isWhole'>} draft */
+function targetOf({ref, place, isWhole}) {
+  return {
+    target_provider_type: place.provider,
+    target_provider_config: {kvMount: place.mount || undefined, tagFilter: place.tags, wholeValue: isWhole || undefined},
+    target_secret_ref: ref,
+    cluster_name: place.cluster || undefined,
+  };
+}
+
 /** @param {Draft} draft */
-function bodyOf({type, ref, place, keys, isWhole, justification, accessSeconds, notBefore, corrects}) {
+function bodyOf({type, ref, place, keys, isWhole, justification, accessSeconds, notBefore, dueAt, corrects}) {
   const files = keys.filter((each) => each.base64).map(({key, base64}) => [key, base64]);
   const values = keys.filter((each) => !each.base64).map(({key, value, random, alphabet, isKept, isRemoved, ask}) =>
     [key, isRemoved ? {remove: true} : random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : ask ? askOf(ask) : value]);
   return {
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,
-    target_provider_type: place.provider,
-    target_provider_config: {kvMount: place.mount || undefined, tagFilter: place.tags, wholeValue: isWhole || undefined},
-    target_secret_ref: ref,
-    cluster_name: place.cluster || undefined,
+    ...targetOf({ref, place, isWhole}),
     project_id: place.project || undefined,
     environment: place.environment || undefined,
     justification,
     access_seconds: accessSeconds,
     not_before: notBefore,
+    due_at: dueAt,
     corrects_id: corrects,
     ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values), key_values_b64: Object.fromEntries(files)},
   };
@@ -56,6 +66,7 @@ export function newPage() {
     chosen(secret) {
       place.set({...nowhere, provider: secret.provider_type, cluster: secret.cluster_name, mount: secret.provider_config?.kvMount ?? ''});
       isPlaceOfSecret = true;
+      preview.check();
     },
     edited() {
       if (isPlaceOfSecret) place.set(nowhere);
@@ -63,20 +74,41 @@ export function newPage() {
     },
   });
   const [write, read] = ['patch', 'read'].map((value) => h('input', {type: 'radio', name: 'type', value, checked: first.type === value}));
-  const keys = keyRows(first.keys);
+  const keys = keyRows(first.keys, () => preview.check());
+  const isWhole = () => write.checked && whole.checked && !wholeField.hidden;
+  const preview = previewer(peek, keys.show);
+  const linkFault = faultLine();
   const justification = h('textarea', {name: 'justification', rows: 3, maxlength: 4000, autocomplete: 'off'}, first.justification);
   const later = laterField(first.notBefore);
+  const due = dueField(first.dueAt, 'Optional. When the secret must be changed again. Leave empty to keep its date or rule.');
   const access = accessField(first.accessSeconds);
   const post = poster();
   let isSent = false;
   let isFirstLoad = true;
+
+  function peek() {
+    const ref = picker.input.value.trim();
+    const namesOf = (/** @type {DraftKey[]} */ rows) => [...new Set(rows.map(({key}) => key))];
+    return {target: ref && place.hasProvider() ? targetOf({ref, place: place.peek(), isWhole: isWhole()}) : undefined,
+      keys: {type: read.checked ? 'read' : 'patch', target_keys: namesOf(keys.peek()),
+        removed_keys: namesOf(keys.peek().filter((each) => write.checked && each.isRemoved))}};
+  }
+
+  /** @param {string} id */
+  async function chooseLinked(id) {
+    const secret = await findSecret(id);
+    if (!secret) say(linkFault, `The secret of this link does not exist, or ${me().email} is not allowed to see it.`);
+    if (!secret || picker.input.value) return;
+    const {effective_ref: ref, provider_type: provider, cluster_name: store = '', kv_mount: kvMount} = secret.location;
+    picker.choose({id, secret_ref: ref, provider_type: provider, cluster_name: store, provider_config: {kvMount}, environment: secret.environment});
+  }
 
   async function submit() {
     const ref = picker.input.value.trim();
     if (!ref) throw new Slip(picker.input, 'Enter the path of the secret.');
     if (!place.hasProvider()) await picker.chooseTyped();
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked),
-      isWhole: write.checked && whole.checked && !wholeField.hidden,
+      isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
       accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const body = bodyOf(draft);
@@ -94,12 +126,14 @@ export function newPage() {
     if (error.names('/justification')) throw new Slip(justification, error.message);
     if (error.names('/access_seconds')) throw new Slip(access.input, error.message);
     if (error.names('/not_before')) throw new Slip(later.input, error.message);
+    if (error.names('/due_at')) throw new Slip(due.input, error.message);
     if (error.names('/target_secret_ref')) throw new Slip(picker.input, error.message);
     if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
     throw error;
   }
 
   const element = form({submit: title, action: submit, fields: [
+    linkFault,
     first.corrects && h('p', {class: 'note plain'}, 'A new request replaces the first one, and needs its own approvals.'),
     h('fieldset', {}, h('legend', {}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Write values'), h('label', {class: 'choice'}, read, 'Read values'))),
@@ -108,12 +142,17 @@ export function newPage() {
     wholeField,
     field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'),
     later.element,
+    due.element,
     access.element,
+    preview.element,
   ]});
   element.classList.add('card', 'new');
   const followType = () => element.classList.toggle('reads', read.checked);
   followType();
   element.addEventListener('change', followType);
+  for (const type of ['input', 'change']) element.addEventListener(type, preview.check);
+  // Whoever types a whole path gets its keys, too. If the search fails, sending repeats it and shows why.
+  picker.input.addEventListener('change', () => place.hasProvider() || picker.chooseTyped().catch(() => {}));
   // On a phone, the keyboard's Enter means “next field” to most people.
   element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
 
@@ -121,11 +160,14 @@ export function newPage() {
     title,
     content: [h('div', {class: 'narrow'}, heading(title), element)],
     async refresh() {
+      if (isFirstLoad && first.secretId) await chooseLinked(first.secretId);
       if (isFirstLoad && !place.hasProvider()) await picker.chooseTyped();
       isFirstLoad = false;
+      preview.check();
       await place.loadProjects();
     },
     loss: () => !isSent && keys.hasValues() ? 'The values that you have entered are lost.' : '',
     conceal: keys.hide,
+    close: preview.close,
   };
 }

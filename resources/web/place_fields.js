@@ -21,7 +21,7 @@ export function placeFields(first, providerChosen) {
   // Whoever wrote a link may have chosen the store, so the person must see it before typing a value.
   const open = Boolean(first.provider || first.cluster || first.mount);
   const element = h('details', {open}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
-    field('Provider', provider), field('Cluster', cluster), mountField, field('Project', project), field('Environment', environment)), tagNote);
+    field('Provider', provider), field('Store', cluster), mountField, field('Project', project), field('Environment', environment)), tagNote);
   const tagsToSend = () => provider.value === 'aws-sm' ? tags : undefined;
   function followProvider() {
     mountField.hidden = provider.value !== 'vault';
@@ -44,6 +44,10 @@ export function placeFields(first, providerChosen) {
   }
   set(first);
 
+  /** @returns {Place} Also without a provider. */
+  const peek = () => ({provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
+    tags: tagsToSend(), project: project.value, environment: environment.value.trim()});
+
   return {
     element,
     set,
@@ -57,14 +61,13 @@ export function placeFields(first, providerChosen) {
       project.append(...projects.map(({id, name}) => h('option', {value: id, selected: id === chosen}, name)));
       hasProjects = true;
     },
-    /** @returns {Place} */
+    peek,
     read() {
       if (!provider.value) {
         element.open = true;
         throw new Slip(provider, 'The store of this secret is not known. Choose its provider, or a secret from the search.');
       }
-      return {provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
-        tags: tagsToSend(), project: project.value, environment: environment.value.trim()};
+      return peek();
     },
   };
 }

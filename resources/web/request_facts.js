@@ -2,16 +2,17 @@
 import {accessText} from './access.js';
 import {undoEffect} from './change_text.js';
 import {h} from './dom.js';
+import {keyState, keySummary} from './key_changes.js';
 import {prose} from './links.js';
 import {actionText, missedTimeText, supplierText, warningText} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
-import {alphabetText, nameText, personText, visible} from './words.js';
+import {alphabetText, nameText, personText, storeText, visible} from './words.js';
 
 /**
  * @param {string} name
  * @param {...Child} content Without any, there is no fact.
  */
-function fact(name, ...content) {
+export function fact(name, ...content) {
   return content.some(Boolean) && h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
 }
 
@@ -25,12 +26,18 @@ function askedHint(request, key) {
   return asked && h('span', {class: 'hint'}, ` ${asked.entered_at ? 'entered by' : missing} ${supplierText(asked)}`);
 }
 
-/** @param {AccessRequest} request */
-export function keyList(request) {
+/** @param {AccessRequest} request Suspicious keys come first, because many keys scroll. */
+function keyList(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
-  return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)), askedHint(request, key),
-    request.removed_keys?.includes(key) && h('strong', {class: 'fault'}, ' remove'),
-    generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));
+  const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
+  const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious);
+  const keys = [...request.target_keys].sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one)));
+  const item = (/** @type {string} */ key) => h('li', {class: isSuspicious(key) && 'suspicious'}, h('code', {}, visible(key)),
+    request.removed_keys?.includes(key) && changes.get(key)?.state !== 'removed' && h('strong', {class: 'fault'}, ' remove'),
+    ...keyState(changes.get(key)), askedHint(request, key),
+    generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`));
+  return [keys.length > 0 && h('ul', {class: changes.size > 0 ? 'key-list changes' : 'key-list'}, ...keys.map(item)),
+    request.key_changes && h('p', {class: 'hint'}, keySummary(request.key_changes))];
 }
 
 /**
@@ -41,7 +48,8 @@ export function keyList(request) {
 export function factsToDecide(request, aboveKeys = request.target_keys.length > 0 ? 'Keys' : '') {
   const warnings = [missedTimeText(request), ...request.warnings.map((code) => warningText(request, code))];
   return [...warnings.map((text) => Boolean(text) && h('p', {class: 'remark bad'}, text)),
-    Boolean(aboveKeys) && h('div', {}, h('p', {}, aboveKeys), request.target_keys.length > 0 && keyList(request)),
+    Boolean(aboveKeys || request.key_changes) && h('div', {}, aboveKeys && h('p', {}, aboveKeys), ...keyList(request)),
+    request.due_at && h('p', {}, `With this change, the secret is due on ${exact(request.due_at)}.`),
     request.undone && h('p', {}, undoEffect(request.undone.version_before))];
 }
 
@@ -50,18 +58,18 @@ export function factsToDecide(request, aboveKeys = request.target_keys.length > 
  * @param {string} project Its name.
  */
 export function facts(request, project) {
-  const {provider_type: provider, cluster_name: cluster, kv_mount: mount} = request.location;
   return [
-    fact('Action', actionText(request), request.target_keys.length > 0 && keyList(request)),
+    fact('Action', actionText(request), ...keyList(request)),
     fact('Requester', personText(request.requester_name, request.requester_email)),
     fact('Justification', request.justification ? prose(request.justification) : 'None'),
     fact('Project', project),
     fact('Environment', request.target_scope.environment),
-    fact('Store', [provider, cluster, mount].filter(Boolean).join(' · ')),
+    fact('Store', storeText(request.location)),
     fact('Requested', exact(request.created_at)),
     fact('Access', accessText(request)),
     fact('Undo', request.undone && undoEffect(request.undone.version_before)),
     fact('Not before', request.not_before && planned(request.not_before)),
+    fact('Due date of the secret', request.due_at && exact(request.due_at)),
     fact('Expires', ['pending', 'approved'].includes(request.status) && `In ${timeLeft(request.expires_at)}`),
   ];
 }

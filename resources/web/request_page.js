@@ -14,7 +14,7 @@ import {comments, facts, votes} from './request_facts.js';
 import {emergencyTag, historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, resultTone, reviewText,
   secretText, statusTag, warningText} from './request_text.js';
 import {revealedValues} from './reveal.js';
-import {addressOf, navigate, reloadData, setTitle} from './router.js';
+import {addressOf, navigate, reloadData, reloadSoon, setTitle} from './router.js';
 import {me} from './session.js';
 import {undo, undoAgain} from './undo.js';
 import {counted, nameText, visible} from './words.js';
@@ -39,7 +39,7 @@ function remarks(request) {
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
-    link(request.undoes_id, 'Show the change that this undoes'),
+    link(request.undoes_id, 'Show the change that this undoes'), link(request.undo?.request_id, 'Show the undo'),
     ...texts('accent', [historyText(request), request.note, commentNote]),
     ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
 }
@@ -49,6 +49,12 @@ function linkOffers(request) {
   const open = isOwn(request) && request.status === 'pending' ? request.asked_values?.filter((each) => !each.email && !each.entered_at) : [];
   return (open ?? []).map(({key_name: key}) => h('p', {class: 'remark accent'}, `Send a link to the person who has “${visible(key)}”. `,
     button('Create link…', () => createLink(request.id, key), {'data-key': `link ${key}`})));
+}
+
+/** @param {AccessRequest} request */
+function secretName(request) {
+  const link = {'href': addressOf(`secrets/${request.secret_id}`), 'title': 'Show the secret', 'data-key': 'secret'};
+  return request.may_see_secret ? h('a', link, secretText(request)) : h('span', {}, secretText(request));
 }
 
 /** @param {() => AccessRequest} current */
@@ -72,7 +78,7 @@ export function requestPage(id) {
   let hasVoted = false;
   let isClosed = false;
   let lastLoad = 0;
-  const title = heading('Request');
+  const title = heading(h('span', {}, 'Request'));
   const tags = h('p', {class: 'tags'});
   const progress = h('p', {class: 'note', role: 'status'});
   const notes = h('div', {class: 'remarks'});
@@ -139,7 +145,7 @@ export function requestPage(id) {
 
   function showMissing() {
     body.hidden = true;
-    say(title, 'Request not found');
+    update(title, h('span', {}, 'Request not found'));
     fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
     fill(actions);
   }
@@ -163,7 +169,8 @@ export function requestPage(id) {
     if (aside.children.length === 2) aside.append(links(() => request));
     body.hidden = false;
     setTitle(secretText(request));
-    say(title, secretText(request));
+    update(title, secretName(request));
+    if (request.key_changes?.is_refreshing) reloadSoon();
     update(notes, ...linkOffers(request), ...remarks(request));
     update(factList, ...facts(request, project));
     update(voteCard, ...votes(request, approvers));

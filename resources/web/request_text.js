@@ -33,6 +33,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
  */
 export function toneOf(request) {
   if (request.outcome === 'unknown') return 'bad';
+  if (request.undo) return 'muted';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
 }
 
@@ -43,6 +44,7 @@ export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(requ
 
 /** @param {AccessRequest} request */
 export function statusTag(request) {
+  if (request.undo) return tag('undone', toneOf(request));
   const word = request.status === 'cancelled' ? 'withdrawn' : request.status;
   const unclear = request.outcome === 'unknown' ? ', unclear' : '';
   return tag(isReadyToReveal(request) ? 'ready to reveal' : word + unclear, toneOf(request));
@@ -76,7 +78,7 @@ export function missedTimeText(request) {
 }
 
 /** @param {string} text From the server. `{time:…}` stands for a time, and `{{` for `{`. */
-function withLocalTimes(text) {
+export function withLocalTimes(text) {
   return withoutDirections(text.replace(/\{\{|\{time:([^{}]+)\}/g, (_, time) => time ? planned(time) : '{'));
 }
 

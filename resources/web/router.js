@@ -8,6 +8,7 @@ let pageAt;
 /** @type {Page | undefined} */
 let page;
 let address = '';
+let reloadTimer = 0;
 
 /** @param {string} path Without a slash in front, such as `new`. */
 export function addressOf(path) {
@@ -25,6 +26,12 @@ export function refreshPage() {
 /** Has the data of the page loaded again, as after a change on the server. */
 export function reloadData() {
   window.dispatchEvent(new Event('stale'));
+}
+
+/** For data that an agent is about to report. No event tells of that. */
+export function reloadSoon() {
+  clearTimeout(reloadTimer);
+  reloadTimer = setTimeout(reloadData, 1500);
 }
 
 export function concealPage() {

@@ -2,15 +2,11 @@
 import {get} from './api.js';
 import {fill, h, say} from './dom.js';
 import {field, messageOf, newId, verbatim} from './forms.js';
+import {placeText} from './secret_text.js';
 import {me} from './session.js';
 import {visible} from './words.js';
 
 const maxOffered = 6;
-
-/** @param {KnownSecret} secret */
-export function storeText(secret) {
-  return [secret.provider_type, secret.cluster_name, secret.provider_config?.kvMount, secret.environment].filter(Boolean).join(' · ');
-}
 
 /**
  * @param {string} ref
@@ -41,7 +37,7 @@ export function secretPicker(ref, {chosen, edited}) {
       // The field keeps the focus.
       'onmousedown': (event) => event.preventDefault(),
       'onclick': () => choose(secret),
-    }, h('span', {}, visible(secret.secret_ref)), ' ', h('span', {class: 'hint'}, storeText(secret)))));
+    }, h('span', {}, visible(secret.secret_ref)), ' ', h('span', {class: 'hint'}, placeText(secret)))));
     list.hidden = offers.length === 0;
     if (!maySearch) return;
     input.setAttribute('aria-expanded', String(!list.hidden));
@@ -53,7 +49,7 @@ export function secretPicker(ref, {chosen, edited}) {
   function choose(secret) {
     clearTimeout(timer);
     input.value = secret.secret_ref;
-    say(hint, `In ${storeText(secret)}`);
+    say(hint, `In ${placeText(secret)}`);
     offer([]);
     chosen(secret);
   }
@@ -91,6 +87,7 @@ export function secretPicker(ref, {chosen, edited}) {
   return {
     element,
     input,
+    choose,
     /** Chooses the known secret with the typed path, if there is exactly one. */
     async chooseTyped() {
       const typed = input.value.trim();

@@ -60,6 +60,7 @@ export async function signIn({before, note, findSession}) {
       showGate(before ? 'Sign in again' : 'Sign in',
         before && h('p', {}, 'Your session has ended. The page stays as you left it.'),
         !before && location.pathname.includes('/requests/') && h('p', {}, 'The request opens after you sign in.'),
+        !before && location.pathname.includes('/secrets/') && h('p', {}, 'The page of the secret opens after you sign in.'),
         note,
         provider && form({submit: `Sign in with ${provider}`, action: () => goToProvider(methods, {inNewTab: Boolean(before)})}),
         provider ? h('details', {open: Boolean(before?.password_login)},

@@ -41,6 +41,7 @@ export function exact(time) {
 
 /** @param {string} time Has the day of the week and the zone, because people plan by it. */
 export function planned(time) {
+  const year = new Date(time).getFullYear() === new Date().getFullYear() ? undefined : 'numeric';
   return new Date(time).toLocaleString(undefined,
-    {weekday: 'short', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short'});
+    {weekday: 'short', year, month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short'});
 }

@@ -100,6 +100,32 @@ interface WantedValue {
   environment?: string;
 }
 
+interface SecretLocation {
+  provider_type: string;
+  cluster_name?: string;
+  kv_mount?: string;
+  effective_ref: string;
+}
+
+interface KeyChange {
+  key_name: string;
+  state: string;
+  is_suspicious: boolean;
+  note?: string;
+}
+
+interface KeyChanges {
+  keys: KeyChange[];
+  is_refreshing: boolean;
+  summary_text: string;
+}
+
+interface Undo {
+  at: string;
+  /** Absent if the person may not see the undo. */
+  request_id?: string;
+}
+
 interface AccessRequest {
   id: string;
   url?: string;
@@ -114,12 +140,16 @@ interface AccessRequest {
   removed_keys?: string[];
   undoes_id?: string;
   undone?: {version_before: string};
+  undo?: Undo;
   version_before?: string;
   may_undo?: boolean;
   generated_values?: Record<string, {length: number; alphabet?: string}>;
   asked_values?: AskedValue[];
   target_scope: {project_id: string; environment: string; environment_type?: string};
-  location: {provider_type: string; cluster_name?: string; kv_mount?: string; effective_ref: string};
+  location: SecretLocation;
+  secret_id?: string;
+  may_see_secret?: boolean;
+  key_changes?: KeyChanges;
   history?: {is_first_for_project: boolean; last_change_at?: string; last_change_by?: string};
   required_approvals: number;
   approve_count: number;
@@ -140,6 +170,7 @@ interface AccessRequest {
   may_review?: boolean;
   emergency?: Emergency;
   not_before?: string;
+  due_at?: string;
   corrects_id?: string;
   corrected_by_id?: string;
   comment_count?: number;
@@ -163,11 +194,59 @@ interface Wrap {
 }
 
 interface KnownSecret {
+  id: string;
   secret_ref: string;
   provider_type: string;
   cluster_name: string;
   provider_config?: {kvMount?: string};
   environment?: string;
+  status?: string;
+  changed_at?: string;
+  due_at?: string;
+  changed_outside_at?: string;
+  matching_keys?: string[];
+}
+
+interface SecretDetails {
+  id: string;
+  location: SecretLocation;
+  project_name?: string;
+  environment?: string;
+  environment_type?: string;
+  state: string;
+  version?: string;
+  keys: {name: string; last_set_at?: string}[];
+  keys_text: string;
+  is_refreshing: boolean;
+  changed_at?: string;
+  due_at?: string;
+  due_source: string;
+  due_text?: string;
+  changed_outside_at?: string;
+  outside_changes: boolean;
+  change_approval_text: string;
+  read_approval_text: string;
+  may_request: boolean;
+  may_edit: boolean;
+}
+
+interface HistoryEntry {
+  id: string;
+  kind: string;
+  at: string;
+  text: string;
+  request_id?: string;
+  requester_email?: string;
+  justification?: string;
+  approval_text?: string;
+  undo?: Undo;
+  may_undo: boolean;
+}
+
+interface RequestPreview {
+  secret_keys: string[];
+  key_changes: KeyChanges;
+  warning_texts: string[];
 }
 
 /** Where a secret is. Empty members are left to the server. */
@@ -215,6 +294,9 @@ interface Draft {
   justification: string;
   accessSeconds?: number;
   notBefore?: string;
+  dueAt?: string;
+  /** The ID of a secret whose path and place are still to be loaded. */
+  secretId?: string;
   /** The ID of the request that this one replaces. */
   corrects?: string;
 }

@@ -11,6 +11,11 @@ export function counted(count, thing) {
   return `${count} ${thing}${count === 1 ? '' : 's'}`;
 }
 
+/** @param {Omit<SecretLocation, 'effective_ref'>} location */
+export function storeText({provider_type: provider, cluster_name: store, kv_mount: mount}) {
+  return [provider, store, mount].filter(Boolean).join(' · ');
+}
+
 /** @param {string} [alphabet] Of a random value. A small one makes it easy to guess, so people must see it. */
 export function alphabetText(alphabet) {
   return !alphabet || /^[A-Za-z0-9]{62}$/.test(alphabet) ? 'letters and digits' : `“${alphabet}”`;

@@ -271,14 +271,15 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
     QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
                  u"-----BEGIN-----\nabc\n-----END-----\n"_s);
 
-    broker.addUser(u"carla"_s);
+    // The mail leads to the start page, although developers begin at their secrets.
+    broker.addUser(u"carla"_s, {u"developer"_s});
     const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
     const QString second =
         fixture.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"PIN"_s, ask}});
     QTRY_COMPARE(fixture.linkInMailTo("carla"), fixture.publicUrl + u'/');
     person.startAfresh();
     visit(u"carla"_s, u"/"_s);
-    person.see(u"asks you for “PIN” of file shop/prod/pay, cluster “eu-1”, project “shop”"_s);
+    person.see(u"asks you for “PIN” of file shop/prod/pay, store “eu-1”, project “shop”"_s);
     person.look(u"wanted-values"_s);
     person.press(u"Enter value…"_s);
     person.type(u"Value"_s, u"4711"_s);
@@ -348,6 +349,31 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
     person.see(u"No request waits for your decision."_s);
     person.press(u"Close the notice about shop/staging/legacy"_s);
     person.miss(u"Failed:"_s);
+}
+
+void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
+{
+    BrokerFixture &broker = *fixture.broker;
+    broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
+               "UPDATE workflow_definitions SET further_groups = (SELECT "
+               "jsonb_build_array(jsonb_build_object("
+               "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = "
+               "'security')");
+    const QString id =
+        fixture.submit(u"developer"_s, u"shop/prod/db"_s, QJsonObject{{u"PASSWORD"_s, u"new"_s}});
+    QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
+    visit(u"approver"_s, u"/"_s);
+    person.see(u"1 of 2 approvals, waits for “security”"_s);
+    person.look(u"groups-list"_s);
+    person.press(u"shop/prod/db"_s);
+    person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
+    person.look(u"groups-nobody"_s);
+    broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
+    person.open(fixture.directUrl + u"/requests/"_s + id);
+    person.see(u"Open. Can approve: sam"_s);
+    person.look(u"groups"_s);
+    person.press(u"Approve…"_s);
+    person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);
 }
 
 void followLinks(Visitor &person, WebFixture &fixture, const Visit &visit)

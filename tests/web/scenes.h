@@ -50,6 +50,22 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
 /// A correction shows and keeps the alphabet of a random value, and the tags of a secret in AWS.
 void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visit &visit);
 
+/// A request lacks the vote of a further group.
+void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit);
+
+/// The agent reports the keys while the approver has the dialog open, and later what it has done.
+void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit);
+
+/// A link fills the form, which offers keys, warns and takes a due date. Somebody who may not list
+/// the secret learns nothing, and can still send.
+void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit);
+
+/// A secret is rotated, set back, read and changed outside. Its history has all of that.
+void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &visit);
+
+/// The list is filtered and searched. Its address and that of a secret survive the provider.
+void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit);
+
 /// Lets the page at `url` read texts of `.env` files.
 void readEnvFiles(Visitor &person, const QString &url);
 

@@ -67,6 +67,10 @@ private Q_SLOTS:
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
+    void misspeltKeyIsSeenBeforeApproval();
+    void formOffersKeysAndWarns();
+    void secretHasAPage();
+    void developersStartAtTheirSecrets();
     void envFilesAreReadAsInTheConsole();
     void wordsAreThoseOfTheOtherPrograms();
     void newcomerSetsUpPasswordAndSecondFactor();
@@ -203,6 +207,7 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
     m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"developer"_s, u"/"_s);
+    person.press(u"Requests"_s);
     person.expect(
         u"/ready to reveal[^]*23 hours left/.test(document.querySelector('.row').innerText)"_s);
     person.look(u"own-list"_s);
@@ -359,26 +364,7 @@ void TestWebPages::valuesAreCopiedAndSaved()
 
 void TestWebPages::openGroupIsNamedWithItsPeople()
 {
-    test::Visitor &person = *m_person;
-    broker().sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
-                 "UPDATE workflow_definitions SET further_groups = (SELECT "
-                 "jsonb_build_array(jsonb_build_object("
-                 "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = "
-                 "'security')");
-    const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
-    QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
-    visit(u"approver"_s, u"/"_s);
-    person.see(u"1 of 2 approvals, waits for “security”"_s);
-    person.look(u"groups-list"_s);
-    person.press(u"shop/prod/db"_s);
-    person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
-    person.look(u"groups-nobody"_s);
-    broker().addUser(u"sam"_s, {u"approver"_s, u"security"_s});
-    person.open(m_fixture->directUrl + u"/requests/"_s + id);
-    person.see(u"Open. Can approve: sam"_s);
-    person.look(u"groups"_s);
-    person.press(u"Approve…"_s);
-    person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);
+    test::waitForAGroup(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::textsOfUsersStayText()
@@ -618,6 +604,27 @@ void TestWebPages::tabsShareSignInAndSignOut()
     person.miss(u"for two tabs"_s);
 }
 
+void TestWebPages::misspeltKeyIsSeenBeforeApproval()
+{
+    test::noticeAMisspeltKey(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
+}
+
+void TestWebPages::formOffersKeysAndWarns()
+{
+    test::fillFormForASecret(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
+}
+
+void TestWebPages::secretHasAPage()
+{
+    test::workAtThePageOfASecret(*m_person, *m_fixture,
+                                 std::bind_front(&TestWebPages::visit, this));
+}
+
+void TestWebPages::developersStartAtTheirSecrets()
+{
+    test::searchSecrets(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
+}
+
 void TestWebPages::envFilesAreReadAsInTheConsole()
 {
     test::readEnvFiles(*m_person, m_fixture->directUrl);
@@ -681,7 +688,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
         else
             person.type(u"Code"_s, QString::fromLatin1(app.code(1)));
         person.press(withKey ? u"Use security key"_s : u"Continue"_s);
-        person.see(u"You have no requests yet."_s);
+        person.see(u"Search by name or key"_s);
     }
 }
 

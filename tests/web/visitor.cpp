@@ -117,7 +117,7 @@ void Visitor::click(const QJsonValue &element, int clicks)
 void Visitor::press(const QString &label, int clicks, Where where)
 {
     const QJsonValue element = waitFor(uR"(
-        return reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
+        return !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
             [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span')?.innerText].includes(wanted))))"_s,
                                        label, where);
     if (element.isObject())

@@ -18,7 +18,8 @@ public:
     /// Closes all tabs for a new one, without cookies.
     void startAfresh();
     void open(const QString &address);
-    /// Clicks the button, link or label in the foremost dialog, or on the page.
+    /// Clicks the button, link or label in the foremost dialog, or on the page. Waits while
+    /// a part is still loading, which would move it.
     void press(const QString &label, int clicks = 1, Where where = Where::current());
     /// Replaces the text of the last field with this label.
     void type(const QString &label, const QString &text, Where where = Where::current());

@@ -1,0 +1,58 @@
+// Asks the server what a request would do with the keys of its secret, while its form is filled in. Sending never waits for that.
+import {call, isProblem} from './api.js';
+import {h, update} from './dom.js';
+import {messageOf} from './forms.js';
+import {withLocalTimes} from './request_text.js';
+import {me} from './session.js';
+
+/** The person may not list the secret, or sending will say what is wrong. */
+const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
+
+/**
+ * @param {() => {target?: object, keys: object}} read The members of the body. Without a secret, there is no target.
+ * @param {(preview?: RequestPreview) => void} showKeys
+ */
+export function previewer(read, showKeys) {
+  const element = h('div', {class: 'remarks', role: 'status'});
+  /** @type {RequestPreview | undefined} */
+  let preview;
+  let asked = {target: '', keys: ''};
+  let timer = 0;
+
+  /** @param {string} [fault] */
+  function draw(fault) {
+    showKeys(preview);
+    update(element, fault && h('p', {class: 'hint'}, `The keys were not checked. ${fault}`),
+      ...(preview?.warning_texts ?? []).map((text) => h('p', {class: 'remark bad'}, withLocalTimes(text))));
+  }
+
+  /** @param {object} body */
+  async function load(body) {
+    const question = asked;
+    const {answer, error} = await call('requests/preview', {method: 'POST', body})
+      .then((found) => ({answer: found, error: undefined}), (thrown) => ({answer: undefined, error: thrown}));
+    if (question !== asked || !element.isConnected) return;
+    const hasFailed = error && !isProblem(error, ...refusals);
+    preview = answer;
+    draw(hasFailed ? messageOf(error) : '');
+    // The next refresh of the page asks again.
+    if (hasFailed) asked = {...asked, keys: ''};
+    if (preview?.key_changes.is_refreshing) timer = setTimeout(load, 1000, body);
+    else element.removeAttribute('aria-busy');
+  }
+
+  /** Asks only if the secret or the keys differ, because each question can make an agent read the secret. */
+  function check() {
+    const {target, keys} = read();
+    const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify(keys)};
+    if (!me().permissions.includes('secret.list') || question.target === asked.target && question.keys === asked.keys) return;
+    if (question.target !== asked.target) preview = undefined;
+    asked = question;
+    draw();
+    clearTimeout(timer);
+    element.setAttribute('aria-busy', String(Boolean(target)));
+    if (target) timer = setTimeout(load, 400, {...target, ...keys});
+  }
+
+  return {element, check, close: () => clearTimeout(timer)};
+}

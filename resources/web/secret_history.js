@@ -1,0 +1,62 @@
+// Who has changed and read a secret, and what has happened to it outside.
+import {get} from './api.js';
+import {button, h, update} from './dom.js';
+import {choices, faultLine, runner} from './forms.js';
+import {prose} from './links.js';
+import {maxListSize} from './list_page.js';
+import {addressOf, reloadData} from './router.js';
+import {ago, exact} from './time.js';
+import {undo} from './undo.js';
+import {visible} from './words.js';
+
+const step = 50;
+
+/** @type {Record<string, Tone | undefined>} */
+const tones = {changed: 'good', undone: 'good', read: 'accent'};
+
+/** @param {string} id Of the secret. */
+export function secretHistory(id) {
+  const filter = choices('Show in the history', {all: 'All', patch: 'Changes', read: 'Reads'});
+  const list = h('ul', {class: 'votes'});
+  const below = h('div', {class: 'below'});
+  const fault = faultLine();
+  const element = h('section', {class: 'card history'}, h('div', {class: 'title'}, h('h2', {}, 'History'), filter.element), fault, list, below);
+  const run = runner(fault, element);
+  let limit = step;
+  let lastLoad = 0;
+  filter.element.addEventListener('change', reloadData);
+
+  function showOlder() {
+    limit = Math.min(limit + step, maxListSize);
+    reloadData();
+  }
+
+  /** @param {HistoryEntry} entry */
+  function item(entry) {
+    const link = (/** @type {string | undefined} */ request, /** @type {string} */ label) =>
+      request ? h('a', {'href': addressOf(`requests/${request}`), 'data-key': `${entry.id} ${request}`}, label) : label;
+    const askForUndo = () => run(async () => undo(await get(`requests/${entry.request_id}`)));
+    const details = [`${exact(entry.at)} (${ago(entry.at)})`, entry.requester_email, visible(entry.approval_text ?? '')];
+    return h('li', {class: entry.undo ? 'muted' : tones[entry.kind] ?? 'bad'},
+      h('span', {id: `entry-${entry.id}`}, link(entry.request_id, visible(entry.text))),
+      h('span', {class: 'hint'}, details.filter(Boolean).join(' · ')),
+      entry.justification && prose(entry.justification),
+      entry.undo && h('strong', {}, link(entry.undo.request_id, `Undone on ${exact(entry.undo.at)}`)),
+      entry.may_undo && button('Undo…', askForUndo, {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
+  }
+
+  async function load() {
+    const number = ++lastLoad;
+    const type = filter.read();
+    /** @type {HistoryEntry[]} */
+    const entries = await get(`secrets/${id}/history`, {limit: String(limit), ...type !== 'all' && {type}});
+    if (number !== lastLoad) return;
+    update(list, ...entries.map(item));
+    update(below, entries.length === limit && limit < maxListSize && button('Show older entries', showOlder),
+      h('p', {class: 'hint'}, entries.length === 0 && 'There are no entries. ',
+        entries.length === maxListSize && `These are the newest ${maxListSize}. sbctl shows older ones. `,
+        'The history has only the requests that you may see.'));
+  }
+
+  return {element, load};
+}

@@ -1,0 +1,132 @@
+// One secret: where it is, its keys, who must approve, what is open, and its history. Never its values.
+import {get, isProblem, poster} from './api.js';
+import {button, fill, h, heading, say, tag, update} from './dom.js';
+import {maxListSize, row, section} from './list_page.js';
+import {fact} from './request_facts.js';
+import {withLocalTimes} from './request_text.js';
+import {addressOf, reloadData, reloadSoon, setTitle} from './router.js';
+import {rotate, setDue, switchWatch} from './secret_dialogs.js';
+import {secretHistory} from './secret_history.js';
+import {secretTags} from './secret_text.js';
+import {me} from './session.js';
+import {ago, exact} from './time.js';
+import {counted, storeText, visible} from './words.js';
+
+/** More would push the history out of sight. */
+const fewKeys = 8;
+
+/**
+ * Returns nothing if there is no such secret for the person.
+ * @param {string} id From the address.
+ * @param {boolean} [asksAgent] For the names of the keys. The server audits that.
+ * @returns {Promise<SecretDetails | undefined>}
+ */
+export async function findSecret(id, asksAgent = false) {
+  if (!/^[0-9a-f-]{36}$/i.test(id) || !me().permissions.includes('secret.list')) return undefined;
+  return (asksAgent ? poster()(`secrets/${id}/refresh`) : get(`secrets/${id}/details`))
+    .catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error));
+}
+
+/** @param {SecretDetails} secret */
+function remarks({state, changed_outside_at: outside}) {
+  return [state === 'missing' && h('p', {class: 'remark bad'}, 'An agent has looked for this secret, and has not found it.'),
+    state === 'unknown' && h('p', {class: 'remark accent'}, 'Only a request has named this secret. No agent has found it yet.'),
+    outside && h('p', {class: 'remark bad'}, `A change outside Secret Broker was noticed on ${exact(outside)}.`)];
+}
+
+/**
+ * @param {SecretDetails} secret
+ * @param {(label: string, dialog: typeof setDue) => Child} edit
+ */
+function facts(secret, edit) {
+  return [
+    fact('Store', storeText(secret.location)),
+    fact('Environment', [secret.project_name, secret.environment].filter(Boolean).join('/')),
+    fact('A change needs', withLocalTimes(secret.change_approval_text)),
+    fact('A read needs', withLocalTimes(secret.read_approval_text)),
+    fact('Last change', secret.changed_at && `${exact(secret.changed_at)} (${ago(secret.changed_at)})`),
+    fact('Due date', h('p', {}, withLocalTimes(secret.due_text || 'None')), edit('Set due date…', setDue)),
+    fact('Changes outside', !secret.outside_changes && h('p', {}, 'They are ignored.'),
+      edit(secret.outside_changes ? 'Ignore changes…' : 'Notice changes…', switchWatch)),
+  ];
+}
+
+/** @param {SecretDetails['keys'][number]} key */
+function keyItem({name, last_set_at: time}) {
+  return h('li', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`));
+}
+
+/**
+ * @param {string} id From the address.
+ * @returns {Page}
+ */
+export function secretPage(id) {
+  /** @type {SecretDetails} */
+  let secret;
+  let hasAsked = false;
+  let showsAllKeys = false;
+  let isClosed = false;
+  let lastLoad = 0;
+  const title = heading('Secret');
+  const tags = h('p', {class: 'tags'});
+  const notes = h('div', {class: 'remarks'});
+  const factList = h('dl', {class: 'card facts of-secret'});
+  const keyCard = h('section', {class: 'card'});
+  const open = section('Open requests');
+  const running = section('Running access');
+  const past = secretHistory(id);
+  const body = h('div', {class: 'request', hidden: true}, notes, h('div', {class: 'columns'}, factList, keyCard), open.element, running.element, past.element);
+  const actions = h('div', {class: 'buttons'});
+
+  function drawKeys() {
+    const shown = showsAllKeys ? secret.keys : secret.keys.slice(0, fewKeys);
+    const toggle = () => {
+      showsAllKeys = !showsAllKeys;
+      drawKeys();
+    };
+    update(keyCard, h('h2', {}, 'Keys'), shown.length > 0 && h('ul', {class: 'key-list changes'}, ...shown.map(keyItem)),
+      h('p', {class: 'hint'}, withLocalTimes(secret.keys_text)),
+      secret.keys.length > fewKeys && button(showsAllKeys ? 'Show fewer keys' : `Show all ${counted(secret.keys.length, 'key')}`, toggle, {class: 'quiet'}));
+  }
+
+  /** @param {AccessRequest[]} requests */
+  function draw(requests) {
+    const name = visible(secret.location.effective_ref);
+    body.hidden = false;
+    setTitle(name);
+    say(title, name);
+    fill(tags, secret.environment_type === 'prod' && tag('Production', 'production'), ...secretTags(secret, secret.state));
+    update(notes, ...remarks(secret));
+    update(factList, ...facts(secret, (label, dialog) => secret.may_edit && button(label, () => dialog(secret).then(reloadData), {class: 'quiet'})));
+    drawKeys();
+    for (const part of [open, running]) {
+      const rows = requests.filter((each) => Boolean(each.access_is_running) === (part === running)).map((each) => row(each, part === open));
+      part.element.hidden = rows.length === 0;
+      update(part.list, ...rows);
+    }
+    const form = addressOf(`new?secret=${secret.id}`);
+    update(actions, ...secret.may_request ? [h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
+      button('Rotate…', () => rotate(secret)), h('a', {'class': 'button primary', 'href': form, 'data-key': 'change'}, 'Change')] : []);
+  }
+
+  async function refresh() {
+    const load = ++lastLoad;
+    // Only once, or a page that stays open would have the secret read every minute.
+    const found = await findSecret(id, !hasAsked);
+    hasAsked = true;
+    const [requests] = found ? await Promise.all([get('requests', {secret_id: found.id, open: 'true', limit: String(maxListSize)}), past.load()]) : [];
+    if (isClosed || load !== lastLoad) return;
+    if (!found) {
+      body.hidden = true;
+      say(title, 'Secret not found');
+      fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
+      fill(actions);
+      return;
+    }
+    secret = found;
+    draw(requests);
+    if (secret.is_refreshing) reloadSoon();
+  }
+
+  return {title: 'Secret', content: [h('div', {class: 'title'}, title, tags), body], actions, refresh, close: () => isClosed = true};
+}

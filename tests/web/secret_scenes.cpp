@@ -1,0 +1,355 @@
+// Scenes with the keys of a secret, its page and the list of secrets.
+#include "tests/web/played_store.h"
+#include "tests/web/scenes.h"
+
+#include <QDate>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString keyWithMarkup = u"<img src=x><b>K</b>"_s;
+const QStringList keysOfDatabase{u"DB_PASSWORD"_s, u"DB_URL"_s, u"DB_USER"_s, u"SMTP_USER"_s,
+                                 keyWithMarkup};
+const QString hasNoMarkup = u"!document.querySelector('main :is(img, b)')"_s;
+
+QString newestRequest(const BrokerFixture &broker)
+{
+    return broker.value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
+}
+
+/// `keys` are in the order of the page, each with its state.
+void expectKeyStates(Visitor &person, const QString &keys,
+                     Visitor::Where where = Visitor::Where::current())
+{
+    person.expect(
+        u"all('.key-list li').map((key) => `${key.firstChild.innerText} ${key.querySelector('.tag')?.innerText}`).join(', ') === '%1'"_s
+            .arg(keys),
+        where);
+}
+
+void enterDueDate(Visitor &person, QDate day)
+{
+    person.expect(u"all('[name=due]')[0] && (all('[name=due]')[0].value = '%1')"_s.arg(
+        day.toString(Qt::ISODate)));
+}
+
+/// Begins at the page of the secret `pay/db`, which the person may edit.
+void editDueDateAndWatch(Visitor &person, PlayedStore &store)
+{
+    person.press(u"Set due date…"_s);
+    person.press(u"Save"_s);
+    person.see(u"Enter the date."_s);
+    enterDueDate(person, QDate::currentDate().addYears(3));
+    person.look(u"secret-due"_s);
+    person.press(u"Save"_s);
+    person.expect(u"/Due on [^\\n]*%1[^\\n]*by its own date/.test(front.innerText)"_s.arg(
+        QDate::currentDate().year() + 3));
+    person.press(u"Set due date…"_s);
+    person.press(u"Never"_s);
+    person.press(u"Save"_s);
+    person.see(u"Never due."_s);
+    person.press(u"Set due date…"_s);
+    person.press(u"By its store or environment"_s);
+    person.press(u"Save"_s);
+    person.see(u"Due date\n\nNone"_s);
+
+    ++store.secrets.at(u"pay/db"_s).version;
+    store.discover();
+    person.browser.evaluate(u"location.reload()"_s);
+    person.see(u"A change outside Secret Broker was noticed on "_s);
+    person.see(u"An agent noticed that the secret was changed outside"_s);
+    person.look(u"secret-outside"_s);
+    person.press(u"Ignore changes…"_s);
+    person.look(u"secret-ignore"_s);
+    person.press(u"Ignore changes"_s);
+    person.see(u"They are ignored."_s);
+    person.miss(u"A change outside Secret Broker was noticed"_s);
+    person.press(u"Notice changes…"_s);
+    person.press(u"Notice changes"_s);
+    person.see(u"Ignore changes…"_s);
+}
+
+/// Begins at the page of the secret `pay/db`.
+void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
+{
+    person.press(u"Rotate…"_s);
+    person.press(u"Continue"_s);
+    person.see(u"Choose at least one key."_s);
+    person.press(u"DB_PASSWORD"_s);
+    person.press(keyWithMarkup);
+    person.look(u"secret-rotate"_s);
+    person.press(u"Continue"_s);
+    person.see(u"3 other keys stay."_s);
+    person.type(u"Justification"_s, u"Quarterly rotation"_s);
+    person.press(u"Create request"_s);
+    expectKeyStates(person, keyWithMarkup + u" replaced, DB_PASSWORD replaced"_s);
+    person.see(u"random, 32 characters"_s);
+    person.press(u"pay/db"_s);
+    person.expect(u"/Open requests\\s+pay.db[^]*Write 2 keys/.test(front.innerText)"_s);
+    person.look(u"secret-open"_s);
+    QVERIFY(!QTest::currentTestFailed());
+    const QString change = newestRequest(broker);
+    broker.approve(change);
+    store.work();
+    person.see(u"DB_PASSWORD set just now"_s);
+    person.see(u"Approved by Marta Lindqvist."_s);
+
+    person.press(u"Undo…"_s);
+    person.type(u"Justification"_s, u"The database has the old one"_s);
+    person.press(u"Request undo"_s);
+    person.see(u"Undo a change of 2 keys"_s);
+    QVERIFY(!QTest::currentTestFailed());
+    const QString undo = newestRequest(broker);
+    broker.approve(undo);
+    store.work();
+    person.press(u"Show the change that this undoes"_s);
+    person.see(u"That was undone on "_s);
+    person.expect(u"all('.tags .tag').pop().innerText === 'undone' && !all('.note.good').length"_s);
+    person.miss(u"Undo…"_s);
+    person.look(u"undone"_s);
+    person.press(u"Show the undo"_s);
+    person.expect(u"location.pathname.endsWith('%1')"_s.arg(undo));
+    person.press(u"pay/db"_s);
+    person.see(u"Sven Okafor undid a change of "_s);
+    person.see(u"Undone on "_s);
+}
+
+} // namespace
+
+void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit)
+{
+    PlayedStore store(*fixture.broker, u"erp"_s, {{u"erp/db"_s, {.keys = keysOfDatabase}}});
+    const QString id = store.submit(
+        u"developer"_s, u"erp/db"_s,
+        QJsonDocument::fromJson(
+            R"({"<img src=x><b>K</b>":"v","DB_HOST":"v","DB_PASWORD":"v","SMTP_USER":{"remove":true}})")
+            .object());
+    visit(u"approver"_s, u"/requests/"_s + id);
+    person.see(u"The keys of the secret are not known yet. An agent is asked."_s);
+    person.look(u"keys-unknown"_s);
+    // No event tells of the agent's answer, so the page keeps asking.
+    person.expect(
+        u"performance.getEntriesByName(location.href.replace('/requests', '/api/v1/requests')).length > 4"_s);
+    person.press(u"Approve…"_s);
+    person.see(u"This is the last approval."_s);
+    store.work();
+    const QString others = keyWithMarkup + u" replaced, DB_HOST new, "_s;
+    const QString expected = u"DB_PASWORD new, "_s + others + u"SMTP_USER removed"_s;
+    expectKeyStates(person, expected);
+    person.see(u"A new key looks like one that the secret has."_s);
+    person.look(u"keys-approve"_s);
+    person.press(u"Cancel"_s);
+    person.expect(u"all('.suspicious').length === 1"_s);
+    expectKeyStates(person, expected);
+    person.see(u"one letter from “DB_PASSWORD”"_s);
+    person.see(u"3 other keys stay. As of "_s);
+    person.expect(hasNoMarkup);
+    person.look(u"keys"_s);
+    fixture.broker->approve(id);
+    store.work();
+    person.see(u"3 other keys stayed. The agent has reported this."_s);
+    expectKeyStates(person, expected);
+    person.look(u"keys-done"_s);
+}
+
+void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit)
+{
+    BrokerFixture &broker = *fixture.broker;
+    PlayedStore store(broker, u"crm"_s, {{u"crm/db"_s, {.keys = keysOfDatabase}}});
+    const QString link = u"/new?secret="_s + store.idOf(u"crm/db"_s);
+    visit(u"developer"_s, link);
+    person.see(u"In vault · crm · kv · prod"_s);
+    person.see(u"An agent is asked."_s);
+    store.work();
+    person.press(u"Add DB_URL"_s);
+    person.see(u"replaced"_s);
+    person.expect(u"all('[name=key]')[0].list.options.length === 5 && "_s + hasNoMarkup);
+    person.type(u"Value"_s, u"postgres://db"_s);
+    person.press(u"Add key"_s);
+    person.type(u"Key"_s, u"db-password"_s);
+    person.see(u"like “DB_PASSWORD”, except for case"_s);
+    person.look(u"new-keys"_s);
+    person.type(u"Value"_s, u"new"_s);
+    person.type(u"Justification"_s, u"move"_s);
+    enterDueDate(person, QDate::currentDate().addDays(-1));
+    person.press(u"Create request"_s);
+    person.see(u"The due date must come after the change."_s);
+    person.see(u"A new key looks like one that the secret has."_s);
+    person.look(u"new-warning"_s);
+    const QDate due = QDate::currentDate().addYears(2);
+    enterDueDate(person, due);
+    person.press(u"Create request"_s);
+    person.press(u"Correct…"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"Show the request that this corrects"_s);
+    QCOMPARE(
+        broker.value("SELECT due_at::date::text FROM access_requests WHERE status = 'pending'"),
+        due.toString(Qt::ISODate));
+
+    // Sending does not wait for a preview that never comes.
+    person.open(fixture.directUrl + link + u"&action=read&justification=look"_s);
+    person.see(u"The secret has 5 keys."_s);
+    person.browser.evaluate(uR"(
+        const real = fetch;
+        window.fetch = (url, options) => url.href.endsWith('/preview') ? new Promise(() => window.waits = true) : real(url, options);)"_s);
+    person.type(u"Key"_s, u"NONE"_s);
+    person.expect(u"window.waits && !front.querySelector('form').requestSubmit()"_s);
+    expectKeyStates(person, u"NONE not in the secret"_s);
+
+    broker.sql(R"(INSERT INTO roles (name, permissions) VALUES ('blind', '["secret.request"]'))");
+    broker.grant(broker.addUser(u"bo"_s, {u"blind"_s}), u"developer"_s,
+                 R"({"secret_ref_prefix":"other/"})");
+    person.startAfresh();
+    visit(u"bo"_s, link);
+    person.see(u"The secret of this link does not exist, or bo@example.org is not allowed"_s);
+    person.open(
+        fixture.directUrl +
+        u"/new?ref=crm/db&provider=vault&cluster=crm&action=read&key=DB_URL&justification=j"_s);
+    person.expect(
+        u"performance.getEntriesByType('resource').some(({name}) => name.endsWith('/preview')) "
+        "&& !front.querySelector('[aria-busy=true]')"_s);
+    person.miss(u"not checked"_s);
+    person.miss(u"DB_USER"_s);
+    person.press(u"Create request"_s);
+    person.see(u"Read 1 key"_s);
+    person.expect(u"!front.querySelector('h1 a')"_s);
+    QCOMPARE(
+        broker.post(u"/api/v1/requests/%1/cancel"_s.arg(newestRequest(broker)), u"bo"_s).status,
+        200);
+    person.open(fixture.directUrl + u"/secrets/"_s + store.idOf(u"crm/db"_s));
+    person.see(u"Secret not found"_s);
+}
+
+void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &visit)
+{
+    BrokerFixture &broker = *fixture.broker;
+    PlayedStore store(broker, u"pay"_s, {{u"pay/db"_s, {.keys = keysOfDatabase}}});
+    const QString page = u"/secrets/"_s + store.idOf(u"pay/db"_s);
+    visit(u"developer"_s, page);
+    person.see(u"An agent is asked."_s);
+    store.work();
+    person.see(u"5 keys, as of "_s);
+    person.see(u"1 approval from "_s);
+    person.miss(u"Set due date…"_s);
+    person.expect(hasNoMarkup);
+    person.look(u"secret"_s);
+    rotateAndUndo(person, broker, store);
+
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+    person.press(u"Read"_s);
+    person.press(u"Add DB_USER"_s);
+    person.type(u"Justification"_s, u"INC-7: logins fail"_s);
+    person.expect(u"front.querySelector('[name=access]').value = '3600'"_s);
+    person.press(u"Create request"_s);
+    expectKeyStates(person, u"DB_USER present"_s);
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
+    QVERIFY(!QTest::currentTestFailed());
+    broker.approve(newestRequest(broker));
+    store.work();
+    person.press(u"Reveal DB_USER"_s);
+    person.see(u"Access ends in "_s);
+
+    person.startAfresh();
+    visit(u"admin"_s, u"/new"_s);
+    person.press(u"Secrets"_s);
+    person.press(u"pay/db"_s);
+    person.expect(u"/Running access\\s+pay.db[^]*Access ends in /.test(front.innerText)"_s);
+    person.see(u"Sven Okafor read “DB_USER”."_s);
+    person.expect(u"!reach(all('.history .below')[0]).hidden && "_s + hasNoMarkup);
+    person.look(u"secret-history"_s);
+    person.press(u"Reads"_s);
+    person.miss(u"undid a change"_s);
+    person.see(u"Sven Okafor read “DB_USER”."_s);
+    person.press(u"Changes"_s);
+    person.miss(u"Sven Okafor read"_s);
+    person.see(u"undid a change"_s);
+    editDueDateAndWatch(person, store);
+    person.press(u"Change"_s);
+    person.see(u"In vault · pay · kv · prod"_s);
+}
+
+void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
+{
+    BrokerFixture &broker = *fixture.broker;
+    std::map<QString, PlayedStore::Secret> secrets{{u"ads/api"_s, {.keys = {keyWithMarkup}}}};
+    for (int number = 1; number < 1000; ++number)
+        secrets[u"ads/api"_s].keys.append(u"TOKEN_%1"_s.arg(number));
+    for (int number = 10; number < 70; ++number)
+        secrets[u"ads/service-%1"_s.arg(number)] = {};
+    PlayedStore store(broker, u"ads"_s, secrets);
+    ++store.secrets.at(u"ads/service-11"_s).version;
+    store.secrets.erase(u"ads/service-13"_s);
+    store.discover();
+    for (const auto &[number, days] : {std::pair(10, -2), std::pair(12, 12), std::pair(14, 400)}) {
+        const QString id = store.idOf(u"ads/service-%1"_s.arg(number));
+        const QByteArray day = QDate::currentDate().addDays(days).toString(Qt::ISODate).toLatin1();
+        QCOMPARE(broker
+                     .call("PUT", u"/api/v1/secrets/%1/due"_s.arg(id), u"admin"_s,
+                           R"({"due_at":")" + day + R"(T00:00:00Z"})")
+                     .status,
+                 200);
+    }
+    broker.grant(broker.addUser(u"dana"_s), u"developer"_s, R"({"secret_ref_prefix":"ads/"})");
+    visit(u"dana"_s, u"/"_s);
+    person.see(u"50 of 61 secrets"_s);
+    person.see(u"ads/service-10 Overdue"_s);
+    person.see(u"ads/service-11 Changed outside"_s);
+    person.see(u"ads/service-12 Due in 11 days"_s);
+    person.look(u"secrets"_s);
+    person.press(u"Show more secrets"_s);
+    person.see(u"ads/service-69"_s);
+    for (const auto &[filter, numbers] :
+         {std::pair(u"Due"_s, u"10,12"_s), std::pair(u"Changed outside"_s, u"11,13"_s)}) {
+        person.press(filter);
+        person.expect(
+            u"all('.row strong').map((each) => each.innerText.slice(-2)).join() === '%1'"_s.arg(
+                numbers));
+    }
+    person.press(u"All"_s);
+    person.press(u"ads/api"_s);
+    person.see(u"An agent is asked."_s);
+    store.work();
+    person.see(u"Show all 1000 keys"_s);
+    person.look(u"secret-many-keys"_s);
+    person.press(u"Show all 1000 keys"_s);
+    person.see(u"TOKEN_999"_s);
+    person.press(u"Secrets"_s);
+    person.type(u"Search by name or key"_s, u"<img"_s);
+    person.see(u"Keys: "_s + keyWithMarkup);
+    person.expect(hasNoMarkup);
+    person.look(u"secrets-search"_s);
+    person.press(u"ads/api"_s);
+    person.see(u"History"_s);
+    person.browser.evaluate(u"history.back()"_s);
+    person.see(u"Keys: "_s + keyWithMarkup);
+    person.type(u"Search by name or key"_s, u"shop"_s);
+    person.see(u"No secret matches."_s);
+    person.press(u"Requests"_s);
+    person.browser.evaluate(u"location.reload()"_s);
+    person.see(u"You have no requests yet."_s);
+
+    for (const auto &[path, text] :
+         {std::pair(u"/secrets?search=service-2"_s, u"10 secrets"_s),
+          std::pair(QString(u"/secrets/"_s + store.idOf(u"ads/api"_s)), u"1000 keys, as of "_s)}) {
+        person.startAfresh();
+        fixture.provider.behave(
+            {.person = {{u"sub"_s, u"eli"_s}, {u"email"_s, u"eli@example.org"_s}}});
+        person.open(fixture.publicUrl + path);
+        person.press(u"Sign in with Example Corp"_s);
+        person.see(u"Account"_s);
+        if (path.contains(u'?')) {
+            person.see(u"You may not list secrets."_s);
+            broker.grant(broker.idOf(u"eli"_s), u"developer"_s, R"({"secret_ref_prefix":"ads/"})");
+            person.browser.evaluate(u"location.reload()"_s);
+        }
+        person.see(text);
+    }
+}
+
+} // namespace sb::test
