@@ -1,6 +1,7 @@
 #include "shared/client/inventory_api.h"
 
 #include "shared/client/typed_method.h"
+#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
@@ -20,6 +21,12 @@ bool isUnknownQuery(const ApiError &error, const QString &name)
     return error.error.code == core::ErrorCode::InvalidQuery &&
            std::any_of(details.begin(), details.end(),
                        [&name](const core::ErrorDetail &detail) { return detail.pointer == name; });
+}
+
+SecretFilter withoutKeys(SecretFilter filter)
+{
+    filter.withKeys = false;
+    return filter;
 }
 
 SecretFilter withoutSearch(SecretFilter filter)
@@ -51,6 +58,38 @@ core::Result<QUuid> idFrom(const codec::JsonNode &node)
     return id;
 }
 
+ApiCall discoveryCall(const QString &provider, const QString &clusterName, const QString &agentId,
+                      const KeyText &key)
+{
+    codec::JsonWriter json;
+    json.beginObject()
+        .field(u"job_type", u"discover"_s)
+        .key(u"agent_scope")
+        .beginObject()
+        .fieldIfPresent(u"provider", provider)
+        .fieldIfPresent(u"cluster_name", clusterName)
+        .fieldIfPresent(u"agent_id", agentId)
+        .endObject()
+        .key(u"payload")
+        .beginObject()
+        .field(u"target_provider_type", provider)
+        .endObject()
+        .endObject();
+    return creation(contract::pathOf(routes::jobs), key, json.take());
+}
+
+ApiCall storeDiscoveryCall(const api::Store &store, const KeyText &key)
+{
+    if (!store.name.isEmpty() || store.agents.empty())
+        return discoveryCall(store.providerType, store.name, {}, key);
+    // The agent of another store could take a job that names neither store nor agent.
+    const auto working = std::ranges::find_if(store.agents, [](const api::StoreAgent &agent) {
+        return agent.status == api::AgentStatus::Active && agent.trouble.isEmpty();
+    });
+    const QUuid agent = working == store.agents.end() ? store.agents.front().id : working->id;
+    return discoveryCall(store.providerType, {}, core::toText(agent), key);
+}
+
 } // namespace
 
 InventoryApi::InventoryApi(const PeopleApi &people)
@@ -66,29 +105,49 @@ InventoryApi::InventoryApi(const PeopleApi &people)
       discover(
           people,
           [](const QString &provider, const QString &clusterName, const KeyText &key) {
-              codec::JsonWriter json;
-              json.beginObject()
-                  .field(u"job_type", u"discover"_s)
-                  .key(u"agent_scope")
-                  .beginObject()
-                  .fieldIfPresent(u"provider", provider)
-                  .fieldIfPresent(u"cluster_name", clusterName)
-                  .endObject()
-                  .key(u"payload")
-                  .beginObject()
-                  .field(u"target_provider_type", provider)
-                  .endObject()
-                  .endObject();
-              return creation(contract::pathOf(routes::jobs), key, json.take());
+              return discoveryCall(provider, clusterName, {}, key);
           },
           idFrom),
-      m_people(people)
+      discoverStore(people, storeDiscoveryCall, idFrom),
+      details(people, callAt(routes::secretDetails)),
+      refresh(people, callAt(routes::secretRefresh, "POST")),
+      history(people,
+              [](const QUuid &id, const QString &type, const PageRequest &page) {
+                  return pageOf(contract::pathOf(routes::secretHistory, id), page,
+                                filters({{names::type, type}}));
+              }),
+      setDue(people,
+             [](const QUuid &id, const api::SecretDueEdit &due) {
+                 return change(contract::pathOf(routes::secretDue, id), api::changeBody(due));
+             }),
+      setOutsideChanges(people,
+                        [](const QUuid &id, bool isOn) {
+                            return change(
+                                contract::pathOf(routes::secretWatch, id),
+                                api::changeBody(api::SecretDetails{.outsideChanges = isOn}));
+                        }),
+      stores(people, PagesAt{routes::stores}),
+      setAutoDiscover(people,
+                      [](const QUuid &id, bool isOn) {
+                          return change(contract::pathOf(routes::storeDiscovery, id),
+                                        api::changeBody(api::Store{.autoDiscover = isOn}));
+                      }),
+      confirmMount(people,
+                   [](const QUuid &id, const QString &mount) {
+                       return change(contract::pathOf(routes::storeDefaultMount, id),
+                                     api::changeBody(api::DefaultMountEdit{mount}));
+                   }),
+      forgetStore(people, deletionAt(routes::store)), m_people(people)
 {}
 
 void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, QObject *context,
                            PeopleCallback<Page<api::DiscoveredSecret>> callback) const
 {
+    const bool withKeys = filter.withKeys && !filter.search.isEmpty();
     Query query{{names::search, filter.search},
+                {names::withKeys, withKeys ? u"true"_s : QString()},
+                {names::dueBefore, textOf(filter.dueBefore)},
+                {names::changedOutside, filter.changedOutside ? u"true"_s : QString()},
                 {names::clusterName, filter.clusterName},
                 {names::provider, filter.provider},
                 {names::refPrefix, filter.refPrefix},
@@ -96,8 +155,12 @@ void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, 
     for (const QString &label : filter.labels)
         query.emplace_back(names::label, label);
     m_people.exchange(pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
-                      [this, filter, page, context,
+                      [this, filter, withKeys, page, context,
                        callback = std::move(callback)](const ApiResult<DocumentResponse> &answer) {
+                          if (!answer && withKeys &&
+                              (isMissingFeature(answer.error()) ||
+                               isUnknownQuery(answer.error(), names::withKeys)))
+                              return secrets(withoutKeys(filter), page, context, callback);
                           if (!answer && isUnknownQuery(answer.error(), names::search))
                               return secrets(withoutSearch(filter), page, context, callback);
                           auto found = objectIn(answer, itemsFrom);

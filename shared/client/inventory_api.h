@@ -1,8 +1,10 @@
-// Typed client for discovered secrets and jobs.
+// Typed client for stores, their secrets, and jobs.
 #pragma once
 
 #include "shared/api/discovered_secret.h"
 #include "shared/api/job.h"
+#include "shared/api/secret_details.h"
+#include "shared/api/store.h"
 #include "shared/client/typed_response.h"
 
 namespace sb::client {
@@ -10,7 +12,7 @@ namespace sb::client {
 /// Empty fields do not filter.
 struct SecretFilter
 {
-    /// Words that the path, cluster, mount or provider contains. A server of version 0.1.0 cannot
+    /// Words that the path, store, mount or provider contains. A server of version 0.1.0 cannot
     /// search, and returns the secrets whose path begins with the first word.
     QString search = {};
     QString clusterName = {};
@@ -20,6 +22,10 @@ struct SecretFilter
     QString status = {};
     /// Each is `key:value`. A secret must match all of them.
     QStringList labels = {};
+    /// `search` also matches the names of keys, if the server knows them.
+    bool withKeys = false;
+    std::optional<core::Timestamp> dueBefore = {};
+    bool changedOutside = false;
 };
 
 /// Empty fields do not filter.
@@ -42,9 +48,26 @@ public:
     /// Newest first.
     const Method<Page<api::Job>, JobFilter, PageRequest> jobs;
     const Method<api::Job, QUuid> job;
-    /// Creates a discovery job for that provider and cluster, and returns its ID. With an empty
-    /// cluster, agents of any cluster may run it.
+    /// Creates a discovery job for that provider and store, and returns its ID. With an empty
+    /// name, agents of any store may run it.
     const Method<QUuid, QString, QString, KeyText> discover;
+    /// The same for this very store, also if it has no name.
+    const Method<QUuid, api::Store, KeyText> discoverStore;
+
+    const Method<api::SecretDetails, QUuid> details;
+    /// The same, and asks an agent for the keys.
+    const Method<api::SecretDetails, QUuid> refresh;
+    /// Newest first. The text is `patch`, `read`, or empty for all.
+    const Method<Page<api::SecretHistoryEntry>, QUuid, QString, PageRequest> history;
+    const Method<void, QUuid, api::SecretDueEdit> setDue;
+    /// Without it, changes outside are ignored for that secret.
+    const Method<void, QUuid, bool> setOutsideChanges;
+
+    const Method<Page<api::Store>, PageRequest> stores;
+    const Method<void, QUuid, bool> setAutoDiscover;
+    /// The text is the mount that the agents report.
+    const Method<void, QUuid, QString> confirmMount;
+    const Method<void, QUuid> forgetStore;
 
 private:
     const PeopleApi &m_people;

@@ -11,6 +11,15 @@ namespace {
 /// The environments of a project are shown together. This is the largest page that the server
 /// returns.
 constexpr int maxEnvironments = 1000;
+
+/// Also sends empty members, because the server keeps those that are left out.
+ApiCall watchCall(const QUuid &id, const api::WatchRule &rule, const EntityTag &tag)
+{
+    codec::JsonWriter json;
+    api::writeObject(json, rule);
+    return change(contract::pathOf(routes::environmentWatch, id), json.take(), tag);
+}
+
 } // namespace
 
 ProjectApi::ProjectApi(const PeopleApi &people)
@@ -42,7 +51,7 @@ ProjectApi::ProjectApi(const PeopleApi &people)
               return change(contract::pathOf(routes::environmentType, id),
                             api::changeBody(api::EnvironmentTypeEdit{type}), tag);
           }),
-      removeEnvironment(people, deletionAt(routes::environment))
+      setWatch(people, watchCall), removeEnvironment(people, deletionAt(routes::environment))
 {}
 
 } // namespace sb::client

@@ -25,6 +25,8 @@ public:
     const Method<api::Environment, api::Environment, KeyText> createEnvironment;
     const Method<void, QUuid, std::vector<api::EnvironmentTarget>, EntityTag> setTargets;
     const Method<void, QUuid, api::Word<api::EnvironmentType>, EntityTag> setEnvironmentType;
+    /// Replaces the whole rule.
+    const Method<void, QUuid, api::WatchRule, EntityTag> setWatch;
     const Method<void, QUuid> removeEnvironment;
 };
 

@@ -28,6 +28,8 @@ Query queryOf(const RequestFilter &filter)
                     {names::runningAccess, filter.runningAccess ? u"true"_s : QString()},
                     {names::withReviews, filter.withReviews ? u"true"_s : QString()},
                     {names::toReview, filter.toReview ? u"true"_s : QString()},
+                    {names::secretId, filter.secretId},
+                    {names::open, filter.isOpen ? u"true"_s : QString()},
                     {names::since, textOf(filter.since)},
                     {names::until, textOf(filter.until)}});
 }
@@ -100,6 +102,18 @@ core::Result<NewLink> newLinkFrom(const codec::JsonNode &node)
     if (!url)
         return core::failure(url);
     return NewLink{.link = std::move(*link), .url = std::move(url.value())};
+}
+
+/// `objectFrom` would require `secret_id`, which the preview of a new secret lacks.
+core::Result<api::RequestPreview> previewFrom(const codec::JsonNode &node)
+{
+    codec::ObjectReader reader(node, codec::Strictness::Lenient);
+    api::RequestPreview preview;
+    api::readParts(reader, preview, api::fieldsOf<api::RequestPreview>);
+    reader.require(u"key_changes");
+    if (const auto read = reader.finish(); !read)
+        return core::failure(read);
+    return preview;
 }
 
 void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
@@ -186,8 +200,17 @@ RequestApi::RequestApi(const PeopleApi &people)
               return ApiCall{.path = contract::pathOf(routes::overview) + queryText(query)};
           }),
       get(people, callAt(routes::request)), explain(people, callAt(routes::requestExplain)),
-      wraps(people, callAt(routes::requestWraps)), submitPatch(people, patchCall),
-      submitRead(people, readCall), reject(people, callWithText(routes::requestReject, u"reason")),
+      wraps(people, callAt(routes::requestWraps)),
+      preview(
+          people,
+          [](const api::RequestDraft &draft) {
+              return ApiCall{.method = "POST",
+                             .path = contract::pathOf(routes::requestsPreview),
+                             .body = api::creationBody(draft)};
+          },
+          previewFrom),
+      submitPatch(people, patchCall), submitRead(people, readCall),
+      reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
              [](const QUuid &id, const KeyText &key) {
                  return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);

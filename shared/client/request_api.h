@@ -3,6 +3,7 @@
 
 #include "shared/api/explanation.h"
 #include "shared/api/overview.h"
+#include "shared/api/secret_details.h"
 #include "shared/client/typed_response.h"
 
 namespace sb::client {
@@ -25,6 +26,9 @@ struct RequestFilter
     bool runningAccess = false;
     /// Only emergencies whose review is open.
     bool toReview = false;
+    QString secretId = {};
+    /// Only pending and approved requests, and accesses that run.
+    bool isOpen = false;
 };
 
 struct ApprovalVote
@@ -69,6 +73,8 @@ public:
     /// Returns the values that the requester may reveal, oldest first.
     const Method<Page<api::WrapInfo>, QUuid> wraps;
 
+    /// Creates no request.
+    const Method<api::RequestPreview, api::RequestDraft> preview;
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
     /// Without keys, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
