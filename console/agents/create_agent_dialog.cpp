@@ -58,7 +58,7 @@ CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent)
     setObjectName(u"mintAgentDialog"_s);
     line(u"name"_s, tr("&Name"), &NewAgent::name,
          {.tip = tr("Shown in lists and in the audit trail"), .whenEmpty = tr("Enter a name.")});
-    words(u"scope/clusters"_s, tr("C&luster"), &NewAgent::clusters,
+    words(u"scope/clusters"_s, tr("Store na&me"), &NewAgent::clusters,
           {.hint = tr("Name of its store, such as prod-eu. The agents of one store share it."),
            .placeholder = tr("Same as the name")});
     addStores();

@@ -18,11 +18,11 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
     m_cluster->setObjectName(u"cluster"_s);
     for (const api::ProviderType &type : api::providerTypes)
         m_provider->addItem(type.label.toString(), type.name.toString());
-    m_cluster->setPlaceholderText(tr("Any cluster"));
+    m_cluster->setPlaceholderText(tr("Any store"));
     addField(u"/payload/target_provider_type"_s, tr("&Provider"), m_provider,
              tr("An agent that serves this provider lists its secrets."));
-    addField(u"/agent_scope/cluster_name"_s, tr("&Cluster"), m_cluster,
-             tr("Optional. Only an agent in this cluster searches, for example eu-1."));
+    addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster,
+             tr("Optional. Only an agent of this store searches, for example eu-1."));
     setMinimumWidth(520);
     m_provider->setFocus();
     connect(m_provider, &QComboBox::activated, &m_agents, &CallSlot::cancel);

@@ -35,8 +35,22 @@ void DiscoveryWatch::start()
     dialog->open();
 }
 
+void DiscoveryWatch::startFor(const api::Store &store)
+{
+    QObject *context = m_start.start();
+    m_session.apis().inventory.discoverStore(
+        store, client::makeIdempotencyKey(), context,
+        m_start.ending<QUuid>([this](const client::ApiResult<QUuid> &job) {
+            if (!job)
+                return m_page.tell({.text = problemText(job.error()), .tone = Tone::Bad});
+            follow(*job);
+        }));
+}
+
 void DiscoveryWatch::follow(const QUuid &job)
 {
+    // The end of an earlier discovery would seem to be that of this one.
+    m_call.cancel();
     m_page.refresh();
     // Without this permission, the server shows no jobs.
     if (!m_session.may(model::permissions::agentList))
@@ -80,7 +94,9 @@ void DiscoveryWatch::judge(const api::Job &job)
     }
     m_page.refresh();
     if (job.status == JobStatus::Succeeded)
-        return m_page.tell({.text = message.isEmpty() ? tr("Discovery finished.") : message});
+        return m_page.tell(
+            {.text = message.isEmpty() ? tr("Discovery finished.") : message,
+             .tone = job.result && job.result->notListed > 0 ? Tone::Warning : Tone::Good});
     m_page.tell({.text = message.isEmpty() ? tr("The discovery failed.")
                                            : tr("The discovery failed: %1").arg(message),
                  .tone = Tone::Bad});

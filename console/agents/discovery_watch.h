@@ -19,6 +19,8 @@ public:
 
     /// Opens the dialog that starts a discovery.
     void start();
+    /// Starts a discovery of that store.
+    void startFor(const api::Store &store);
 
 private:
     void follow(const QUuid &job);
@@ -27,6 +29,7 @@ private:
 
     Session &m_session;
     Page &m_page;
+    CallSlot m_start{this};
     CallSlot m_call{this};
     QTimer m_pause;
     QUuid m_job;

@@ -2,6 +2,7 @@
 #include "console/agents/discovery_watch.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
+#include "console/texts/secret_text.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -57,11 +58,11 @@ QString wordOfJobStatus(const api::Word<JobStatus> &status)
     return status == JobStatus::Expired ? tr("expired") : status.text();
 }
 
-/// Returns which agents may claim the job, e.g. `vault, cluster eu-1`, or `any agent`.
+/// Returns which agents may claim the job, e.g. `vault, store eu-1`, or `any agent`.
 QString jobScopeText(const Job &job)
 {
     const std::pair<QLatin1StringView, QString> names[] = {{"provider"_L1, u"%1"_s},
-                                                           {"cluster_name"_L1, tr("cluster %1")},
+                                                           {"cluster_name"_L1, tr("store %1")},
                                                            {"agent_id"_L1, tr("agent %1")}};
     QStringList parts;
     for (const auto &[member, text] : names) {
@@ -144,6 +145,18 @@ public:
                                  Q_EMIT pageWanted(u"requests"_s, core::toText(*job.requestId));
                              },
                          .isShown = [](const Job &job) { return job.requestId.has_value(); }}}};
+        if (session().may(model::permissions::secretList))
+            record.actions.push_back(
+                {.name = u"showSecret"_s,
+                 .text = tr("Sho&w secret"),
+                 .what = tr("Opens the keys and the history of this job's secret"),
+                 .run =
+                     [this](const Job &job) {
+                         Q_EMIT pageWanted(
+                             u"secret"_s,
+                             secretArgument(job.secretId.value_or(QUuid()), job.secretRef));
+                     },
+                 .isShown = [](const Job &job) { return job.secretId.has_value(); }});
         start(std::move(record));
         m_type->addItem(tr("Any action"));
         for (const auto &[type, word] : wordsOf(JobType()))
@@ -164,7 +177,9 @@ private:
 
 QString jobMessage(const Job &job)
 {
-    return job.error.isEmpty() ? job.note : job.error;
+    if (!job.error.isEmpty())
+        return job.error;
+    return job.result ? (job.result->text + u' ' + job.note).trimmed() : job.note;
 }
 
 std::vector<Column<Job>> jobColumns(const NameOf &nameOf)

@@ -20,10 +20,32 @@ using api::DiscoveredSecret;
 namespace {
 
 constexpr std::chrono::milliseconds typingPause(350);
+/// In the list of statuses, although they are none.
+const QString dueSoon = u"due"_s;
+const QString changedOutside = u"outside"_s;
+constexpr std::int64_t dueSoonSeconds = 30LL * 24 * 3600;
 
 bool isPresent(const DiscoveredSecret &secret)
 {
     return secret.status == api::SecretStatus::Present;
+}
+
+bool isOverdue(const DiscoveredSecret &secret)
+{
+    return secret.dueAt && *secret.dueAt <= currentTime();
+}
+
+Column<DiscoveredSecret> dueColumn()
+{
+    Column<DiscoveredSecret> due = timeColumn(u"due"_s, tr("Due"), 96, &DiscoveredSecret::dueAt);
+    due.rank = 1;
+    due.text = [when = due.text](const DiscoveredSecret &row) {
+        return isOverdue(row) ? tr("overdue") : when(row);
+    };
+    due.tone = [](const DiscoveredSecret &row) {
+        return isOverdue(row) ? Tone::Bad : Tone::Neutral;
+    };
+    return due;
 }
 
 bool isLabel(const QString &word)
@@ -47,14 +69,23 @@ QStringList labelsFrom(const QString &text)
 }
 
 std::vector<Fact> secretFacts(const DiscoveredSecret &secret, const NameOf &nameOf,
-                              bool isProduction)
+                              bool isProduction, const std::function<void()> &open)
 {
     // A small window shows only the first ones without scrolling.
-    return {{tr("Secret"), secret.secretRef, true},
+    return {{.name = tr("Secret"), .value = secret.secretRef, .isMono = true, .open = open},
+            {tr("Matching keys"), secret.matchingKeys.join(u", "_s), true},
             {tr("Status"),
              isPresent(secret) ? tr("present") : tr("missing: the agent no longer finds it")},
+            {.name = tr("Due"),
+             .value = secret.dueAt ? exactText(*secret.dueAt) : QString(),
+             .isWarning = isOverdue(secret)},
+            {.name = tr("Changed outside"),
+             .value = secret.changedOutsideAt
+                          ? tr("Noticed %1").arg(exactText(*secret.changedOutsideAt))
+                          : QString(),
+             .isWarning = true},
             {tr("Provider"), secret.providerType},
-            {tr("Cluster"), secret.clusterName},
+            {tr("Store"), secret.clusterName},
             {tr("KV mount"), mountOf(secret)},
             {tr("Project"), secret.projectId ? nameOf(*secret.projectId) : QString()},
             {tr("Environment"), (isProduction ? tr("%1 (production)") : u"%1"_s)
@@ -80,7 +111,7 @@ public:
         explainEmptyList();
         panel().searchOnServer();
         panel().quickFilter().setToolTip(
-            tr("Words in the name, provider, cluster or KV mount, in any order"));
+            tr("Words in the name, keys, provider, store or KV mount, in any order"));
         makeFilters();
         m_typing.setSingleShot(true);
         m_typing.setInterval(typingPause);
@@ -91,6 +122,10 @@ public:
             m_typing.stop();
             m_isEntering = true;
             startOver();
+        });
+        connect(&panel().view(), &TableView::contextMenuWanted, this, [this](QMenu *menu, int row) {
+            menu->addAction(icon(u"secret"_s), tr("Show secret\tEnter"), this,
+                            [this, secret = model().at(row)] { showSecret(secret); });
         });
         if (auto *request = findChild<QPushButton *>(u"requestAccess"_s)) {
             setTone(*request, u"primary"_s);
@@ -141,27 +176,48 @@ private:
             .columns = secretColumns(nameOf, isProduction),
             .title = &DiscoveredSecret::secretRef,
             .facts =
-                [=](const DiscoveredSecret &secret) {
-                    return secretFacts(secret, nameOf, isProduction(secret));
+                [=, this](const DiscoveredSecret &secret) {
+                    return secretFacts(secret, nameOf, isProduction(secret),
+                                       [this, secret] { showSecret(secret); });
                 },
             .names = {NameDirectory::Kind::Environments},
             .list =
                 [this](const client::PageRequest &page, QObject *caller,
                        client::PeopleCallback<client::Page<DiscoveredSecret>> done) {
-                    session().apis().inventory.secrets(
-                        {.search = panel().quickFilter().text().simplified(),
-                         .status = m_status->currentData().toString(),
-                         .labels = labelsFrom(m_labels->text())},
-                        page, caller, std::move(done));
+                    session().apis().inventory.secrets(filter(), page, caller, std::move(done));
                 },
-            .creation = discovery<DiscoveredSecret>(session(), *this)};
+            .creation = discovery<DiscoveredSecret>(session(), *this),
+            .actions = {{.name = u"showSecret"_s,
+                         .text = tr("Sho&w secret"),
+                         .what = tr("Opens its keys, its open requests and its history"),
+                         .run = std::bind_front(&SecretsPage::showSecret, this),
+                         .isUsual = true}}};
         if (session().may(model::permissions::secretRequest))
-            record.actions = {{.name = u"requestAccess"_s,
-                               .text = tr("&Request access…"),
-                               .what = tr("Opens a new request for this secret"),
-                               .dialog = std::bind_front(&SecretsPage::requestFor, this),
-                               .isUsual = true}};
+            record.actions.push_back({.name = u"requestAccess"_s,
+                                      .text = tr("&Request access…"),
+                                      .what = tr("Opens a new request for this secret"),
+                                      .dialog = std::bind_front(&SecretsPage::requestFor, this)});
         return record;
+    }
+
+    client::SecretFilter filter()
+    {
+        client::SecretFilter wanted{.search = panel().quickFilter().text().simplified(),
+                                    .labels = labelsFrom(m_labels->text()),
+                                    .withKeys = true};
+        const QString status = m_status->currentData().toString();
+        if (status == dueSoon)
+            wanted.dueBefore = currentTime().plusSeconds(dueSoonSeconds);
+        else if (status == changedOutside)
+            wanted.changedOutside = true;
+        else
+            wanted.status = status;
+        return wanted;
+    }
+
+    void showSecret(const DiscoveredSecret &secret)
+    {
+        Q_EMIT pageWanted(u"secret"_s, secretArgument(secret.id, secret.secretRef));
     }
 
     void makeFilters()
@@ -191,8 +247,11 @@ private:
         m_status->addItem(tr("Any status"));
         m_status->addItem(tr("present"), u"present"_s);
         m_status->addItem(tr("missing"), u"missing"_s);
+        m_status->addItem(tr("due in 30 days"), dueSoon);
+        m_status->addItem(tr("changed outside"), changedOutside);
         addFilter(1, *m_status, u"status"_s, tr("Status"),
-                  tr("Shows only secrets that agents still find, or no longer find"));
+                  tr("Shows only secrets that agents find or miss, that come due, or that were "
+                     "changed outside"));
     }
 
     /// Marks labels that do not filter.
@@ -214,7 +273,8 @@ private:
                  panel().quickFilter().text().isEmpty()
                      ? tr("No known secret matches. Agents report the names of secrets, never "
                           "their values.")
-                     : tr("The search covers names, providers, clusters and KV mounts. For a "
+                     : tr("The search covers names, known keys, providers, stores and KV mounts. "
+                          "For a "
                           "project or an environment, use “Filter by” under “Options” instead."),
              .action = session().may(model::permissions::jobCreate) ? tr("Discover secrets…")
                                                                     : QString()});
@@ -257,17 +317,27 @@ secretColumns(const NameOf &projectName,
     version.isHidden = true;
     Column<DiscoveredSecret> seen =
         timeColumn(u"seen"_s, tr("Last seen"), 128, &DiscoveredSecret::lastSeenAt);
-    seen.rank = 1;
+    seen.rank = 2;
+    Column<DiscoveredSecret> outside =
+        timeColumn(u"outside"_s, tr("Changed outside"), 128, &DiscoveredSecret::changedOutsideAt);
+    outside.rank = 1;
+    outside.tone = always(Tone::Warning);
     return {
         {.id = u"ref"_s,
          .title = tr("Secret"),
-         .text = &DiscoveredSecret::secretRef,
+         .text =
+             [](const DiscoveredSecret &row) {
+                 return row.matchingKeys.isEmpty()
+                            ? row.secretRef
+                            : u"%1 (%2)"_s.arg(row.secretRef, row.matchingKeys.join(u", "_s));
+             },
          .width = 240,
          .isName = true,
          .cut = Qt::ElideLeft,
-         .isMono = true},
+         .isMono = true,
+         .exact = &DiscoveredSecret::secretRef},
         provider,
-        textColumn(u"cluster"_s, tr("Cluster"), 88, &DiscoveredSecret::clusterName),
+        textColumn(u"cluster"_s, tr("Store"), 88, &DiscoveredSecret::clusterName),
         {.id = u"mount"_s, .title = tr("KV mount"), .text = mountOf, .width = 88, .rank = 2},
         {.id = u"project"_s,
          .title = tr("Project"),
@@ -308,7 +378,9 @@ secretColumns(const NameOf &projectName,
          .width = 160,
          .rank = 2},
         version,
-        seen};
+        seen,
+        dueColumn(),
+        outside};
 }
 
 PageEntry secretsPage()

@@ -51,6 +51,12 @@ void shareWithDialogs(QAction &action, const QWidget &window)
                      });
 }
 
+/// Returns the id of the page's entry in the navigation.
+QString navigationId(const PageInfo &info)
+{
+    return info.listId.isEmpty() ? info.id : info.listId;
+}
+
 } // namespace
 
 MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &credentials,
@@ -88,8 +94,8 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
     });
     connect(m_navigation, &NavigationList::pageChosen, this,
             [this](const QString &id) { showPage(id); });
-    connect(m_navigation, &QListWidget::itemClicked, this, &MainWindow::focusPage);
-    connect(m_navigation, &QListWidget::itemActivated, this, &MainWindow::focusPage);
+    connect(m_navigation, &QListWidget::itemClicked, this, &MainWindow::enterChosenPage);
+    connect(m_navigation, &QListWidget::itemActivated, this, &MainWindow::enterChosenPage);
     connect(&m_idle, &IdleLock::idled, &m_session, &Session::lock);
     connect(&m_idle, &IdleLock::inputWanted, &m_desktopInput, &DesktopInput::ask);
     connect(&m_desktopInput, &DesktopInput::seen, &m_idle, &IdleLock::noteInput);
@@ -321,7 +327,7 @@ void MainWindow::renewPages()
     if (!m_arePagesStale || !m_dialogs.isEmpty())
         return;
     const Page *shown = currentPage();
-    const QString id = shown ? shown->info().id : QString();
+    const QString id = shown ? navigationId(shown->info()) : QString();
     buildPages();
     if (page(id))
         showPage(id);
@@ -350,12 +356,20 @@ void MainWindow::buildPages()
         group = entry.info.group;
         addPage(entry);
     }
-    if (m_pages->count() > 0)
+    // Developers start at their secrets.
+    if (pageInfo(u"secrets"_s) && !pageInfo(u"inbox"_s) &&
+        m_session.may(model::permissions::secretRequest))
+        m_navigation->choose(u"secrets"_s);
+    else if (m_pages->count() > 0)
         m_navigation->choose(static_cast<Page *>(m_pages->widget(0))->info().id);
 }
 
 void MainWindow::addPage(const PageEntry &entry)
 {
+    if (!entry.info.listId.isEmpty()) {
+        m_places[entry.info.id] = {.entry = &entry};
+        return;
+    }
     const std::size_t number = m_places.size() + 1;
     const QString shortcut = number <= 9 ? u"Ctrl+%1"_s.arg(number) : QString();
     const QString id = entry.info.id;
@@ -378,8 +392,10 @@ void MainWindow::makePage(PagePlace &place)
         m_navigation->setOffered(id, made->isOffered());
         go->setVisible(made->isOffered());
     };
-    connect(made, &Page::offerChanged, go, offer);
-    offer();
+    if (go) {
+        connect(made, &Page::offerChanged, go, offer);
+        offer();
+    }
     connect(made, &Page::countChanged, this, [this, id](int count) { setCount(id, count); });
     connect(made, &Page::pageWanted, this, &MainWindow::showPage);
     connect(made, &Page::noticeRaised, this, &MainWindow::showNotice);
@@ -423,7 +439,7 @@ void MainWindow::showPage(const QString &id, const QString &argument)
         return;
     {
         const QSignalBlocker quiet(m_navigation);
-        m_navigation->choose(id);
+        m_navigation->choose(navigationId(wanted->info()));
     }
     if (currentPage() != wanted)
         currentPage()->notices().removeBrief();
@@ -435,6 +451,13 @@ void MainWindow::showPage(const QString &id, const QString &argument)
         wanted->refresh();
     if (!argument.isEmpty())
         wanted->open(argument);
+}
+
+void MainWindow::enterChosenPage()
+{
+    if (const Page *shown = currentPage(); shown && !shown->info().listId.isEmpty())
+        showPage(shown->info().listId);
+    focusPage();
 }
 
 void MainWindow::focusPage()

@@ -70,7 +70,7 @@ private:
     struct PagePlace
     {
         const PageEntry *entry = nullptr;
-        /// Its item in the menu.
+        /// Its item in the menu, if it has one.
         QAction *go = nullptr;
         Page *made = nullptr;
     };
@@ -90,6 +90,8 @@ private:
     void renewPages();
     void addPage(const PageEntry &entry);
     void makePage(PagePlace &place);
+    /// Leads into the page of the current entry in the navigation.
+    void enterChosenPage();
     void updateStrip();
     void refreshPages();
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.

@@ -91,7 +91,7 @@ void ObjectSearch::fetchSecrets()
     using Secrets = client::Page<api::DiscoveredSecret>;
     QObject *context = m_secretCall.start();
     m_session.apis().inventory.secrets(
-        {.search = m_palette.words()}, {.limit = maxOfOneKind}, context,
+        {.search = m_palette.words(), .withKeys = true}, {.limit = maxOfOneKind}, context,
         m_secretCall.ending<Secrets>([this](client::ApiResult<Secrets> answer) {
             if (answer)
                 m_secrets = std::move(answer->items);
@@ -135,13 +135,14 @@ void ObjectSearch::offer()
             },
             [](const NameDirectory::Entry &entry) { return core::toText(entry.first); }, found);
     collect(
-        u"secrets"_s, m_secrets,
+        u"secret"_s, m_secrets,
         [](const api::DiscoveredSecret &secret) {
-            return resultTitle(tr("Secret"), {secret.secretRef, secret.providerType,
-                                              secret.clusterName, mountOf(secret)});
+            return resultTitle(tr("Secret"),
+                               {secret.secretRef, secret.providerType, secret.clusterName,
+                                mountOf(secret), secret.matchingKeys.join(u", "_s)});
         },
         [](const api::DiscoveredSecret &secret) {
-            return core::toText(secret.id) + u' ' + secret.secretRef;
+            return secretArgument(secret.id, secret.secretRef);
         },
         found);
     collect(

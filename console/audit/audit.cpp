@@ -6,6 +6,7 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/texts/audit_action_text.h"
+#include "console/texts/secret_text.h"
 #include "shared/model/permission.h"
 
 #include <QInputDialog>
@@ -69,6 +70,20 @@ Record<AuditEvent> AuditPage::record()
               .what = tr("Everything that happened for the same request"),
               .run = [this](const AuditEvent &event) { open(core::toText(event.correlationId)); },
               .isShown = [](const AuditEvent &event) { return !event.correlationId.isNull(); }},
+             {.name = u"showSecret"_s,
+              .text = tr("Show secret"),
+              .what = tr("Opens its keys and its history"),
+              .run =
+                  [this](const AuditEvent &event) {
+                      Q_EMIT pageWanted(
+                          u"secret"_s,
+                          secretArgument(QUuid(event.resource.section(u':', 1)), ownNameOf(event)));
+                  },
+              .isShown =
+                  [this](const AuditEvent &event) {
+                      return event.resource.startsWith("secret:"_L1) &&
+                             session().may(model::permissions::secretList);
+                  }},
              {.name = u"openRequest"_s,
               .text = tr("Show &request"),
               .what = tr("Shows it in the list of requests, with its timeline"),

@@ -44,6 +44,7 @@ QString labelOf(const QString &member)
         {u"base_url"_s, tr("Address")},
         {u"because"_s, tr("Reason")},
         {u"cause"_s, tr("Reason")},
+        {u"cluster_name"_s, wordOfBound(u"cluster_name"_s)},
         {u"email"_s, tr("E-mail")},
         {u"email_length"_s, tr("Length of the e-mail address")},
         {u"error_kind"_s, tr("Reason")},
@@ -69,6 +70,7 @@ QString labelOf(const QString &member)
         {u"reveal_ttl_seconds"_s, tr("Reveal within")},
         {u"scim_can_enable"_s, tr("SCIM can enable the user")},
         {u"seconds"_s, tr("Blocked for")},
+        {u"secret_ref"_s, tr("Secret")},
         {u"secret_ref_prefix"_s, wordOfBound(u"secret_ref_prefix"_s)},
         {u"selector"_s, tr("Applies to")},
         {u"shredded_wraps"_s, tr("Deleted values")},
@@ -185,6 +187,7 @@ QString ownNameOf(const AuditEvent &event)
     const QString type = event.resource.section(u':', 0, 0);
     const QString member = type == "user"_L1                 ? u"email"_s
                            : type == "request"_L1            ? u"target_secret_ref"_s
+                           : type == "secret"_L1             ? u"secret_ref"_s
                            : type == "wrap"_L1               ? u"key_name"_s
                            : type == "gitops_app_mapping"_L1 ? u"application_name"_s
                            : type == "group_role"_L1         ? u"group_name"_s

@@ -26,7 +26,7 @@ QString withoutBound(const QString &key)
     if (key == "kv_mount"_L1)
         return tr("Any KV mount");
     if (key == "cluster_name"_L1)
-        return tr("Any cluster");
+        return tr("Any store");
     if (key == "environment"_L1)
         return tr("Any environment");
     if (key == "environment_type"_L1)

@@ -37,6 +37,8 @@ struct PageInfo
     /// Made at the sign-in, because it works while hidden. Other pages are made when they are
     /// opened.
     bool isMadeAtOnce = false;
+    /// For the page of one object, which has no entry in the navigation: the id of its list.
+    QString listId = {};
 };
 
 /// Belongs to one user. The window deletes its pages when that user signs out or another signs in.

@@ -15,6 +15,7 @@
 #include "shared/api/policy.h"
 #include "shared/api/project.h"
 #include "shared/api/role.h"
+#include "shared/api/secret_details.h"
 #include "shared/api/user_session.h"
 #include "shared/api/workflow.h"
 
@@ -29,7 +30,10 @@ namespace sb::console {
 [[nodiscard]] PageEntry policiesPage();
 [[nodiscard]] PageEntry projectsPage();
 [[nodiscard]] PageEntry rolesPage();
+/// Opens the secret of a `secretArgument`.
+[[nodiscard]] PageEntry secretPage();
 [[nodiscard]] PageEntry secretsPage();
+[[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
 [[nodiscard]] PageEntry workflowsPage();
 
@@ -80,11 +84,15 @@ applicationColumns(const std::function<QString(const api::ArgocdApplication &)> 
                                   QWidget *parent = nullptr);
 [[nodiscard]] FormDialog *editRole(Session &session, const api::Role &role,
                                    QWidget *parent = nullptr);
+[[nodiscard]] QDialog *editSecretWatch(Session &session, const api::SecretDetails &secret,
+                                       QWidget *parent = nullptr);
 [[nodiscard]] QDialog *editStage(Session &session, const api::Project &project,
                                  const api::Environment &environment, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *editTargets(Session &session, const api::Project &project,
                                    const api::Environment &environment, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *editUser(Session &session, const api::User &user, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *editWatch(Session &session, const api::Project &project,
+                                 const api::Environment &environment, QWidget *parent = nullptr);
 [[nodiscard]] FormDialog *editWorkflow(Session &session, NameDirectory &names,
                                        const api::Workflow &workflow, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
@@ -132,7 +140,7 @@ applicationColumns(const std::function<QString(const api::ArgocdApplication &)> 
 [[nodiscard]] bool isMapped(const api::ArgocdApplication &application,
                             const api::GitopsAppMapping &mapping,
                             const std::vector<api::ArgocdApplication> &all);
-/// Returns the error of a failed job, or the agent's note about another one.
+/// Returns the error of a failed job, or the result and the agent's note about another one.
 [[nodiscard]] QString jobMessage(const api::Job &job);
 /// Returns e.g. `Environment prod, Provider vault`, or `everywhere` without a scope.
 [[nodiscard]] QString scopeText(const api::Scope &scope, const NameOf &nameOf);

@@ -36,6 +36,13 @@ ChannelsEditor::ChannelsEditor(QWidget *parent)
     });
 }
 
+void ChannelsEditor::offerOnlyAddresses()
+{
+    m_people->hide();
+    m_column->itemAt(0)->layout()->setAlignment(Qt::AlignLeft);
+    setFocusProxy(m_add);
+}
+
 void ChannelsEditor::addLine(const QString &channel)
 {
     auto *widget = new QWidget(this);

@@ -1,5 +1,5 @@
-// Editor for those whom a workflow notifies: ticks for requester and approvers, and a list of
-// addresses. Its value has the channels as the API writes them, such as `slack:URL`.
+// Editor for those whom a workflow or a watch notifies: ticks for requester and approvers, and a
+// list of addresses. Its value has the channels as the API writes them, such as `slack:URL`.
 #pragma once
 
 #include "console/forms/tick_list.h"
@@ -18,6 +18,8 @@ class ChannelsEditor : public QWidget
 public:
     explicit ChannelsEditor(QWidget *parent);
 
+    /// For channels that belong to no request.
+    void offerOnlyAddresses();
     void setValue(const QStringList &channels);
     /// Leaves out lines without an address.
     [[nodiscard]] QStringList value() const;

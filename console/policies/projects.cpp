@@ -2,9 +2,11 @@
 #include "console/forms/record_form.h"
 #include "console/pages/record_panel.h"
 #include "console/pages/records.h"
+#include "console/policies/channels_editor.h"
 #include "console/policies/targets_editor.h"
 #include "console/tables/columns.h"
 #include "console/texts/scope_text.h"
+#include "console/texts/workflow_text.h"
 #include "shared/model/permission.h"
 
 #include <QRegularExpression>
@@ -23,7 +25,7 @@ QString targetText(const api::EnvironmentTarget &target)
                        ? tr("All of %1").arg(target.providerType)
                        : u"%1: %2"_s.arg(target.providerType, target.secretRefPrefix);
     if (target.clusterName)
-        text += tr(", cluster %1").arg(*target.clusterName);
+        text += tr(", store %1").arg(*target.clusterName);
     if (target.kvMount)
         text += tr(", KV mount %1").arg(*target.kvMount);
     return text;
@@ -35,6 +37,30 @@ QString targetsText(const Environment &environment)
     for (const api::EnvironmentTarget &target : environment.targets)
         lines.append(targetText(target));
     return lines.join(u"; "_s);
+}
+
+api::WatchRule watchOf(const Environment &environment)
+{
+    return environment.watch.value_or(api::WatchRule());
+}
+
+api::WatchRule &watchIn(Environment &environment)
+{
+    return environment.watch ? *environment.watch : environment.watch.emplace();
+}
+
+/// Returns e.g. `Due after 90 days; Changes outside; E-mail: shop@example.org`.
+QString watchText(const Environment &environment)
+{
+    const api::WatchRule rule = watchOf(environment);
+    QStringList parts;
+    if (rule.maxAgeSeconds > 0)
+        parts.append(tr("Due after %1").arg(durationText(rule.maxAgeSeconds)));
+    if (rule.outsideChanges)
+        parts.append(tr("Changes outside"));
+    if (!rule.notificationChannels.isEmpty())
+        parts += channelsText(rule.notificationChannels).split(u'\n');
+    return parts.isEmpty() ? tr("None") : parts.join(u"; "_s);
 }
 
 Choices environmentStages()
@@ -80,7 +106,8 @@ std::vector<Column<Environment>> environmentColumns()
                  [](const Environment &row) {
                      return row.targets.empty() ? tr("None") : targetsText(row);
                  },
-             .width = 400}};
+             .width = 280},
+            {.id = u"watch"_s, .title = tr("Watch"), .text = watchText, .width = 240, .rank = 1}};
 }
 
 std::vector<Fact> projectFacts(const Project &project)
@@ -236,31 +263,41 @@ Record<Environment> environments(Session &session, const Project &project)
                              },
                          .notice =
                              always(tr("Environment created. Add the paths of its secrets next."))},
-            .actions = {{.name = u"editTargets"_s,
-                         .text = tr("Edi&t paths…"),
-                         .what = tr("The paths that belong to this environment"),
-                         .icon = u"secret"_s,
-                         .dialog =
-                             [&](const Environment &environment, QWidget *parent) {
-                                 return editTargets(session, project, environment, parent);
-                             },
-                         .notice = always(tr("Paths saved. They apply to new requests."))},
-                        {.name = u"editStage"_s,
-                         .text = tr("Edit sta&ge…"),
-                         .what = tr("Whether this environment is production, for example"),
-                         .dialog =
-                             [&](const Environment &environment, QWidget *parent) {
-                                 return editStage(session, project, environment, parent);
-                             },
-                         .notice = always(tr("Stage saved. It applies to new requests."))},
-                        {.name = u"deleteEnvironment"_s,
-                         .text = tr("Re&move…"),
-                         .what = tr("Its secrets no longer belong to an environment"),
-                         .question = environmentRemoval,
-                         .call = callById(session, &BrokerApis::projects,
-                                          &client::ProjectApi::removeEnvironment),
-                         .notice = always(tr("Environment removed.")),
-                         .isDangerous = true}}};
+            .actions = {
+                {.name = u"editTargets"_s,
+                 .text = tr("Edi&t paths…"),
+                 .what = tr("The paths that belong to this environment"),
+                 .icon = u"secret"_s,
+                 .dialog =
+                     [&](const Environment &environment, QWidget *parent) {
+                         return editTargets(session, project, environment, parent);
+                     },
+                 .notice = always(tr("Paths saved. They apply to new requests."))},
+                {.name = u"editStage"_s,
+                 .text = tr("Edit sta&ge…"),
+                 .what = tr("Whether this environment is production, for example"),
+                 .dialog =
+                     [&](const Environment &environment, QWidget *parent) {
+                         return editStage(session, project, environment, parent);
+                     },
+                 .notice = always(tr("Stage saved. It applies to new requests."))},
+                {.name = u"editWatch"_s,
+                 .text = tr("Edit &watch…"),
+                 .what = tr(
+                     "When its secrets come due, and who is told of that and of changes outside"),
+                 .dialog =
+                     [&](const Environment &environment, QWidget *parent) {
+                         return editWatch(session, project, environment, parent);
+                     },
+                 .notice = always(tr("Watch saved."))},
+                {.name = u"deleteEnvironment"_s,
+                 .text = tr("Re&move…"),
+                 .what = tr("Its secrets no longer belong to an environment"),
+                 .question = environmentRemoval,
+                 .call = callById(session, &BrokerApis::projects,
+                                  &client::ProjectApi::removeEnvironment),
+                 .notice = always(tr("Environment removed.")),
+                 .isDangerous = true}}};
 }
 
 QDialog *newProject(Session &session, QWidget *parent)
@@ -329,6 +366,57 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
     };
     return form->start(
         520, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
+              .replace = replace});
+}
+
+QDialog *editWatch(Session &session, const Project &project, const Environment &environment,
+                   QWidget *parent)
+{
+    static constexpr std::int64_t secondsOfDay = 24LL * 3600;
+    constexpr int maxDays = 36'500;
+    auto *form = new RecordForm<Environment>(
+        u"editWatchDialog"_s,
+        tr("Edit watch of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
+        tr("&Save"), environment, parent);
+    const auto daysOf = [](const Environment &each) {
+        return static_cast<int>(watchOf(each).maxAgeSeconds / secondsOfDay);
+    };
+    const auto setDays = [=](Environment &each, const int &days) {
+        // An age that sbctl has set may have hours too.
+        if (days != daysOf(each))
+            watchIn(each).maxAgeSeconds = days * secondsOfDay;
+    };
+    form->number(u"max_age_seconds"_s, tr("Maximum &age in days"), {daysOf, setDays}, 0, maxDays,
+                 {.hint = tr("A secret is due this long after its last change. With 0, only "
+                             "secrets with a date come due.")});
+    form->check(
+        u"outside_changes"_s, tr("Changes &outside"), tr("Report them"),
+        {[](const Environment &each) { return watchOf(each).outsideChanges; },
+         [](Environment &each, const bool &isOn) { watchIn(each).outsideChanges = isOn; }},
+        {.hint =
+             tr("Secrets that change, appear or go without a request. Discoveries notice them.")});
+    auto *channels = new ChannelsEditor(form);
+    channels->offerOnlyAddresses();
+    form->add(
+        u"notification_channels"_s, tr("No&tify"), channels, &ChannelsEditor::edited,
+        {.hint = tr("Optional. Without an address, nobody gets a message.")},
+        {.fill =
+             [=](const Environment &each) {
+                 channels->setValue(watchOf(each).notificationChannels);
+             },
+         .read = [=](Environment &each) { watchIn(each).notificationChannels = channels->value(); },
+         .tell =
+             [](const Environment &each) {
+                 return channelsText(watchOf(each).notificationChannels);
+             },
+         .problem = [=] { return channels->problem(); }});
+    const auto replace = [&session](const Environment &changed, const QByteArray &tag,
+                                    QObject *context, client::PeopleCallback<void> done) {
+        session.apis().projects.setWatch(changed.id, watchOf(changed), tag, context,
+                                         std::move(done));
+    };
+    return form->start(
+        640, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
               .replace = replace});
 }
 

@@ -109,10 +109,10 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     };
     made->path = addText(u"path"_s, tr("Path"), tr("Path, such as shop/"),
                          tr("All secrets whose path starts like this. Leave empty for all secrets "
-                            "of a cluster or KV mount."),
+                            "of a store or KV mount."),
                          target.secretRefPrefix, 3);
-    made->cluster = addText(u"cluster"_s, tr("Cluster"), tr("Any cluster"),
-                            tr("Optional. Only secrets in this cluster."),
+    made->cluster = addText(u"cluster"_s, tr("Store"), tr("Any store"),
+                            tr("Optional. Only secrets in this store."),
                             target.clusterName.value_or(QString()), 2);
     made->mount = addText(u"mount"_s, tr("KV mount"), tr("Any KV mount"),
                           tr("Optional. Only secrets in this mount of Vault."),
@@ -201,7 +201,7 @@ QString TargetsEditor::describe(const QString &pointer, const QString &fault) co
     const QString &member = parts.back();
     const QString name = member == "provider_type"_L1       ? tr("Provider")
                          : member == "secret_ref_prefix"_L1 ? tr("Path")
-                         : member == "cluster_name"_L1      ? tr("Cluster")
+                         : member == "cluster_name"_L1      ? tr("Store")
                          : member == "kv_mount"_L1          ? tr("KV mount")
                                                             : QString();
     const QString line = tr("Line %1").arg(at + 1);

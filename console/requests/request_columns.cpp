@@ -172,7 +172,7 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
                                              : core::toText(id);
                     }),
         environmentColumn(),
-        requestText(u"cluster"_s, tr("Cluster"), 72,
+        requestText(u"cluster"_s, tr("Store"), 72,
                     [](const AccessRequest &row) { return row.clusterName.value_or(QString()); }),
         requestText(u"requester"_s, tr("Requester"), 112,
                     [](const AccessRequest &row) {
@@ -348,6 +348,8 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
         return {.text = tr("approved, %1").arg(relativeText(*time)),
                 .icon = u"clock"_s,
                 .tone = Tone::Info};
+    if (request.undo)
+        return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
     if (request.isPending() && request.lacksValues())
         return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
     return {.text = word,

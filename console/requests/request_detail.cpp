@@ -10,6 +10,7 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/tables/table_view.h"
+#include "console/texts/key_text.h"
 #include "console/widgets/reading_area.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
@@ -17,6 +18,9 @@
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
+
+#include <algorithm>
+#include <iterator>
 
 #include <QAccessible>
 #include <QClipboard>
@@ -156,6 +160,11 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &RequestDetail::render);
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(this, [this] {
+        if (isVisible())
+            refresh();
+    });
     renewEachMinute(this, [this] { renewTimes(); });
     clear();
 }
@@ -215,12 +224,23 @@ void RequestDetail::comment()
         Q_EMIT commentWanted(m_request);
 }
 
+void RequestDetail::showSecret()
+{
+    if (m_request.maySeeSecret.value_or(false))
+        Q_EMIT secretWanted(m_request);
+}
+
 void RequestDetail::makeUndo()
 {
     m_undo = makeAction(tr("&Undo…"), tr("Requests the keys as they were before this change"),
                         u"undo"_s, u"undo"_s, {}, this);
     m_undone = makeAction(tr("Show the change that this undoes"), tr("Opens that request"), {},
                           u"undoneRequest"_s, u"link"_s, this);
+    m_itsUndo = makeAction(tr("Show the undo"), tr("Opens the request that has undone this change"),
+                           {}, u"itsUndo"_s, u"link"_s, this);
+    connect(m_itsUndo, &QPushButton::clicked, this, [this] {
+        Q_EMIT otherWanted(m_request.undo.value_or(api::Undo()).requestId.value_or(QUuid()));
+    });
     connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
     connect(m_undone, &QPushButton::clicked, this,
             [this] { Q_EMIT otherWanted(m_request.undoesId.value_or(QUuid())); });
@@ -277,6 +297,7 @@ void RequestDetail::makeOverview()
     right->addWidget(m_justification);
     right->addWidget(m_other, 0, Qt::AlignLeft);
     right->addWidget(m_undone, 0, Qt::AlignLeft);
+    right->addWidget(m_itsUndo, 0, Qt::AlignLeft);
     right->addWidget(m_comments);
     right->addSpacing(spacing::one);
     right->addWidget(makeLabel(TextRole::Section, tr("Decision"), content));
@@ -322,6 +343,8 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
         m_request.mayUndo = fetched.mayUndo;
+        m_request.maySeeSecret = fetched.maySeeSecret;
+        m_request.keyChanges = std::move(fetched.keyChanges);
         m_request.mayUseEmergency = fetched.mayUseEmergency;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
@@ -400,6 +423,8 @@ void RequestDetail::take(const api::AccessRequest &request)
     // The request has the comments that the events lack.
     renderTimeline();
     m_rollout->show(m_request);
+    if (m_request.keyChanges && m_request.keyChanges->isRefreshing)
+        m_keysPause.start(keysPause);
 }
 
 void RequestDetail::clear()
@@ -497,6 +522,7 @@ void RequestDetail::render()
     m_undo->setVisible(m_request.mayUndo.value_or(false));
     m_undo->setEnabled(isReachable);
     m_undone->setVisible(m_request.undoesId.has_value());
+    m_itsUndo->setVisible(m_request.undo && m_request.undo->requestId);
     renderOutcome();
     renderFacts();
 }
@@ -565,23 +591,27 @@ void RequestDetail::renderFacts()
         return;
     }
     const QUuid project = m_request.projectId.value_or(QUuid());
-    m_facts->show({
-        {tr("Secret"), m_request.effectiveRef, true},
-        {tr("Keys"), keysText(m_request), true},
-        {tr("Undo"), api::undoText(m_request)},
-        {tr("Random values"), api::generatedText(m_request.generatedValues)},
-        {tr("Values from others"),
-         api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
-        {tr("Version"), versionText(m_request)},
-        {tr("Not before"),
-         isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},
-        {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
-        {tr("Environment"), m_request.environment.value_or(QString())},
-        {tr("Provider"), storeText(m_request)},
-        {tr("Requester"), requesterText(m_request)},
-        {tr("Requested"),
-         u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))},
-    });
+    std::vector<Fact> facts{{tr("Secret"), m_request.effectiveRef, true}};
+    if (m_request.maySeeSecret.value_or(false))
+        facts.front().open = [this] { showSecret(); };
+    std::ranges::move(keyFacts(m_request), std::back_inserter(facts));
+    facts.insert(
+        facts.end(),
+        {dueFact(m_request),
+         {tr("Undo"), api::undoText(m_request)},
+         {tr("Random values"), api::generatedText(m_request.generatedValues)},
+         {tr("Values from others"),
+          api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
+         {tr("Version"), versionText(m_request)},
+         {tr("Not before"),
+          isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},
+         {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
+         {tr("Environment"), m_request.environment.value_or(QString())},
+         {tr("Provider"), storeText(m_request)},
+         {tr("Requester"), requesterText(m_request)},
+         {tr("Requested"),
+          u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))}});
+    m_facts->show(facts);
     // Warnings come first, because the last lines are below the edge of a small window.
     std::vector<Fact> decision{warningsFact(m_request), {tr("Approvals"), votesText(m_request)}};
     if (m_request.emergency)

@@ -64,6 +64,7 @@ public Q_SLOTS:
     void reject();
     void reveal();
     void comment();
+    void showSecret();
 
 Q_SIGNALS:
     void approveWanted(const sb::api::AccessRequest &request);
@@ -73,8 +74,9 @@ Q_SIGNALS:
     void commentWanted(const sb::api::AccessRequest &request);
     /// The user wants to approve in an emergency, or to close the review of one.
     void emergencyWanted(const sb::api::AccessRequest &request);
-    /// The user wants to see the correction of this request, or the request that it corrects.
+    /// The user wants to see a related request, such as the correction or the undo of this one.
     void otherWanted(const QUuid &id);
+    void secretWanted(const sb::api::AccessRequest &request);
     /// The user wants a new request like this one, which replaces it if it is still open.
     void againWanted(const sb::api::AccessRequest &request);
     void revealAgainWanted(const sb::api::AccessRequest &request);
@@ -117,6 +119,8 @@ private:
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;
     QTimer m_settling;
+    /// Runs while an agent is asked for the keys.
+    QTimer m_keysPause;
     IconLabel *m_icon;
     LineLabel *m_title;
     QLabel *m_production;
@@ -149,6 +153,7 @@ private:
     bool m_revealsAgain = false;
     QPushButton *m_undo = nullptr;
     QPushButton *m_undone = nullptr;
+    QPushButton *m_itsUndo = nullptr;
 };
 
 } // namespace sb::console

@@ -11,7 +11,9 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/link_text.h"
+#include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
@@ -73,6 +75,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(m_detail, &RequestDetail::undoWanted, this, [this](const api::AccessRequest &request) {
         openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromChange, window()));
     });
+    connect(m_detail, &RequestDetail::secretWanted, this, &RequestListPage::showSecretOf);
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
     connect(m_detail, &RequestDetail::emergencyWanted, this, &RequestListPage::openEmergency);
     connect(m_detail, &RequestDetail::otherWanted, this,
@@ -99,6 +102,10 @@ void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
         menu.addAction(icon(u"reject"_s), tr("Reject…\tR"), this,
                        [this, request] { decide(request, Decision::Reject); });
     }
+    // Lists do not tell whether the user may see this very secret. Its page does.
+    if (request.secretId && session().may(model::permissions::secretList))
+        menu.addAction(icon(u"secret"_s), tr("Show secret\tS"), this,
+                       [this, request] { showSecretOf(request); });
     menu.addAction(icon(u"copy"_s), tr("Copy link"), this,
                    [this, request] { m_detail->copyLink(request); });
     // The keyboard cannot reach the links in the details.
@@ -110,6 +117,12 @@ void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
         menu.addAction(tr("Open link to %1").arg(host), this,
                        [this, url = link.url] { openLink(url, *m_detail); });
     }
+}
+
+void RequestListPage::showSecretOf(const api::AccessRequest &request)
+{
+    Q_EMIT pageWanted(u"secret"_s,
+                      secretArgument(request.secretId.value_or(QUuid()), request.effectiveRef));
 }
 
 NameOf RequestListPage::projectName()
@@ -129,6 +142,7 @@ void RequestListPage::addKeys()
     add(Qt::Key_A, &RequestDetail::approve);
     add(Qt::Key_R, &RequestDetail::reject);
     add(Qt::Key_C, &RequestDetail::comment);
+    add(Qt::Key_S, &RequestDetail::showSecret);
     connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
 }
 

@@ -28,6 +28,9 @@ public:
 
     /// Shows the request on this page as soon as the dialog has created it.
     void expectRequestOf(SubmitRequestDialog &dialog);
+    /// Opens the dialog. It reports its result on this page.
+    void openSubmit(SubmitRequestDialog *dialog);
+    void openUndo(UndoDialog *dialog);
 
 protected:
     RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
@@ -54,8 +57,6 @@ protected:
 
     /// Selects the first row when no row is selected.
     void chooseFirst();
-    /// Opens the dialog. It reports its result on this page.
-    void openSubmit(SubmitRequestDialog *dialog);
     /// Opens a dialog that asks for a decision.
     void openDecision(QDialog *dialog);
     using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);
@@ -81,7 +82,7 @@ private:
     void reveal(const api::AccessRequest &request);
     /// Submits a repeat reveal, and lists its values when an agent has read them.
     void revealAgain(const api::AccessRequest &request);
-    void openUndo(UndoDialog *dialog);
+    void showSecretOf(const api::AccessRequest &request);
     void requestAgain(const api::AccessRequest &request);
     void rowChosen(int row);
 

@@ -20,6 +20,8 @@ public:
     void show(const QString &title, const std::vector<Fact> &facts, const QString &json);
     void clear();
 
+    [[nodiscard]] QLabel &title() { return *m_title; }
+
     /// Layout next to the title, for action buttons.
     [[nodiscard]] QHBoxLayout &bar() { return *m_bar; }
 

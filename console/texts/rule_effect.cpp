@@ -35,7 +35,7 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
     if (key == "kv_mount"_L1)
         return tr("in the KV mount “%1”").arg(oneLine(value));
     if (key == "cluster_name"_L1)
-        return tr("in the cluster “%1”").arg(oneLine(value));
+        return tr("in the store “%1”").arg(oneLine(value));
     if (key == "environment_type"_L1)
         return tr("in the stage “%1”").arg(oneLine(wordOfStage(value)));
     if (key == "environment"_L1)

@@ -39,7 +39,7 @@ QString wordOfBound(const QString &key)
     if (key == "secret_ref_prefix"_L1)
         return tr("Path begins with");
     if (key == "cluster_name"_L1)
-        return tr("Cluster");
+        return tr("Store");
     if (key == "kv_mount"_L1)
         return tr("KV mount");
     if (key == "type"_L1)

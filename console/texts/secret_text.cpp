@@ -1,5 +1,7 @@
 #include "console/texts/secret_text.h"
 
+#include "shared/core/uuid_text.h"
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -7,6 +9,11 @@ using namespace Qt::StringLiterals;
 QString mountOf(const api::DiscoveredSecret &secret)
 {
     return secret.providerConfig.value("kvMount"_L1).toString();
+}
+
+QString secretArgument(const QUuid &id, const QString &path)
+{
+    return core::toText(id) + u' ' + path;
 }
 
 QString labelsText(const QJsonObject &labels)

@@ -40,7 +40,7 @@ void FactList::show(const std::vector<Fact> &facts)
         line.value->setAccessibleName(fact.name);
         setTone(*line.value, fact.isWarning ? u"bad"_s : QString());
         line.value->setVisible(true);
-        line.value->show(fact.value, fact.hasLinks);
+        line.value->show(fact.value, fact.hasLinks, fact.open);
     }
     for (std::size_t at = used; at < m_lines.size(); ++at) {
         m_lines[at].name->hide();

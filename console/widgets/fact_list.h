@@ -4,6 +4,7 @@
 #include "console/style/colours.h"
 #include "console/widgets/text_block.h"
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -21,6 +22,8 @@ struct Fact
     /// Web addresses in the value can be opened.
     bool hasLinks = false;
     bool isWarning = false;
+    /// Makes the value a link that calls this.
+    std::function<void()> open = {};
 };
 
 class FactList : public QWidget

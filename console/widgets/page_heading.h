@@ -13,6 +13,8 @@ class PageHeading : public QWidget
 public:
     explicit PageHeading(const QString &title, QWidget *parent = nullptr);
 
+    [[nodiscard]] QLabel &title() { return *m_title; }
+
     /// Layout for the main actions, at the right.
     [[nodiscard]] QHBoxLayout &actions() { return *m_actions; }
 

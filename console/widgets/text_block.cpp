@@ -5,6 +5,7 @@
 #include "console/texts/link_text.h"
 
 #include <memory>
+#include <utility>
 
 #include <QDesktopServices>
 #include <QMimeData>
@@ -60,10 +61,11 @@ TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit
     setSizePolicy(policy);
 }
 
-void TextBlock::show(const QString &text, bool hasLinks)
+void TextBlock::show(const QString &text, bool hasLinks, const std::function<void()> &open)
 {
+    const bool wasLink = static_cast<bool>(std::exchange(m_open, open));
     // An unchanged text keeps its selection.
-    if (m_text != text || m_hasLinks != hasLinks) {
+    if (m_text != text || m_hasLinks != hasLinks || wasLink != static_cast<bool>(open)) {
         m_text = text;
         m_hasLinks = hasLinks;
         // QTextEdit would give the new text the format of a link that the cursor is in.
@@ -79,13 +81,16 @@ void TextBlock::show(const QString &text, bool hasLinks)
 
 void TextBlock::markLinks()
 {
-    if (!m_hasLinks)
+    if (!m_hasLinks && !m_open)
         return;
-    for (const TextLink &link : linksIn(toPlainText())) {
+    const TextLink whole{.size = toPlainText().size(), .url = QUrl(u"#open"_s)};
+    for (const TextLink &link : m_open ? std::vector{whole} : linksIn(toPlainText())) {
         QTextCharFormat format;
         format.setAnchor(true);
         format.setAnchorHref(link.url.toString(QUrl::FullyEncoded));
-        format.setToolTip(tr("Opens %1 in your browser").arg(link.url.host(QUrl::FullyEncoded)));
+        if (!m_open)
+            format.setToolTip(
+                tr("Opens %1 in your browser").arg(link.url.host(QUrl::FullyEncoded)));
         format.setFontUnderline(true);
         format.setForeground(toneColour(Tone::Info, currentPalette()));
         QTextCursor cursor(document());
@@ -108,8 +113,12 @@ void TextBlock::mouseReleaseEvent(QMouseEvent *event)
     QTextEdit::mouseReleaseEvent(event);
     const QString address = anchorAt(event->position().toPoint());
     // Whoever selects an address wants to copy it.
-    if (event->button() == Qt::LeftButton && !address.isEmpty() && !textCursor().hasSelection())
-        openLink(QUrl(address), *this);
+    if (event->button() != Qt::LeftButton || address.isEmpty() || textCursor().hasSelection())
+        return;
+    // A copy, because the call may show another text here.
+    if (const std::function<void()> open = m_open)
+        return open();
+    openLink(QUrl(address), *this);
 }
 
 void TextBlock::setIsName(bool isName)

@@ -2,6 +2,8 @@
 // Invisible characters are displayed, but copied unchanged.
 #pragma once
 
+#include <functional>
+
 #include <QHash>
 #include <QTextEdit>
 #include <QUrl>
@@ -18,8 +20,9 @@ class TextBlock : public QTextEdit
 public:
     explicit TextBlock(const QString &accessibleName, QWidget *parent = nullptr);
 
-    /// With `hasLinks`, a click on a web address in the text opens it.
-    void show(const QString &text, bool hasLinks = false);
+    /// With `hasLinks`, a click on a web address in the text opens it. With `open`, the whole text
+    /// is a link that calls it. The keyboard reaches neither, so offer another way too.
+    void show(const QString &text, bool hasLinks = false, const std::function<void()> &open = {});
     /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
     /// direction of its script.
     void setIsName(bool isName);
@@ -40,6 +43,7 @@ private:
 
     QString m_text;
     bool m_hasLinks = false;
+    std::function<void()> m_open;
     /// Measured heights by width.
     mutable QHash<int, int> m_heights;
 };

@@ -8,6 +8,7 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
@@ -156,9 +157,12 @@ bool DecideBatchDialog::showRequest(Row &row)
                            : request.isPatch() ? tr("Write %1 (%2)")
                                                : tr("Read %1 (%2)");
     const QString random = api::generatedText(request.generatedValues);
+    const api::KeyChanges keys = request.keyChanges.value_or(api::KeyChanges());
     // The line breaks of users must not look like further facts.
     QStringList facts{
         action.arg(oneLine(keysText(request)), oneLine(storeText(request))),
+        keyLines(keys, false).join(u"; "_s),
+        request.dueAt ? tr("Next due %1").arg(api::laterText(*request.dueAt)) : QString(),
         api::accessText(request, currentTime()),
         oneLine(api::undoText(request)),
         request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
@@ -178,6 +182,7 @@ bool DecideBatchDialog::showRequest(Row &row)
     QStringList warnings;
     for (const QString &line : api::warningLines(request))
         warnings.append(tr("Warning: %1").arg(line));
+    warnings += keyLines(keys, true);
     const QString before = row.tick->accessibleDescription();
     row.facts->show(facts.join(u'\n'), true);
     showRemark(*row.warnings, warnings.join(u'\n'), u"bad"_s);

@@ -8,8 +8,11 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/key_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
+
+#include <algorithm>
 
 namespace sb::console {
 
@@ -84,6 +87,8 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     setMinimumWidth(560);
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
+    m_keysPause.setSingleShot(true);
+    connect(&m_keysPause, &QTimer::timeout, this, &DecideRequestDialog::look);
     connect(&m_session, &Session::refreshDue, this, &DecideRequestDialog::look);
     // FormDialog enables the button after each call.
     connect(&call(), &CallSlot::runningChanged, this, [this] {
@@ -220,11 +225,16 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
                                              : outcome);
     }
     const QString before = m_effect->text();
+    const bool hasNewWarning = std::ranges::any_of(request.warnings, [this](const QString &code) {
+        return !m_request.warnings.contains(code);
+    });
     m_request = request;
     showFacts();
-    // The user has read another effect.
-    if (m_hasLooked && m_effect->text() != before)
+    // The user has read something else.
+    if (m_hasLooked && (m_effect->text() != before || hasNewWarning))
         settle();
+    if (request.keyChanges && request.keyChanges->isRefreshing)
+        m_keysPause.start(keysPause);
 }
 
 void DecideRequestDialog::showOutcome(const QString &text)

@@ -55,6 +55,8 @@ private:
     QPlainTextEdit *m_text;
     CallSlot m_look{this};
     QTimer m_settling;
+    /// Runs while an agent is asked for the keys.
+    QTimer m_keysPause;
     /// The current state has arrived, or it cannot be fetched.
     bool m_hasLooked = false;
     /// Server's reason for rejecting the call.

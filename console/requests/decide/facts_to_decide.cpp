@@ -2,12 +2,16 @@
 
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <iterator>
 
 namespace sb::console {
 
@@ -17,30 +21,47 @@ Fact warningsFact(const api::AccessRequest &request)
         .name = tr("Warnings"), .value = api::warningLines(request).join(u'\n'), .isWarning = true};
 }
 
+std::vector<Fact> keyFacts(const api::AccessRequest &request)
+{
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    const QString odd = keyLines(changes, true).join(u'\n');
+    const QString rest =
+        changes.keys.empty() ? keysText(request) : keyLines(changes, false).join(u'\n');
+    return {{.name = tr("Suspicious"), .value = odd, .isMono = true, .isWarning = true},
+            {tr("Keys"), rest, true},
+            {tr("Key check"), api::withLocalTimes(changes.summaryText)}};
+}
+
+Fact dueFact(const api::AccessRequest &request)
+{
+    return {tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()};
+}
+
 std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
 {
     const QUuid project = request.projectId.value_or(QUuid());
     // Warnings come first, because a long list scrolls.
-    return {
-        warningsFact(request),
-        {tr("Action"), actionText(request)},
-        {tr("Access"), api::accessText(request, currentTime())},
-        {tr("Not before"), api::notBeforeText(request, currentTime())},
-        {tr("Secret"), request.effectiveRef, true},
-        {tr("Keys"), keysText(request), true},
-        {tr("Undo"), api::undoText(request)},
-        {tr("Random values"), api::generatedText(request.generatedValues)},
-        {tr("Values from others"),
-         api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
-        {tr("Project"), project.isNull() ? QString()
-                        : projectName    ? projectName(project)
-                                         : core::toText(project)},
-        {tr("Environment"), request.environment.value_or(QString())},
-        {tr("Provider"), storeText(request)},
-        {tr("Requester"), requesterText(request)},
-        {tr("History"), historyText(request)},
-        {.name = tr("Justification"), .value = request.justification, .hasLinks = true},
-    };
+    std::vector<Fact> facts{warningsFact(request),
+                            {tr("Action"), actionText(request)},
+                            {tr("Access"), api::accessText(request, currentTime())},
+                            {tr("Not before"), api::notBeforeText(request, currentTime())},
+                            {tr("Secret"), request.effectiveRef, true}};
+    std::ranges::move(keyFacts(request), std::back_inserter(facts));
+    facts.insert(facts.end(),
+                 {dueFact(request),
+                  {tr("Undo"), api::undoText(request)},
+                  {tr("Random values"), api::generatedText(request.generatedValues)},
+                  {tr("Values from others"),
+                   api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
+                  {tr("Project"), project.isNull() ? QString()
+                                  : projectName    ? projectName(project)
+                                                   : core::toText(project)},
+                  {tr("Environment"), request.environment.value_or(QString())},
+                  {tr("Provider"), storeText(request)},
+                  {tr("Requester"), requesterText(request)},
+                  {tr("History"), historyText(request)},
+                  {.name = tr("Justification"), .value = request.justification, .hasLinks = true}});
+    return facts;
 }
 
 } // namespace sb::console

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <set>
 
+#include <QAbstractItemView>
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
@@ -104,6 +105,9 @@ KeyValueEditor::KeyValueEditor(QWidget *parent)
             [] { QGuiApplication::clipboard()->clear(); });
     // Also when the user copies something else, which must not be cleared.
     connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, m_clipboard, &Banner::hide);
+    m_completer->setCaseSensitivity(Qt::CaseInsensitive);
+    m_completer->setFilterMode(Qt::MatchContains);
+    m_completer->popup()->setAccessibleName(tr("Keys of the secret"));
     addRow();
 }
 
@@ -123,6 +127,7 @@ void KeyValueEditor::addRow(const QString &key)
     made->key->setAccessibleName(tr("Key"));
     made->key->setObjectName(u"key"_s);
     made->key->setToolTip(tr("Name of the key in the secret, such as PASSWORD"));
+    made->key->setCompleter(m_completer);
     made->typed = new PasswordField(made->widget);
     made->typed->setAccessibleName(tr("Value"));
     made->typed->setObjectName(u"value"_s);
@@ -156,7 +161,7 @@ void KeyValueEditor::addRow(const QString &key)
     line->setColumnStretch(0, 2);
     line->setColumnStretch(1, 3);
     m_list->addWidget(made->widget);
-    connect(made->key, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
+    connect(made->key, &QLineEdit::textChanged, this, [this, made] { followValue(*made); });
     connect(made->typed, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
     // Queued, because the field is still processing the rejected input.
     connect(
@@ -224,6 +229,23 @@ void KeyValueEditor::setKeys(const QStringList &keys)
         addRow(key);
     if (m_rows.empty())
         addRow();
+}
+
+void KeyValueEditor::addKeys(const QStringList &keys)
+{
+    removeUnusedRows();
+    for (const QString &key : keys)
+        showState(rowOf(key));
+    setFocusProxy(m_rows.front()->key);
+    focusMissingValue();
+    Q_EMIT edited();
+}
+
+void KeyValueEditor::offerKeys(const QStringList &keys)
+{
+    // A reset would close the suggestions while the user chooses one.
+    if (keys != m_offered->stringList())
+        m_offered->setStringList(keys);
 }
 
 void KeyValueEditor::keepValues()

@@ -13,7 +13,9 @@
 #include <string_view>
 #include <vector>
 
+#include <QCompleter>
 #include <QGridLayout>
+#include <QStringListModel>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -30,6 +32,10 @@ public:
     void addRow(const QString &key = {});
     /// Replaces all rows with these keys, without values.
     void setKeys(const QStringList &keys);
+    /// Adds a row for each of these keys that has none.
+    void addKeys(const QStringList &keys);
+    /// Suggests these names while the user types a key.
+    void offerKeys(const QStringList &keys);
     /// Asks for random values for these keys. `values` is AccessRequest::generatedValues.
     void setGenerated(const QJsonObject &values);
     /// Marks these keys for removal from the secret.
@@ -111,6 +117,8 @@ private:
     QPushButton *m_load;
     QPushButton *m_restore;
     Banner *m_clipboard;
+    QStringListModel *m_offered = new QStringListModel(this);
+    QCompleter *m_completer = new QCompleter(m_offered, this);
 };
 
 } // namespace sb::console

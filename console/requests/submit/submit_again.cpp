@@ -28,6 +28,9 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         m_values->setGenerated(earlier.generatedValues);
         m_values->setRemoved(earlier.removedKeys);
         m_whole->setChecked(api::isWholeValue(earlier.targetProviderConfig));
+        // The secret already has the date of an executed change, or a newer one.
+        if (earlier.status != api::RequestStatus::Executed)
+            m_due->setDate(earlier.dueAt);
         QJsonObject asked;
         for (const api::AskedValue &value : earlier.askedValues) {
             // A correction keeps what was entered.

@@ -11,7 +11,6 @@
 
 #include <algorithm>
 
-#include <QDataStream>
 #include <QHBoxLayout>
 #include <QMessageBox>
 #include <QSet>
@@ -175,7 +174,12 @@ void SubmitRequestDialog::makeFields()
     form().addRow(QString(), m_place);
     addField(u"/justification"_s, tr("&Justification"), m_justification);
     makeKeys();
+    makePreview();
     addField(u"/not_before"_s, tr("Not &before"), m_later);
+    m_due->setObjectName(u"due"_s);
+    m_due->setPlaceholderText(tr("Optional. When the new values expire, as YYYY-MM-DD"));
+    m_due->setToolTip(tr("The secret comes due on this day. Leave empty to keep its date or rule"));
+    addField(u"/due_at"_s, tr("Next d&ue"), m_due);
     addField(u"/access_seconds"_s, tr("Acce&ss"), m_access);
     makePlaceFields();
     column().addStretch(1);
@@ -210,7 +214,7 @@ void SubmitRequestDialog::makePlaceFields()
 {
     m_advanced->setObjectName(u"advanced"_s);
     m_advanced->setText(tr("Advanced"));
-    m_advanced->setToolTip(tr("Shows provider, mount, cluster, project and environment"));
+    m_advanced->setToolTip(tr("Shows provider, mount, store, project and environment"));
     m_advanced->setCheckable(true);
     m_advanced->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     form().addRow(m_advanced);
@@ -228,8 +232,8 @@ void SubmitRequestDialog::makePlaceFields()
     }
     m_cluster->setObjectName(u"cluster"_s);
     m_cluster->setPlaceholderText(tr("Automatic"));
-    m_cluster->setToolTip(tr("Cluster whose agent serves the secret"));
-    addField(u"/cluster_name"_s, tr("Cl&uster"), m_cluster);
+    m_cluster->setToolTip(tr("Name of the store that has the secret"));
+    addField(u"/cluster_name"_s, tr("St&ore"), m_cluster);
     m_project->setObjectName(u"project"_s);
     m_project->setToolTip(tr("Project that the secret belongs to"));
     addField(u"/project_id"_s, tr("P&roject"), m_project);
@@ -260,6 +264,7 @@ void SubmitRequestDialog::followKind()
     m_what->setFocusProxy(m_what->currentWidget());
     setFieldVisible(*m_whole, offersWholeValue());
     setFieldVisible(*m_later, m_patch->isChecked());
+    setFieldVisible(*m_due, m_patch->isChecked());
     setFieldVisible(*m_access, !m_patch->isChecked());
     // The error was about the other keys.
     forgetFault(*m_what);
@@ -448,7 +453,7 @@ void SubmitRequestDialog::explainPlace()
     else
         m_place->setText(
             m_session.may(model::permissions::secretList)
-                ? tr("Choose a known secret to fill in its provider, cluster and environment.")
+                ? tr("Choose a known secret to fill in its provider, store and environment.")
                 : tr("Type the whole path. You can set its place under “Advanced”."));
 }
 
@@ -470,6 +475,7 @@ void SubmitRequestDialog::clearFields()
     m_names->clear();
     m_whole->setChecked(false);
     m_later->setTime({});
+    m_due->clear();
     m_access->setSeconds({});
     m_values->setKeys({});
     m_several->clear();
@@ -491,6 +497,8 @@ RequestDraft SubmitRequestDialog::draft() const
     draft.targetProviderConfig = keptOptions();
     if (!m_patch->isChecked())
         draft.accessSeconds = m_access->seconds();
+    if (m_patch->isChecked())
+        draft.dueAt = m_due->date();
     if (m_patch->isChecked() && m_later->time())
         draft.notBefore = *m_later->time();
     for (const auto &[type, option, field] : m_options) {
@@ -526,6 +534,8 @@ void SubmitRequestDialog::send()
             refuse(u"/key_values"_s, values.error().message);
         if (!m_later->time())
             refuse(u"/not_before"_s, m_later->time().error().message);
+        if (!m_due->problem().isEmpty())
+            refuse(u"/due_at"_s, m_due->problem());
     }
     if (!isComplete)
         return;
@@ -607,81 +617,6 @@ void SubmitRequestDialog::sendRead(const RequestDraft &asked)
         return submitSeveral({});
     QObject *context = call().start();
     m_session.requests().submitRead(asked, keysToRead(), key().text(), context, answered());
-}
-
-void SubmitRequestDialog::keepDraft()
-{
-    QStringList texts{m_provider->currentText(), m_secret->text()};
-    for (const OptionField &option : m_options)
-        texts.append(option.field->text());
-    const QStringList place{m_cluster->text(), m_project->currentData().toString(),
-                            m_environment->currentText(), m_later->input().text()};
-    texts << place << m_justification->toPlainText() << m_names->toPlainText();
-    QByteArray bytes;
-    QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
-        << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved()
-        << m_keptOptions << qint64(m_access->seconds().value_or(0)) << m_whole->isChecked();
-    m_store.setLayout(m_draftView, bytes);
-}
-
-void SubmitRequestDialog::restoreDraft()
-{
-    QDataStream in(m_store.layout(m_draftView));
-    bool isPatch = true;
-    QStringList texts;
-    QStringList keys;
-    in >> isPatch >> texts >> keys;
-    // A draft of another version may have more or fewer texts and options. The first version had
-    // three texts, and did not write their number.
-    const bool isRead = in.status() == QDataStream::Ok;
-    qint32 textCount = 3;
-    if (!in.atEnd())
-        in >> textCount;
-    QJsonObject generated;
-    if (!in.atEnd())
-        in >> generated;
-    QStringList removed;
-    if (!in.atEnd())
-        in >> removed;
-    QJsonObject asked;
-    if (!in.atEnd())
-        in >> asked;
-    QJsonArray further;
-    if (!in.atEnd())
-        in >> further;
-    qint64 accessSeconds = 0;
-    if (!in.atEnd())
-        in >> m_keptOptions >> accessSeconds;
-    bool isWhole = false;
-    if (!in.atEnd())
-        in >> isWhole;
-    if (!isRead || textCount < 0 || texts.size() < textCount + 4)
-        return;
-    m_patch->setChecked(isPatch);
-    m_read->setChecked(!isPatch);
-    m_provider->setCurrentText(texts.takeFirst());
-    m_secret->setText(texts.takeFirst());
-    m_isPlaceOfPath = !m_secret->text().isEmpty();
-    m_names->setPlainText(texts.takeLast());
-    m_justification->setPlainText(texts.takeLast());
-    const QStringList place = texts.mid(texts.size() - textCount);
-    texts.resize(texts.size() - textCount);
-    m_cluster->setText(place.value(0));
-    // Earlier versions let the user type anything here.
-    if (core::uuidFromText(place.value(1)))
-        chooseProject(place.value(1));
-    m_environment->setEditText(place.value(2));
-    m_later->input().setText(place.value(3));
-    for (const OptionField &option : m_options)
-        option.field->setText(texts.isEmpty() ? QString() : texts.takeFirst());
-    m_values->setKeys(keys);
-    m_values->setGenerated(generated);
-    m_values->setRemoved(removed);
-    m_values->setAsked(asked);
-    m_whole->setChecked(isWhole);
-    m_several->restore(further);
-    m_access->setSeconds(accessSeconds);
 }
 
 } // namespace sb::console

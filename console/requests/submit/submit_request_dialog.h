@@ -2,6 +2,7 @@
 // the dialog saves a draft without values.
 #pragma once
 
+#include "console/forms/date_field.h"
 #include "console/forms/form_dialog.h"
 #include "console/requests/submit/access_field.h"
 #include "console/requests/submit/key_value_editor.h"
@@ -11,6 +12,7 @@
 #include "console/session/name_directory.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
+#include "console/widgets/text_block.h"
 #include "shared/api/provider_types.h"
 
 #include <QBoxLayout>
@@ -19,6 +21,7 @@
 #include <QPlainTextEdit>
 #include <QRadioButton>
 #include <QStackedWidget>
+#include <QTimer>
 #include <QToolButton>
 
 namespace sb::console {
@@ -113,6 +116,13 @@ private:
     void submitSeveral(std::vector<client::PatchValue> values);
     void endSeveral(const std::vector<api::AccessRequest> &created);
     void makeCorrection(const api::AccessRequest &earlier);
+    void makePreview();
+    /// Returns a draft without a path if there is nothing to ask the server.
+    [[nodiscard]] api::RequestDraft draftToPreview() const;
+    void followDraft();
+    void fetchPreview();
+    void showPreview(const api::RequestPreview &preview);
+    void chooseKeys();
     void clearFields();
     void keepDraft();
     void restoreDraft();
@@ -141,6 +151,15 @@ private:
     QCheckBox *m_whole = new QCheckBox(this);
     ScheduleField *m_later = new ScheduleField(this);
     AccessField *m_access = new AccessField(this);
+    DateField *m_due = new DateField(this);
+    TextBlock *m_keyStates = nullptr;
+    QPushButton *m_chooseKeys = nullptr;
+    Banner *m_keyWarnings = new Banner(this);
+    /// The keys that the secret is known to have.
+    QStringList m_secretKeys;
+    api::RequestDraft m_previewed;
+    CallSlot m_preview{this};
+    QTimer m_previewPause;
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
     CallSlot m_search{this};

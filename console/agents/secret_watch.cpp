@@ -1,0 +1,99 @@
+// The form for the due date of one secret, and for whether its changes outside count.
+#include "console/forms/date_field.h"
+#include "console/forms/record_form.h"
+#include "console/pages/records.h"
+#include "console/style/time_text.h"
+
+#include <memory>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::DueSource;
+using api::SecretDetails;
+
+namespace {
+
+/// Returns what people have set for this very secret.
+api::SecretDueEdit ownDueOf(const SecretDetails &secret)
+{
+    return {.dueAt = secret.dueSource == DueSource::OwnDate ? secret.dueAt : std::nullopt,
+            .neverDue = secret.dueSource == DueSource::Never};
+}
+
+void addDueFields(RecordForm<SecretDetails> &form)
+{
+    const Choices sources{{tr("By its store or its environment"), api::toWord(DueSource::None)},
+                          {tr("On a date"), api::toWord(DueSource::OwnDate)},
+                          {tr("Never"), api::toWord(DueSource::Never)}};
+    form.choice(u"never_due"_s, tr("&Due"),
+                {[](const SecretDetails &each) {
+                     const bool isOwn =
+                         each.dueSource == DueSource::OwnDate || each.dueSource == DueSource::Never;
+                     return QVariant(isOwn ? each.dueSource.text() : api::toWord(DueSource::None));
+                 },
+                 [](SecretDetails &each, const QVariant &word) {
+                     each.dueSource = api::Word<DueSource>::fromText(word.toString());
+                 }},
+                always(sources),
+                {.hint = tr("The channels of its environment are told when it comes due.")});
+    auto *day = new DateField(&form);
+    form.add(u"due_at"_s, tr("D&ate"), day, &QLineEdit::textChanged,
+             {.tip = tr("The secret is due at the start of this day")},
+             {.fill = [=](const SecretDetails &each) { day->setDate(each.dueAt); },
+              .read = [=](SecretDetails &each) { each.dueAt = day->date(); },
+              .tell =
+                  [](const SecretDetails &each) {
+                      return each.dueAt ? exactText(*each.dueAt) : QString();
+                  },
+              .problem =
+                  [=] {
+                      return day->text().trimmed().isEmpty() ? tr("Enter a date.") : day->problem();
+                  }});
+    form.onlyIf([](const SecretDetails &each) { return each.dueSource == DueSource::OwnDate; });
+}
+
+} // namespace
+
+QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget *parent)
+{
+    auto *form = new RecordForm<SecretDetails>(
+        u"secretWatchDialog"_s, tr("Edit watch of “%1”").arg(oneLine(secret.location.effectiveRef)),
+        tr("&Save"), secret, parent);
+    addDueFields(*form);
+    form->check(
+        u"outside_changes"_s, tr("Changes &outside"), tr("Ignore them for this secret"),
+        {[](const SecretDetails &each) { return !each.outsideChanges; },
+         [](SecretDetails &each, const bool &isIgnored) { each.outsideChanges = !isIgnored; }},
+        {.hint = tr("For a secret that AWS or cert-manager rotates.")});
+    // Each part has a call and an audit event of its own, so only changed parts are sent.
+    const auto loaded = std::make_shared<SecretDetails>(secret);
+    const auto get =
+        [&session, loaded](const QUuid &id, QObject *context,
+                           const client::PeopleCallback<client::Versioned<SecretDetails>> &done) {
+            session.apis().inventory.details(
+                id, context, [=](const client::ApiResult<SecretDetails> &answer) {
+                    if (!answer)
+                        return done(client::apiFailure(answer));
+                    *loaded = *answer;
+                    done(client::Versioned<SecretDetails>{.value = *answer});
+                });
+        };
+    const auto replace = [&session, loaded](const SecretDetails &changed, const QByteArray &,
+                                            QObject *context,
+                                            const client::PeopleCallback<void> &done) {
+        const auto saveOutside = [=, &session](const client::ApiResult<void> &soFar) {
+            if (!soFar || changed.outsideChanges == loaded->outsideChanges)
+                return done(soFar);
+            session.apis().inventory.setOutsideChanges(changed.id, changed.outsideChanges, context,
+                                                       done);
+        };
+        const api::SecretDueEdit due = ownDueOf(changed);
+        if (due.dueAt == ownDueOf(*loaded).dueAt && due.neverDue == ownDueOf(*loaded).neverDue)
+            return saveOutside({});
+        session.apis().inventory.setDue(changed.id, due, context, saveOutside);
+    };
+    return form->start(520, {.get = get, .replace = replace});
+}
+
+} // namespace sb::console

@@ -1,0 +1,233 @@
+// The secret stores that agents have reported.
+#include "console/agents/discovery_watch.h"
+#include "console/pages/records.h"
+#include "console/requests/request_columns.h"
+#include "console/tables/columns.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::Store;
+
+namespace {
+
+/// Returns e.g. `vault · eu-1`.
+QString storeTitle(const Store &store)
+{
+    return store.name.isEmpty() ? tr("%1 without a name").arg(store.providerType)
+                                : u"%1 · %2"_s.arg(store.providerType, store.name);
+}
+
+ShownStatus statusOfStore(const Store &store)
+{
+    const auto isOnline = [](const api::StoreAgent &agent) {
+        return agent.status == api::AgentStatus::Active;
+    };
+    if (store.agentCount == 0)
+        return {tr("no agent"), u"cancel"_s, Tone::Muted};
+    if (!store.trouble.isEmpty())
+        return {tr("in trouble"), u"error"_s, Tone::Bad};
+    // The server lists only the first agents.
+    if (std::ssize(store.agents) == store.agentCount &&
+        std::ranges::none_of(store.agents, isOnline))
+        return {tr("offline"), u"offline"_s, Tone::Bad};
+    if (!store.mountNote.isEmpty())
+        return {tr("check mount"), u"warning"_s, Tone::Warning};
+    return {tr("online"), u"done"_s, Tone::Good};
+}
+
+QString storeAgentsText(const Store &store)
+{
+    QStringList lines;
+    for (const api::StoreAgent &agent : store.agents) {
+        QStringList parts{agent.status == api::AgentStatus::Active ? tr("online") : tr("offline")};
+        if (!agent.defaultMount.isEmpty())
+            parts.append(tr("default mount “%1”").arg(agent.defaultMount));
+        if (!agent.trouble.isEmpty())
+            parts.append(agent.trouble);
+        lines.append(u"%1: %2"_s.arg(oneLine(agent.name), oneLine(parts.join(u", "_s))));
+    }
+    if (store.agentCount > lines.size())
+        lines.append(tr("and %1 more").arg(store.agentCount - lines.size()));
+    return lines.isEmpty() ? tr("None") : lines.join(u'\n');
+}
+
+QString discoveryModeText(const Store &store)
+{
+    return store.autoDiscover ? tr("hourly") : tr("off");
+}
+
+std::vector<Fact> storeFacts(const Store &store)
+{
+    return {{.name = tr("Trouble"), .value = store.trouble, .isWarning = true},
+            {.name = tr("Mount"), .value = store.mountNote, .isWarning = true},
+            {tr("Discovery note"), store.discoveryNote},
+            {tr("Agents"), storeAgentsText(store)},
+            {tr("Secrets"), QString::number(store.secretCount)},
+            {tr("Default mount"), store.defaultMount},
+            {tr("Automatic discovery"), discoveryModeText(store)},
+            {tr("Last discovery"),
+             store.lastDiscoveryAt ? exactText(*store.lastDiscoveryAt) : tr("never")},
+            {tr("First reported"), exactText(store.createdAt)}};
+}
+
+std::vector<Column<Store>> storeColumns()
+{
+    const auto count = [](const QString &id, const QString &title,
+                          int Store::*number) -> Column<Store> {
+        return {.id = id,
+                .title = title,
+                .text = [=](const Store &row) { return QString::number(row.*number); },
+                .width = 72,
+                .rank = 1,
+                .alignment = Qt::AlignRight | Qt::AlignVCenter,
+                .less = [=](const Store &left,
+                            const Store &right) { return left.*number < right.*number; }};
+    };
+    return {
+        {.id = u"name"_s, .title = tr("Store"), .text = storeTitle, .width = 176, .isName = true},
+        {.id = u"status"_s,
+         .title = tr("Status"),
+         .text = [](const Store &row) { return statusOfStore(row).text; },
+         .width = 128,
+         .tone = [](const Store &row) { return statusOfStore(row).tone; },
+         .icon = [](const Store &row) { return statusOfStore(row).icon; }},
+        count(u"agents"_s, tr("Agents"), &Store::agentCount),
+        count(u"secrets"_s, tr("Secrets"), &Store::secretCount),
+        {.id = u"automatic"_s,
+         .title = tr("Discovery"),
+         .text = discoveryModeText,
+         .width = 88,
+         .rank = 2},
+        timeColumn(u"discovered"_s, tr("Last discovery"), 128, &Store::lastDiscoveryAt,
+                   tr("never")),
+        {.id = u"note"_s,
+         .title = tr("Note"),
+         .text =
+             [](const Store &row) {
+                 return QStringList{row.trouble, row.mountNote, row.discoveryNote}
+                     .join(u' ')
+                     .simplified();
+             },
+         .width = 240,
+         .rank = 3}};
+}
+
+RecordAction<Store> discoverySwitch(Session &session, bool isOn)
+{
+    const QString verb = isOn ? tr("Enable") : tr("Disable");
+    const QString effect =
+        isOn ? tr("An agent lists the names of its secrets every hour. It reads no values.")
+             : tr("New secrets and changes outside are noticed only when somebody starts a "
+                  "discovery.");
+    return {
+        .name = isOn ? u"enableDiscovery"_s : u"disableDiscovery"_s,
+        .text = tr("%1 d&iscovery…").arg(verb),
+        .what = effect,
+        .question = [=](const Store &store) -> Confirmation {
+            return {.title =
+                        tr("%1 automatic discovery of “%2”?").arg(verb, oneLine(storeTitle(store))),
+                    .what = effect,
+                    .action = u'&' + verb,
+                    .isDanger = false};
+        },
+        .call =
+            callById(session, &BrokerApis::inventory, &client::InventoryApi::setAutoDiscover, isOn),
+        .notice =
+            always(isOn ? tr("Automatic discovery enabled.") : tr("Automatic discovery disabled.")),
+        .isShown = [=](const Store &store) { return store.autoDiscover != isOn; }};
+}
+
+Confirmation mountConfirmation(const Store &store)
+{
+    const QString former = store.defaultMount.isEmpty()
+                               ? QString()
+                               : tr(" They no longer cover “%1”.").arg(oneLine(store.defaultMount));
+    return {.title = tr("Confirm the default mount “%1”?").arg(oneLine(store.reportedMount)),
+            .what = tr("Requests for “%1” that name no mount go there from now on. Grants without "
+                       "a mount cover it.")
+                        .arg(oneLine(storeTitle(store))) +
+                    former,
+            .action = tr("&Confirm mount")};
+}
+
+Confirmation storeForgetting(const Store &store)
+{
+    return {.title = tr("Forget store “%1”?").arg(oneLine(storeTitle(store))),
+            .what = tr("Its secrets are no longer listed. Their requests stay."),
+            .action = tr("&Forget store")};
+}
+
+std::vector<RecordAction<Store>> storeActions(Session &session, Page &page)
+{
+    std::vector<RecordAction<Store>> actions;
+    if (session.may(model::permissions::jobCreate))
+        actions = {
+            {.name = u"discoverNow"_s,
+             .text = tr("&Discover now"),
+             .what = tr("Lists the names of its secrets. Values are never read."),
+             .icon = u"search"_s,
+             .run = std::bind_front(&DiscoveryWatch::startFor, new DiscoveryWatch(session, page)),
+             .isShown = [](const Store &store) { return store.agentCount > 0; }},
+            discoverySwitch(session, true),
+            discoverySwitch(session, false)};
+    if (session.may(model::permissions::agentMint))
+        actions.push_back(
+            {.name = u"confirmMount"_s,
+             .text = tr("&Confirm mount…"),
+             .what = tr("Makes the mount that its agents report the default"),
+             .question = mountConfirmation,
+             .call =
+                 [&session](const Store &store, QObject *context,
+                            client::PeopleCallback<void> done) {
+                     session.apis().inventory.confirmMount(store.id, store.reportedMount, context,
+                                                           std::move(done));
+                 },
+             .notice = always(tr("Default mount confirmed.")),
+             .isShown = [](const Store &store) { return !store.reportedMount.isEmpty(); }});
+    if (session.may(model::permissions::agentRevoke))
+        actions.push_back(
+            {.name = u"forgetStore"_s,
+             .text = tr("&Forget…"),
+             .what = tr("Removes this store, which has no agent, from all lists"),
+             .question = storeForgetting,
+             .call = callById(session, &BrokerApis::inventory, &client::InventoryApi::forgetStore),
+             .notice = always(tr("Store forgotten.")),
+             .isShown = [](const Store &store) { return store.agentCount == 0; },
+             .isDangerous = true});
+    return actions;
+}
+
+class StoresPage final : public RecordPage<Store>
+{
+public:
+    StoresPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage(info, context, parent)
+    {
+        start({.one = tr("store"),
+               .many = tr("stores"),
+               .empty = {.title = tr("No stores"),
+                         .detail = tr("A store appears when its agent connects.")},
+               .columns = storeColumns(),
+               .title = storeTitle,
+               .facts = storeFacts,
+               .list = callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores),
+               .actions = storeActions(session(), *this)});
+    }
+};
+
+} // namespace
+
+PageEntry storesPage()
+{
+    return pageOf<StoresPage>({.id = u"stores"_s,
+                               .title = tr("Stores"),
+                               .icon = u"store"_s,
+                               .permission = model::permissions::agentList,
+                               .group = tr("Operation")});
+}
+
+} // namespace sb::console
