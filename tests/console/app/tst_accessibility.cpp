@@ -226,13 +226,14 @@ private Q_SLOTS:
     {
         const test::ArgocdServer argocd;
         ConsoleFixture fixture(test::withGitops);
-        test::seed(fixture.broker);
+        const test::SeededData data = test::seed(fixture.broker);
         test::seedAdministration(fixture.broker);
         test::seedIntegration(fixture.broker, argocd);
         fixture.signIn(u"ann"_s);
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
-            fixture.window().showPage(entry.info.id);
+            fixture.window().showPage(entry.info.id,
+                                      entry.info.id == u"secret"_s ? data.secret : QString());
             console::Page *page = fixture.window().currentPage();
             QCOMPARE(page->info().id, entry.info.id);
             // Some widgets of a page exist only while a row is selected.

@@ -196,13 +196,14 @@ private Q_SLOTS:
     void everyPageFits()
     {
         ConsoleFixture fixture;
-        test::seed(fixture.broker);
+        const test::SeededData data = test::seed(fixture.broker);
         fixture.signIn(u"ann"_s);
         const QSize room = QGuiApplication::primaryScreen()->availableGeometry().size();
         fixture.window().resize(room);
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
-            fixture.window().showPage(entry.info.id);
+            fixture.window().showPage(entry.info.id,
+                                      entry.info.id == u"secret"_s ? data.secret : QString());
             for (const QString &text : cutForGoodIn(fixture, &fixture.window()))
                 faults.append(entry.info.id + u": "_s + text);
             // Room next to the navigation and below the menus.

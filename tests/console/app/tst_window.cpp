@@ -115,7 +115,7 @@ private Q_SLOTS:
         openResult(fixture, u"zoe"_s, u"User: zoe@example.org"_s);
         QVERIFY(comesToShow(u"users"_s, u"E-mail"_s, u"zoe@example.org"_s));
         openResult(fixture, u"relay eu-1"_s, u"Secret: mail/relay"_s);
-        QVERIFY(comesToShow(u"secrets"_s, u"Secret"_s, u"mail/relay"_s));
+        QVERIFY(comesToShow(u"secret"_s, u"Labels"_s, u"app:mail"_s));
         openResult(fixture, u"leaked dora"_s, u"Request: shop/database"_s);
         QVERIFY(comesToShow(u"requests"_s, u"Justification"_s, u"leaked into a log"_s));
 

@@ -29,6 +29,7 @@
 #include "shared/core/uuid_text.h"
 #include "tests/console/screenshots/approval_tour.h"
 #include "tests/console/screenshots/photographer.h"
+#include "tests/console/screenshots/secret_tour.h"
 #include "tests/console/screenshots/weeks_of_use.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/every_dialog.h"
@@ -393,6 +394,8 @@ public:
 
     void approvals() { test::photographApprovals(m_fixture, m_photographer); }
 
+    void secrets() { test::photographSecrets(m_fixture, m_photographer); }
+
     /// Ends the server, so it comes last.
     void offline()
     {
@@ -589,6 +592,7 @@ const std::vector<Part> parts{{u"first-start"_s, &Tour::firstStart},
                               {u"people"_s, &Tour::people},
                               {u"rules"_s, &Tour::rules},
                               {u"approvals"_s, &Tour::approvals},
+                              {u"secrets"_s, &Tour::secrets},
                               {u"offline"_s, &Tour::offline}};
 
 } // namespace

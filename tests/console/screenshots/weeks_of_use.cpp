@@ -1,5 +1,7 @@
 #include "tests/console/screenshots/weeks_of_use.h"
 
+#include "tests/support/services/secret_rows.h"
+
 namespace sb::test {
 
 using namespace Qt::StringLiterals;
@@ -101,8 +103,9 @@ const QByteArray requests = R"(
     FROM weeks w JOIN users u ON u.email IN ('abe@example.org', CASE WHEN n % 2 = 1 THEN 'francois.lefevre@example.org' END)
     WHERE w.status IN ('executed', 'failed') OR (w.status = 'rejected' AND u.email = 'abe@example.org')
        OR (w.status = 'pending' AND n % 2 = 1 AND u.email <> 'abe@example.org');
-    INSERT INTO sync_jobs (job_type, status, request_id, correlation_id, claimed_by, attempts, error, created_at, finished_at)
-    SELECT CASE WHEN n % 6 = 0 THEN 'read' ELSE 'patch' END, CASE WHEN w.status = 'failed' THEN 'failed' ELSE 'succeeded' END, w.id,
+    INSERT INTO sync_jobs (secret_id, job_type, status, request_id, correlation_id, claimed_by, attempts, error, created_at, finished_at)
+    SELECT (SELECT secret_id FROM access_requests WHERE id = w.id),
+           CASE WHEN n % 6 = 0 THEN 'read' ELSE 'patch' END, CASE WHEN w.status = 'failed' THEN 'failed' ELSE 'succeeded' END, w.id,
            w.id, a.id, CASE WHEN w.status = 'failed' THEN 3 ELSE 1 END,
            CASE WHEN w.status = 'failed' THEN 'Vault refused the token of the agent (403).' END, w.at + w.took, w.at + w.took
     FROM weeks w JOIN agents a ON a.name = 'vault-eu-central-1' WHERE w.status IN ('executed', 'failed');
@@ -126,7 +129,7 @@ void seedWeeksOfUse(BrokerFixture &broker)
     broker.addUser(u"francois.lefevre"_s, {u"approver"_s});
     broker.addUser(u"ida"_s);
     broker.grant(broker.idOf(u"ida"_s), u"approver"_s, R"({"cluster_name":"fra-1"})");
-    broker.sql(people + rules + places + agents + secrets + requests);
+    broker.sql(people + rules + places + agents + secrets + requests + linkSecrets);
 }
 
 } // namespace sb::test

@@ -19,6 +19,7 @@
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
+#include "console/requests/submit/key_choice_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 
@@ -72,6 +73,9 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     dialogs.emplace_back(console::showSessions(session, session.user().id, session.user().email));
     add<console::CommandPalette>(dialogs, std::vector<console::PaletteCommand>(), nullptr);
     add<console::SubmitRequestDialog>(dialogs, session, fixture.store());
+    add<console::KeyChoiceDialog>(dialogs, u"Choose keys"_s, u"They are added."_s,
+                                  QStringList{u"USER"_s, u"PASSWORD"_s}, nullptr);
+    dialogs.back()->setAttribute(Qt::WA_DeleteOnClose, false);
     add<console::RevealDialog>(dialogs, session, request);
     add<console::TrustCertificateDialog>(dialogs, console::ConnectionProfile(), QSslCertificate());
     add<console::SettingsDialog>(dialogs, fixture.store(), true);
@@ -109,6 +113,8 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
                                                   {.id = fixture.broker.idOf(u"dora"_s)}));
     add<console::DiscoverDialog>(dialogs, session);
     dialogs.emplace_back(console::editStage(session, project, environment));
+    dialogs.emplace_back(console::editWatch(session, project, environment));
+    dialogs.emplace_back(console::editSecretWatch(session, {.id = QUuid(data.secret)}));
     add<console::SetPasswordDialog>(dialogs, session, robot);
     add<console::CreateAgentDialog>(dialogs, session);
     add<console::RevokeAgentDialog>(dialogs, session, api::Agent());

@@ -105,6 +105,8 @@ SeededData seed(BrokerFixture &broker)
     voteAsAbe(broker, data.readableRequest, u"approve"_s, R"({"comment":"see ticket 4711"})");
     answerRead(broker, agent, data.readableRequest,
                {{u"API_KEY"_s, "sk_test_51HbZ2xQ9Lk3"}, {u"WEBHOOK_SECRET"_s, "whsec_9fK2mPq7"}});
+    data.secret = broker.value("SELECT secret_id FROM access_requests WHERE id = '" +
+                               data.readableRequest.toLatin1() + '\'');
     const QString rejected =
         patch(broker, u"li"_s, u"vault"_s, u"billing/smtp"_s, {u"PASSWORD"_s}, u"rotate"_s);
     voteAsAbe(broker, rejected, u"reject"_s,

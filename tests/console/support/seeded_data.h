@@ -15,6 +15,8 @@ struct SeededData
     /// Executed read request of `dora` with two unrevealed values.
     QString readableRequest = {};
     QString agentId = {};
+    /// The ID of the secret of `readableRequest`.
+    QString secret = {};
 };
 
 /// Adds users to those of the bench: ann (admin), abe and zoe (approvers), dora and li

@@ -1,0 +1,162 @@
+#include "tests/console/screenshots/secret_tour.h"
+
+#include "console/pages/object_page.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/requests_page.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/played_vault.h"
+
+#include <QTabWidget>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString ordersDatabase = u"orders/prod/database"_s;
+
+class SecretTour
+{
+public:
+    SecretTour(ConsoleFixture &fixture, Photographer &photographer)
+        : m_fixture(fixture), m_photographer(photographer), m_vault(fixture.broker, u"eu-2"_s)
+    {
+        BrokerFixture &broker = fixture.broker;
+        broker.sql(
+            R"(UPDATE sync_jobs SET not_before = now() + interval '1 day' WHERE status = 'queued';
+            INSERT INTO projects (name) VALUES ('orders');
+            INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects WHERE name = 'orders';
+            INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+            SELECT id, 'vault', 'orders/prod/' FROM environments WHERE name = 'live')");
+        const QString live = broker.value("SELECT id FROM environments WHERE name = 'live'");
+        (void)broker.call(
+            "PUT", u"/api/v1/environments/%1/watch"_s.arg(live), u"admin"_s,
+            R"({"max_age_seconds":7776000,"outside_changes":true,"notification_channels":["email:orders@example.org"]})");
+        const QStringList keys{u"DB_HOST"_s, u"DB_PASSWORD"_s, u"DB_PORT"_s, u"DB_USER"_s,
+                               u"LEGACY_DSN"_s};
+        for (const QString &ref : {ordersDatabase, u"orders/prod/stripe"_s, u"orders/prod/smtp"_s,
+                                   u"orders/test/database"_s})
+            m_vault.write(ref, keys);
+        m_vault.discover();
+        m_vault.write(ordersDatabase, keys);
+        m_vault.discover();
+        m_vault.execute(
+            ordersDatabase,
+            R"({"key_values":{"DB_PASSWORD":"v"},"justification":"Quarterly rotation"})", u"li"_s);
+        m_vault.execute(
+            ordersDatabase,
+            R"({"target_keys":["DB_USER","DB_PASSWORD"],"justification":"Restore of the replica, OPS-790"})",
+            u"dora"_s);
+        m_undone = m_vault.execute(
+            ordersDatabase,
+            R"({"key_values":{"DB_HOST":"v"},"justification":"Move to the new server"})",
+            u"dora"_s);
+        const Reply undo = broker.post(u"/api/v1/requests/%1/undo"_s.arg(m_undone), u"dora"_s,
+                                       R"({"justification":"The new server refuses us"})");
+        if (undo.status != 201)
+            qFatal("undo: %s", undo.body.constData());
+        broker.approve(undo.object().value(u"id").toString());
+        m_vault.work();
+        broker.sql("UPDATE secrets SET changed_at = now() - interval '100 days' WHERE secret_ref = "
+                   "'orders/prod/stripe'");
+        m_misspelt = m_vault.submit(
+            ordersDatabase,
+            R"({"key_values":{"DB_PASWORD":"v","DB_HOST":"v","LEGACY_DSN":{"remove":true}},
+            "justification":"Rotate the database password"})",
+            u"dora"_s);
+        m_vault.work();
+    }
+
+    void developer()
+    {
+        m_fixture.signIn(u"dora"_s);
+        console::Page *list = m_fixture.window().currentPage();
+        typeInto(list, u"quickFilter"_s, u"orders"_s);
+        Photographer::settle();
+        m_photographer.shoot(u"secrets-due"_s);
+        typeInto(list, u"quickFilter"_s, u"password"_s);
+        Photographer::settle();
+        m_photographer.shoot(u"secrets-by-key"_s);
+        console::Page *page = openSecret();
+        clickOn(page, u"rotate"_s);
+        shootAndClose(u"keyChoiceDialog"_s, u"rotate"_s);
+        clickOn(page, u"change"_s);
+        auto *form = m_fixture.dialog<console::SubmitRequestDialog>();
+        form->keys().setKeys({u"DB_PASWORD"_s, u"DB_USER"_s});
+        Photographer::settle();
+        shootAndClose(u"submitRequestDialog"_s, u"submit-keys"_s);
+        m_fixture.window().showPage(u"requests"_s, m_undone);
+        m_photographer.shoot(u"requests-undone"_s);
+        m_fixture.session().signOut();
+    }
+
+    void administrator()
+    {
+        m_fixture.signIn(u"ann"_s);
+        auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
+        inbox->open(m_misspelt);
+        m_photographer.shoot(u"inbox-keys"_s);
+        clickOn(inbox, u"approve"_s);
+        shootAndClose(u"decideRequestDialog"_s, u"approve-keys"_s);
+        console::Page *page = openSecret();
+        m_photographer.shoot(u"secret"_s);
+        page->findChild<QTabWidget *>()->setCurrentIndex(1);
+        m_photographer.shoot(u"secret-keys"_s);
+        page->findChild<QTabWidget *>()->setCurrentIndex(2);
+        m_photographer.shoot(u"secret-requests"_s);
+        clickOn(page, u"editWatch"_s);
+        Photographer::settle();
+        ConsoleFixture::child<QComboBox>(m_fixture.dialog<QDialog>(u"secretWatchDialog"_s),
+                                         u"never_due"_s)
+            ->setCurrentIndex(1);
+        shootAndClose(u"secretWatchDialog"_s, u"secret-watch"_s);
+        m_vault.reportMount(u"secret"_s);
+        auto *stores = m_fixture.page<console::ObjectPage>(u"stores"_s);
+        chooseRow(stores, u"eu-2"_s);
+        m_photographer.shoot(u"stores"_s);
+        clickOn(stores, u"confirmMount"_s);
+        shootAndClose(u"confirmDialog"_s, u"confirm-mount"_s);
+        auto *projects = m_fixture.page<console::ObjectPage>(u"projects"_s);
+        chooseRow(projects, u"orders"_s);
+        Photographer::settle();
+        listIn(projects, u"environments"_s).view().selectSourceRow(0);
+        m_photographer.shoot(u"projects-watch"_s);
+        clickOn(projects, u"editWatch"_s);
+        shootAndClose(u"editWatchDialog"_s, u"edit-watch"_s);
+        m_fixture.session().signOut();
+    }
+
+private:
+    console::Page *openSecret()
+    {
+        m_fixture.window().showPage(u"secret"_s, m_vault.argumentOf(ordersDatabase));
+        Photographer::settle();
+        return m_fixture.window().currentPage();
+    }
+
+    void shootAndClose(const QString &objectName, const QString &name)
+    {
+        auto *dialog = m_fixture.dialog<QDialog>(objectName);
+        m_photographer.shoot(*dialog, name);
+        dialog->close();
+        Photographer::settle();
+    }
+
+    ConsoleFixture &m_fixture;
+    Photographer &m_photographer;
+    PlayedVault m_vault;
+    QString m_undone;
+    QString m_misspelt;
+};
+
+} // namespace
+
+void photographSecrets(ConsoleFixture &fixture, Photographer &photographer)
+{
+    SecretTour tour(fixture, photographer);
+    tour.developer();
+    tour.administrator();
+}
+
+} // namespace sb::test

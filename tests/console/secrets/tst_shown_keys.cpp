@@ -1,0 +1,253 @@
+// What a request does to the keys of its secret: in its form, its details and the approve dialog.
+#include "console/requests/inbox_page.h"
+#include "console/requests/requests_page.h"
+#include "console/requests/submit/key_choice_dialog.h"
+#include "shared/core/uuid_text.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/played_vault.h"
+#include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/settle.h"
+
+#include <QAbstractItemView>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::clickOn;
+using test::ConsoleFixture;
+using test::factIn;
+
+namespace {
+
+const QString database = u"shop/db"_s;
+const QString misspelt = u"DB_PASWORD: new, one letter from “DB_PASSWORD”"_s;
+
+/// The server knows the secret, but not its keys.
+test::PlayedVault shopIn(ConsoleFixture &fixture)
+{
+    test::PlayedVault vault(fixture.broker);
+    vault.write(database, {u"DB_PASSWORD"_s, u"DB_URL"_s, u"DB_USER"_s, u"OLD"_s});
+    vault.discover();
+    return vault;
+}
+
+console::SubmitRequestDialog *formIn(ConsoleFixture &fixture, api::RequestType type)
+{
+    auto *form =
+        new console::SubmitRequestDialog(fixture.session(), fixture.store(), &fixture.window());
+    form->startWith(api::AccessRequest{.type = type,
+                                       .justification = u"OPS-822"_s,
+                                       .targetProviderType = u"vault"_s,
+                                       .targetSecretRef = database});
+    form->open();
+    // Deletes the rows that `startWith` has replaced.
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    return form;
+}
+
+/// Plays the agent until the form has the keys.
+bool offersKeys(QWidget *form, test::PlayedVault &vault)
+{
+    return ConsoleFixture::waitFor(
+               [&] { return factIn(form, u"Key check"_s).contains(u"An agent is asked"_s); }) &&
+           vault.work() == 1 && ConsoleFixture::waitFor([&] {
+               return ConsoleFixture::child<QPushButton>(form, u"chooseKeys"_s)->isVisible();
+           });
+}
+
+QString warningsIn(QWidget *form)
+{
+    const auto *banner = ConsoleFixture::child<console::Banner>(form, u"keyWarnings"_s);
+    return banner->isVisible() ? banner->text() : QString();
+}
+
+} // namespace
+
+class TestShownKeys : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void anApproverSeesAMisspeltKeyAsSoonAsTheAgentHasLooked()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        vault.submit(database,
+                     R"({"key_values":{"DB_PASWORD":"v","DB_USER":"v","OLD":{"remove":true}}})");
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QTRY_VERIFY(factIn(inbox, u"Key check"_s).contains(u"not known yet"_s));
+        QCOMPARE(factIn(inbox, u"Keys"_s), u"OLD (remove), DB_PASWORD, DB_USER"_s);
+        clickOn(inbox, u"approve"_s);
+        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        test::settle(fixture.session());
+        QCOMPARE(factIn(dialog, u"Suspicious"_s), QString());
+        // Neither view may depend on an event.
+        const QSignalBlocker noEvents(fixture.session());
+        QCOMPARE(vault.work(), 1);
+        for (QWidget *view : std::initializer_list<QWidget *>{dialog, inbox}) {
+            QVERIFY(ConsoleFixture::waitFor([&] {
+                return factIn(view, u"Suspicious"_s).startsWith(u"DB_PASWORD: new, one letter"_s);
+            }));
+            QCOMPARE(factIn(view, u"Keys"_s), u"DB_USER: replaced\nOLD: removed"_s);
+            QVERIFY(factIn(view, u"Warnings"_s).contains(u"Check its spelling"_s));
+        }
+    }
+
+    void aChangeShowsWhatWasDoneAndLeadsToItsUndo()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        const QString change =
+            vault.execute(database, R"({"key_values":{"DB_USER":"v","PORT":"v"}})");
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        page->open(change);
+        QTRY_COMPARE(factIn(page, u"Keys"_s), u"DB_USER: replaced\nPORT: new"_s);
+        QCOMPARE(factIn(page, u"Key check"_s),
+                 u"3 other keys stayed. The agent has reported this."_s);
+        const auto *link = ConsoleFixture::child<QPushButton>(page, u"itsUndo"_s);
+        QVERIFY(!link->isVisible());
+
+        const QString undo = fixture.broker
+                                 .post(u"/api/v1/requests/%1/undo"_s.arg(change), u"developer"_s,
+                                       R"({"justification":"x"})")
+                                 .object()
+                                 .value(u"id")
+                                 .toString();
+        fixture.broker.approve(undo);
+        QCOMPARE(vault.work(), 1);
+        QVERIFY(ConsoleFixture::waitFor([&] { return link->isVisible(); }));
+        QTRY_VERIFY(page->detail().outcome().contains(u"That was undone"_s));
+        QCOMPARE(console::statusOf(page->detail().request()).text, u"undone"_s);
+        clickOn(page, u"itsUndo"_s);
+        QCOMPARE(core::toText(page->detail().shownId()), undo);
+    }
+
+    void theNameOfTheSecretLeadsToItsPage()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        vault.submit(database, R"({"target_keys":["DB_URL"]})");
+        fixture.signIn(u"developer"_s);
+        for (const bool byKey : {true, false}) {
+            auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+            QTRY_VERIFY(page->detail().request().maySeeSecret.value_or(false));
+            test::settle(fixture.session());
+            if (byKey)
+                QTest::keyClick(&page->panel().view(), Qt::Key_S);
+            for (const auto *text : page->findChildren<console::TextBlock *>()) {
+                if (!byKey && text->accessibleName() == u"Secret"_s)
+                    QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, {8, 8});
+            }
+            QCOMPARE(fixture.window().currentPage()->info().id, u"secret"_s);
+            QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s),
+                         u"vault · eu-1 · kv"_s);
+        }
+    }
+
+    void theFormOffersKeysAndWarnsBeforeSending()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        fixture.signIn(u"developer"_s);
+        auto *form = formIn(fixture, api::RequestType::Patch);
+        QVERIFY(offersKeys(form, vault));
+        test::typeInto(form, u"key"_s, u"DB_PASWORD"_s);
+        QTRY_VERIFY(warningsIn(form).endsWith(misspelt));
+        QVERIFY(factIn(form, u"Key check"_s).startsWith(u"New: DB_PASWORD. 4 other keys stay."_s));
+
+        auto *key = ConsoleFixture::child<QLineEdit>(form, u"key"_s);
+        key->clear();
+        form->activateWindow();
+        key->setFocus();
+        QTRY_VERIFY(key->hasFocus());
+        QTest::keyClicks(key, u"pass"_s);
+        QTRY_VERIFY(QApplication::activePopupWidget());
+        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Down);
+        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
+        QCOMPARE(key->text(), u"DB_PASSWORD"_s);
+        QTRY_VERIFY(factIn(form, u"Key check"_s).startsWith(u"Replaced: DB_PASSWORD."_s));
+        QCOMPARE(warningsIn(form), QString());
+
+        // The keys of one secret say nothing about another.
+        test::typeInto(form, u"secret"_s, u"shop/other"_s);
+        QTRY_VERIFY(warningsIn(form).startsWith(u"No agent has seen this secret."_s));
+        QVERIFY(!ConsoleFixture::child<QPushButton>(form, u"chooseKeys"_s)->isVisible());
+    }
+
+    void keysAreChosenFromAList()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        fixture.signIn(u"developer"_s);
+        auto *form = formIn(fixture, api::RequestType::Read);
+        QVERIFY(offersKeys(form, vault));
+        auto *names = ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s);
+        names->setPlainText(u"NOPE"_s);
+        QTRY_VERIFY(warningsIn(form).endsWith(u"NOPE: not in the secret"_s));
+        const auto chooseSecond = [&] {
+            clickOn(form, u"chooseKeys"_s);
+            auto *choice = fixture.dialog<console::KeyChoiceDialog>();
+            auto *list = ConsoleFixture::child<QListWidget>(choice, u"keys"_s);
+            // Nothing is ticked yet.
+            QTest::keyClick(list, Qt::Key_Return);
+            QVERIFY(choice->isVisible());
+            for (const Qt::Key each : {Qt::Key_Down, Qt::Key_Space, Qt::Key_Return})
+                QTest::keyClick(list, each);
+        };
+        chooseSecond();
+        QCOMPARE(names->toPlainText(), u"NOPE\nDB_URL"_s);
+        form->findChildren<QRadioButton *>().first()->click();
+        chooseSecond();
+        QCOMPARE(form->keys().keys(), QStringList{u"DB_URL"_s});
+    }
+
+    void aRequestWithADueDateWaitsForNoPreview()
+    {
+        test::ProxiedFixture fixture;
+        shopIn(fixture);
+        const QByteArray preview = "POST /api/v1/requests/preview";
+        fixture.proxy.spoil(preview,
+                            {.status = 404, .body = R"({"error":"not_found","message":"No."})"});
+        fixture.signIn(u"developer"_s);
+        auto *form = formIn(fixture, api::RequestType::Patch);
+        test::typeInto(form, u"key"_s, u"DB_URL"_s);
+        test::typeInto(form, u"value"_s, u"canary"_s);
+        QTRY_VERIFY(!fixture.proxy.requests(preview).empty());
+        test::settle(fixture.session());
+        QCOMPARE(form->problem(), QString());
+        QVERIFY(!fixture.proxy.requests(preview).back().body.contains("canary"));
+        test::typeInto(form, u"due"_s, u"2039-02-30"_s);
+        clickOn(form, u"send"_s);
+        QVERIFY(ConsoleFixture::child<QLabel>(form, u"fault-due_at"_s)->isVisible());
+        test::typeInto(form, u"due"_s, u"2039-02-28"_s);
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        QTRY_VERIFY(factIn(page, u"Next due"_s).contains(u"2039-02-28 00:00"_s));
+    }
+
+    void whoMayNotListGetsNoKeysAndNoLink()
+    {
+        test::ProxiedFixture fixture;
+        test::PlayedVault vault = shopIn(fixture);
+        fixture.addRole(u"blind"_s, R"(["secret.request"])");
+        fixture.broker.addUser(u"bo"_s, {u"blind"_s});
+        fixture.signIn(u"bo"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
+        auto *form = formIn(fixture, api::RequestType::Read);
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        vault.work();
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        QTRY_VERIFY(page->detail().request().maySeeSecret.has_value());
+        QTest::keyClick(&page->panel().view(), Qt::Key_S);
+        QCOMPARE(fixture.window().currentPage(), page);
+        QCOMPARE(factIn(page, u"Key check"_s), QString());
+    }
+};
+
+QTEST_MAIN(TestShownKeys)
+#include "tst_shown_keys.moc"

@@ -1,0 +1,175 @@
+// The page of stores, and the watch of an environment.
+#include "console/forms/edit_dialog.h"
+#include "console/pages/object_page.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/played_vault.h"
+#include "tests/console/support/settle.h"
+
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::clickOn;
+using test::ConsoleFixture;
+using test::factIn;
+
+namespace {
+
+bool offers(QWidget *page, const QString &button)
+{
+    const auto *found = page->findChild<QPushButton *>(button);
+    return found && found->isVisible();
+}
+
+void confirm(ConsoleFixture &fixture, QWidget *page, const QString &button)
+{
+    clickOn(page, button);
+    auto *question = fixture.dialog<console::ConfirmDialog>();
+    clickOn(question, u"send"_s);
+    test::waitUntilClosed(question);
+    test::settle(fixture.session());
+}
+
+} // namespace
+
+class TestStoresPage : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void discoverNowReachesThisStoreAndTellsTheResult_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("title");
+        QTest::newRow("named") << u"eu-1"_s << u"vault · eu-1"_s;
+        QTest::newRow("without a name") << QString() << u"vault without a name"_s;
+    }
+
+    void discoverNowReachesThisStoreAndTellsTheResult()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, title);
+        ConsoleFixture fixture;
+        test::PlayedVault vault(fixture.broker, name);
+        test::PlayedVault other(fixture.broker, u"us-1"_s);
+        vault.write(u"shop/db"_s, {});
+        vault.write(u"shop/pay"_s, {});
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::chooseRow(page, title);
+        QCOMPARE(factIn(page, u"Last discovery"_s), u"never"_s);
+        clickOn(page, u"discoverNow"_s);
+        QTRY_COMPARE(page->notice(), u"Searching…"_s);
+        QCOMPARE(other.work(), 0);
+        QCOMPARE(vault.work(), 1);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return page->notice().startsWith(u"Found 2 secrets"_s); }));
+        QTRY_COMPARE(factIn(page, u"Secrets"_s), u"2"_s);
+    }
+
+    void aStoreIsSwitchedConfirmedAndForgotten()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault(fixture.broker);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::chooseRow(page, u"eu-1"_s);
+        QVERIFY(!offers(page, u"confirmMount"_s) && !offers(page, u"forgetStore"_s));
+        confirm(fixture, page, u"disableDiscovery"_s);
+        QCOMPARE(factIn(page, u"Automatic discovery"_s), u"off"_s);
+        confirm(fixture, page, u"enableDiscovery"_s);
+        QCOMPARE(factIn(page, u"Automatic discovery"_s), u"hourly"_s);
+
+        vault.reportMount(u"secret"_s, u"Vault is sealed."_s);
+        page->refreshAll();
+        QTRY_VERIFY(factIn(page, u"Trouble"_s).contains(u"Vault is sealed."_s));
+        QCOMPARE(factIn(page, u"Default mount"_s), u"kv"_s);
+        confirm(fixture, page, u"confirmMount"_s);
+        QCOMPARE(factIn(page, u"Default mount"_s), u"secret"_s);
+        QCOMPARE(factIn(page, u"Mount"_s), QString());
+
+        QCOMPARE(fixture.broker.post(u"/api/v1/agents/%1/revoke"_s.arg(vault.agentId()), u"admin"_s)
+                         .status /
+                     100,
+                 2);
+        page->refreshAll();
+        QTRY_COMPARE(factIn(page, u"Agents"_s), u"None"_s);
+        QVERIFY(!offers(page, u"discoverNow"_s));
+        confirm(fixture, page, u"forgetStore"_s);
+        QCOMPARE(page->panel().shownState(), u"empty"_s);
+    }
+
+    void aViewerGetsNoButtons()
+    {
+        ConsoleFixture fixture;
+        const test::PlayedVault vault(fixture.broker);
+        fixture.addRole(u"viewer"_s, R"(["agent.list"])");
+        fixture.broker.addUser(u"vi"_s, {u"viewer"_s});
+        fixture.signIn(u"vi"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::chooseRow(page, u"online"_s);
+        QVERIFY(!offers(page, u"discoverNow"_s) && !offers(page, u"disableDiscovery"_s));
+    }
+
+    void aWatchIsSetKeptAndCleared()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop');"
+                           "INSERT INTO environments (project_id, name, type) SELECT id, 'live', "
+                           "'prod' FROM projects WHERE name = 'shop'");
+        const QString path =
+            u"/api/v1/environments/"_s +
+            fixture.broker.value("SELECT id FROM environments WHERE name = 'live'");
+        const auto stored = [&] {
+            return fixture.broker.get(path, u"admin"_s).object().value(u"watch").toObject();
+        };
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
+        test::chooseRow(page, u"shop"_s);
+        console::TablePanel &list = test::listIn(page, u"environments"_s);
+        const auto shown = [&] { return list.filter().table().index(0, 3).data().toString(); };
+        QTRY_COMPARE(shown(), u"None"_s);
+        list.view().selectSourceRow(0);
+        const auto edit = [&](const std::function<void(QWidget *)> &change) {
+            clickOn(page, u"editWatch"_s);
+            auto *form = fixture.dialog<console::EditDialogBase>();
+            test::settle(fixture.session());
+            change(form);
+            clickOn(form, u"send"_s);
+            test::waitUntilClosed(form);
+            test::settle(fixture.session());
+        };
+        edit([](QWidget *form) {
+            ConsoleFixture::child<QSpinBox>(form, u"max_age_seconds"_s)->setValue(90);
+            clickOn(form, u"addChannel"_s);
+            ConsoleFixture::child<QComboBox>(form, u"channelKind"_s)->setCurrentText(u"Slack"_s);
+            test::typeInto(form, u"channelAddress"_s, u"https://hooks.example.org/T1/token"_s);
+        });
+        QVERIFY2(shown().startsWith(u"Due after 90 days; Slack"_s), qPrintable(shown()));
+
+        // What the user leaves alone stays as it is, also an age with hours and a whole URL.
+        QCOMPARE(fixture.broker
+                     .call("PUT", path + u"/watch"_s, u"admin"_s, R"({"max_age_seconds":129600})")
+                     .status,
+                 200);
+        edit([](QWidget *form) {
+            ConsoleFixture::child<QCheckBox>(form, u"outside_changes"_s)->click();
+        });
+        QCOMPARE(stored(),
+                 QJsonDocument::fromJson(R"({"max_age_seconds":129600,"outside_changes":true,
+            "notification_channels":["slack:https://hooks.example.org/T1/token"]})")
+                     .object());
+
+        edit([](QWidget *form) {
+            ConsoleFixture::child<QSpinBox>(form, u"max_age_seconds"_s)->setValue(0);
+            ConsoleFixture::child<QCheckBox>(form, u"outside_changes"_s)->click();
+            test::typeInto(form, u"channelAddress"_s, {});
+        });
+        QCOMPARE(stored(), QJsonObject());
+    }
+};
+
+QTEST_MAIN(TestStoresPage)
+#include "tst_stores_page.moc"
