@@ -6,6 +6,7 @@
 #include "console/tables/columns.h"
 #include "console/texts/key_text.h"
 #include "console/texts/secret_text.h"
+#include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/model/permission.h"
 
@@ -110,7 +111,10 @@ std::vector<Column<SecretHistoryEntry>> historyColumns()
     requester.rank = 2;
     Column<Entry> approval = textColumn(u"approval"_s, tr("Approval"), 160, &Entry::approvalText);
     approval.rank = 1;
-    return {timeColumn(u"at"_s, tr("When"), 112, &Entry::at),
+    Column<Entry> when = timeColumn(u"at"_s, tr("When"), 184, &Entry::at);
+    // People look for a day, such as last Tuesday.
+    when.text = [](const Entry &row) { return api::laterText(row.at); };
+    return {when,
             {.id = u"text"_s,
              .title = tr("What"),
              .text =
@@ -216,7 +220,6 @@ private:
     {
         showTable(m_history);
         heading().title().setText(tr("History"));
-        applyRole(heading().title(), TextRole::Heading);
         panel().view().setAccessibleName(tr("History"));
         panel().setRowName(tr("entry"), tr("entries"));
         panel().setEmptyText(
@@ -395,7 +398,7 @@ private:
         if (m_secret.keys.empty())
             return rotate({QString()});
         auto *choice = new KeyChoiceDialog(
-            tr("Rotate keys"),
+            tr("Rotate keys of “%1”").arg(oneLine(m_secret.location.effectiveRef)),
             tr("An agent writes random values after approval. That does not change the password in "
                "the database or service that checks it."),
             keyNamesOf(m_secret), window());

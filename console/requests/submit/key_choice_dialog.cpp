@@ -18,6 +18,7 @@ KeyChoiceDialog::KeyChoiceDialog(const QString &title, const QString &hint, cons
     for (const QString &key : keys)
         (new QListWidgetItem(oneLine(key), m_list))
             ->setCheckState(keys.size() == 1 ? Qt::Checked : Qt::Unchecked);
+    m_list->setSpacing(spacing::half);
     m_list->setCurrentRow(0);
     addField(u"/keys"_s, tr("&Keys"), m_list, hint);
     connect(m_list, &QListWidget::itemChanged, this, [this] { forgetFault(*m_list); });

@@ -150,8 +150,8 @@ void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
         return m_keyWarnings->hide();
     // The banner does not scroll. The line above it names all keys.
     constexpr qsizetype maxLines = 6;
-    m_keyWarnings->show(Tone::Warning, warnings.mid(0, maxLines).join(u'\n') +
-                                           (warnings.size() > maxLines ? u"\n…"_s : QString()));
+    m_keyWarnings->show(Tone::Bad, warnings.mid(0, maxLines).join(u'\n') +
+                                       (warnings.size() > maxLines ? u"\n…"_s : QString()));
 }
 
 void SubmitRequestDialog::chooseKeys()

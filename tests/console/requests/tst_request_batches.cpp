@@ -424,7 +424,7 @@ private Q_SLOTS:
         QVERIFY(comesToTell(dialog.get(), u"result-shop/b"_s,
                             u"too old for changes at a later time"_s));
         const QJsonDocument first =
-            QJsonDocument::fromJson(fixture.proxy.requests("POST /api/v1/requests").front().body);
+            QJsonDocument::fromJson(fixture.proxy.submissions().front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);
         QCOMPARE(first[u"target_provider_type"], u"file"_s);
         QCOMPARE(first[u"cluster_name"], u"eu"_s);

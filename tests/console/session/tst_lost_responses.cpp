@@ -164,13 +164,13 @@ private Q_SLOTS:
         waitForProblem(dialog);
         // The request has arrived exactly once.
         QCOMPARE(fixture.broker.count("access_requests"), 1);
-        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{1});
+        QCOMPARE(fixture.proxy.submissions().size(), std::size_t{1});
         fixture.proxy.spoilNothing();
         const QPointer<QDialog> open = dialog;
         clickOn(dialog, u"send"_s);
         test::waitUntilClosed(open);
         QCOMPARE(fixture.broker.count("access_requests"), 1);
-        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{2});
+        QCOMPARE(fixture.proxy.submissions().size(), std::size_t{2});
     }
 
     void askingAgainForSomethingElseIsSaid()
@@ -310,7 +310,7 @@ private Q_SLOTS:
         const QByteArray consume = "/consume";
         const auto asked = [&] {
             int found = 0;
-            for (const test::ScriptedRequest &each : fixture.proxy.requests(submits))
+            for (const test::ScriptedRequest &each : fixture.proxy.submissions())
                 found += each.target.endsWith(consume) ? 1 : 0;
             return found;
         };
@@ -452,7 +452,7 @@ private Q_SLOTS:
         const QPointer<console::RevealDialog> dialog = openReveal(fixture, {{u"A"_s, "a"}});
         fixture.proxy.delay(submits, 1s);
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(submits).empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.submissions().empty(); }));
         QTest::qWait(300);
         fixture.session().lock();
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
@@ -495,7 +495,7 @@ private Q_SLOTS:
         QVERIFY(!open || !open->isVisible());
         QVERIFY(sinceClick.elapsed() >= late.count() * 9 / 10);
         QVERIFY(test::isInTime(maxStandstill, late.count() / 3));
-        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{1});
+        QCOMPARE(fixture.proxy.submissions().size(), std::size_t{1});
         QCOMPARE(fixture.broker.count("access_requests"), 1);
     }
 };

@@ -116,6 +116,15 @@ std::vector<ScriptedRequest> SpoilingProxy::requests(const QByteArray &start) co
     return found;
 }
 
+std::vector<ScriptedRequest> SpoilingProxy::submissions() const
+{
+    std::vector<ScriptedRequest> found = requests("POST /api/v1/requests");
+    std::erase_if(found, [](const ScriptedRequest &each) {
+        return each.target != "/api/v1/requests" && each.target != "/api/v1/requests/read";
+    });
+    return found;
+}
+
 ScriptedResponse SpoilingProxy::answerTo(const ScriptedRequest &request)
 {
     if (request.target.startsWith("/api/v1/events"))

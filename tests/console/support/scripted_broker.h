@@ -56,6 +56,8 @@ public:
     void spoilNothing();
     /// Returns all received calls that start with `start`.
     [[nodiscard]] std::vector<ScriptedRequest> requests(const QByteArray &start) const;
+    /// Returns the calls that submit a patch or a read. The previews of a form do not count.
+    [[nodiscard]] std::vector<ScriptedRequest> submissions() const;
 
     ScriptedHttpServer server;
 
