@@ -310,7 +310,7 @@ private Q_SLOTS:
         const QByteArray consume = "/consume";
         const auto asked = [&] {
             int found = 0;
-            for (const test::ScriptedRequest &each : fixture.proxy.submissions())
+            for (const test::ScriptedRequest &each : fixture.proxy.requests(submits))
                 found += each.target.endsWith(consume) ? 1 : 0;
             return found;
         };
@@ -452,7 +452,7 @@ private Q_SLOTS:
         const QPointer<console::RevealDialog> dialog = openReveal(fixture, {{u"A"_s, "a"}});
         fixture.proxy.delay(submits, 1s);
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.submissions().empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(submits).empty(); }));
         QTest::qWait(300);
         fixture.session().lock();
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
