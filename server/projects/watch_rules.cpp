@@ -36,8 +36,8 @@ core::Result<QStringList> checkChannels(const QStringList &texts)
 
 } // namespace
 
-core::Result<std::optional<WatchRule>>
-editedWatch(const std::optional<WatchRule> &current, const WatchEdit &edit)
+core::Result<std::optional<WatchRule>> editedWatch(const std::optional<WatchRule> &current,
+                                                   const WatchEdit &edit)
 {
     WatchRule watch = current.value_or(WatchRule());
     watch.outsideChanges = edit.outsideChanges.value_or(watch.outsideChanges);
