@@ -1,0 +1,296 @@
+// The details, the history and the due date of a secret.
+#include "tests/support/broker/secret_fixture.h"
+#include "tests/support/json_text.h"
+
+#include <QDateTime>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::eachOf;
+using test::PlayedAgent;
+using test::SecretFixture;
+using test::secretWith;
+
+namespace {
+
+constexpr int secondsOfDay = 24 * 3600;
+
+QString inDays(int days)
+{
+    return QDateTime::currentDateTimeUtc().addDays(days).toString(Qt::ISODate);
+}
+
+int daysUntil(const QJsonValue &time)
+{
+    const auto seconds =
+        QDateTime::currentDateTimeUtc().secsTo(QDateTime::fromString(time.toString(), Qt::ISODate));
+    return qRound(static_cast<double>(seconds) / secondsOfDay);
+}
+
+} // namespace
+
+class TestSecretPages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+
+    void cleanup()
+    {
+        m_agent.reset();
+        m_fixture.reset();
+    }
+
+    void detailsTellPlaceKeysAndApprovers();
+    void theHistoryHasChangeReadAndUndo();
+    void theHistoryHasOnlyRequestsThatTheCallerMaySee();
+    void requestsAndAuditEventsAreFilteredBySecret();
+    void theSearchFindsKeys();
+    void theOwnDateComesBeforeTheStoresAndTheAge();
+    void onlyNewValuesRenewASecret();
+    void theDateOfAPatchCountsOnceItIsExecuted();
+    void aTeamSetsOnlyItsOwnDates();
+
+private:
+    QString change(const QStringList &keys, const QJsonObject &more = {})
+    {
+        ++m_version;
+        return m_fixture->change(*m_agent, SecretFixture::patchOf(u"shop/db"_s, keys, more),
+                                 secretWith(m_version - 1, {u"A"_s, u"B"_s}),
+                                 secretWith(m_version, {u"A"_s, u"B"_s}));
+    }
+
+    QString undo(const QString &id)
+    {
+        QString undoId = m_fixture
+                             ->send("POST", u"/requests/%1/undo"_s.arg(id),
+                                    {{u"justification"_s, u"wrong"_s}}, u"developer"_s)
+                             .object()
+                             .value("id"_L1)
+                             .toString();
+        m_fixture->approve(undoId);
+        ++m_version;
+        m_agent->write(m_agent->claim(u"patch"_s), secretWith(m_version - 1, {u"A"_s, u"B"_s}),
+                       secretWith(m_version, {u"A"_s, u"B"_s}));
+        return undoId;
+    }
+
+    QString readA()
+    {
+        QString id = m_fixture->submitApproved(SecretFixture::readOf(u"shop/db"_s, {u"A"_s}));
+        const QJsonObject job = m_agent->claim(u"read"_s);
+        m_agent->sendValue(job, u"A"_s);
+        m_agent->complete(job, {{u"secret"_s, secretWith(m_version, {u"A"_s, u"B"_s})}});
+        return id;
+    }
+
+    void list(QJsonObject item)
+    {
+        item.insert(u"secret_ref"_s, u"shop/db"_s);
+        item.insert(u"version"_s, QString::number(m_version));
+        m_agent->discover({}, {{u"items"_s, QJsonArray{item}}});
+    }
+
+    int dueInDays() { return daysUntil(m_fixture->details(m_secret).value("due_at"_L1)); }
+
+    std::unique_ptr<SecretFixture> m_fixture;
+    std::unique_ptr<PlayedAgent> m_agent;
+    QString m_secret;
+    QString m_path;
+    int m_version = 1;
+};
+
+void TestSecretPages::init()
+{
+    m_fixture = std::make_unique<SecretFixture>();
+    m_agent = std::make_unique<PlayedAgent>(*m_fixture, test::servedVault(u"eu"_s, u"secret"_s));
+    m_fixture->watchShop({{u"max_age_seconds"_s, 90 * secondsOfDay}});
+    m_version = 1;
+    list({{u"updated_at_source"_s, inDays(-80)}});
+    m_secret = m_fixture->secretId(u"shop/db"_s);
+    m_path = u"/secrets/"_s + m_secret;
+}
+
+void TestSecretPages::detailsTellPlaceKeysAndApprovers()
+{
+    change({u"A"_s});
+    const QJsonValue strict =
+        m_fixture->create(u"/workflows"_s, {{u"name"_s, u"strict"_s}, {u"min_approvers"_s, 2}})
+            .value("id"_L1);
+    const QJsonObject selector{{u"environment"_s, u"prod"_s}, {u"type"_s, u"read"_s}};
+    m_fixture->create(
+        u"/policies"_s,
+        {{u"name"_s, u"prod"_s}, {u"workflow_id"_s, strict}, {u"selector"_s, selector}});
+    const QJsonValue details = m_fixture->read(m_path + u"/details"_s, u"developer"_s);
+    QCOMPARE(details["location"_L1]["kv_mount"_L1].toString(), u"secret"_s);
+    QCOMPARE(details["project_name"_L1].toString(), u"shop"_s);
+    QCOMPARE(eachOf(details["keys"_L1], u"name"_s), (QStringList{u"A"_s, u"B"_s}));
+    QVERIFY(details["keys"_L1][0]["last_set_at"_L1].isString());
+    QVERIFY(details["keys"_L1][1]["last_set_at"_L1].isUndefined());
+    QVERIFY(details["change_approval_text"_L1].toString().startsWith("1 approval "_L1));
+    QCOMPARE(details["read_approval_text"_L1].toString(),
+             u"2 approvals from any approver (workflow “strict”)."_s);
+    QVERIFY(details["may_request"_L1].toBool() && !details["may_edit"_L1].toBool());
+}
+
+void TestSecretPages::theHistoryHasChangeReadAndUndo()
+{
+    const QString changed = change({u"A"_s, u"B"_s});
+    readA();
+    QVERIFY(m_fixture->read(m_path + u"/history"_s, u"developer"_s)[1]["may_undo"_L1].toBool());
+    const QString undone = undo(changed);
+    m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, {u"A"_s}));
+
+    const QJsonValue history = m_fixture->read(m_path + u"/history"_s, u"developer"_s);
+    QCOMPARE(eachOf(history, u"text"_s),
+             (QStringList{u"developer undid a change of “A” and “B”."_s, u"developer read “A”."_s,
+                          u"developer changed “A” and “B”."_s}));
+    QCOMPARE(history[2]["approval_text"_L1].toString(), u"Approved by approver."_s);
+    QCOMPARE(history[2]["justification"_L1].toString(), u"because"_s);
+    QCOMPARE(history[2]["undo"_L1]["request_id"_L1].toString(), undone);
+    QVERIFY(!history[2]["may_undo"_L1].toBool());
+    QVERIFY(m_fixture->request(changed)
+                .value("progress_text"_L1)
+                .toString()
+                .contains("That was undone"_L1));
+
+    QCOMPARE(
+        eachOf(m_fixture->read(m_path + u"/history?type=read&since="_s + inDays(-7)), u"kind"_s),
+        QStringList{u"read"_s});
+    QCOMPARE(m_fixture->read(m_path + u"/history?since="_s + inDays(1)), QJsonValue(QJsonArray()));
+    const QByteArray link =
+        m_fixture->get(u"/api/v1"_s + m_path + u"/history?limit=2"_s, u"admin"_s).header("link");
+    const QString next = QString::fromLatin1(link.mid(1, link.indexOf('>') - 1));
+    QCOMPARE(eachOf(m_fixture->get(next, u"admin"_s).json(), u"request_id"_s),
+             QStringList{changed});
+}
+
+void TestSecretPages::theHistoryHasOnlyRequestsThatTheCallerMaySee()
+{
+    change({u"A"_s});
+    m_fixture->addUser(u"colleague"_s, {u"developer"_s});
+    QCOMPARE(m_fixture->read(m_path + u"/history"_s, u"colleague"_s), QJsonValue(QJsonArray()));
+    QCOMPARE(m_fixture->read(m_path + u"/history"_s, u"auditor"_s).toArray().size(), 1);
+    m_fixture->grant(m_fixture->addUser(u"stranger"_s), u"developer"_s,
+                     R"({"secret_ref_prefix":"hr/"})");
+    for (const QString &part : {u"/history"_s, u"/details"_s})
+        QCOMPARE(m_fixture->get(u"/api/v1"_s + m_path + part, u"stranger"_s).status, 404);
+    QCOMPARE(m_fixture->read(u"/requests?secret_id="_s + m_secret, u"stranger"_s),
+             QJsonValue(QJsonArray()));
+}
+
+void TestSecretPages::requestsAndAuditEventsAreFilteredBySecret()
+{
+    const QString done = change({u"A"_s});
+    const QString open =
+        m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, {u"A"_s})).value("id"_L1).toString();
+    const QString other = m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"A"_s}))
+                              .value("id"_L1)
+                              .toString();
+    QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {{u"never_due"_s, true}}).status, 200);
+    QCOMPARE(eachOf(m_fixture->read(u"/requests?secret_id="_s + m_secret), u"id"_s),
+             (QStringList{open, done}));
+    QCOMPARE(eachOf(m_fixture->read(u"/requests?open=true&secret_id="_s + m_secret), u"id"_s),
+             QStringList{open});
+    const QByteArray events =
+        m_fixture->get(u"/api/v1/audit-events?secret_id="_s + m_secret, u"auditor"_s).body;
+    for (const QString &part : {done, open, u"secret.due.set"_s, u"job.complete"_s})
+        QVERIFY2(events.contains(part.toLatin1()), qPrintable(part));
+    QVERIFY(!events.contains(other.toLatin1()));
+}
+
+void TestSecretPages::theSearchFindsKeys()
+{
+    m_fixture->inspect(*m_agent, m_secret, secretWith(1, {u"STRIPE_KEY"_s, u"URL"_s}));
+    QCOMPARE(m_fixture->listed(u"search=stripe"_s), QStringList());
+    const QJsonValue found = m_fixture->read(u"/secrets?search=shop%20stripe&with_keys=true"_s);
+    QCOMPARE(test::textsOf(found["items"_L1][0]["matching_keys"_L1]), QStringList{u"STRIPE_KEY"_s});
+    QCOMPARE(m_fixture->listed(u"search=paypal&with_keys=true"_s), QStringList());
+}
+
+void TestSecretPages::theOwnDateComesBeforeTheStoresAndTheAge()
+{
+    // Details decide in C++, and lists in SQL.
+    const auto isDueIn = [&](int days) {
+        return dueInDays() == days && daysUntil(m_fixture->read(m_path)["due_at"_L1]) == days &&
+               m_fixture->listed(u"due_before="_s + inDays(days + 1)).size() == 1 &&
+               m_fixture->listed(u"due_before="_s + inDays(days - 1)).isEmpty();
+    };
+    QVERIFY(isDueIn(10));
+    list({{u"expires_at_source"_s, inDays(40)}});
+    QVERIFY(isDueIn(40));
+    QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {{u"due_at"_s, inDays(3000)}}).status, 200);
+    QVERIFY(isDueIn(3000));
+    QCOMPARE(
+        m_fixture
+            ->send("PUT", m_path + u"/due"_s, {{u"never_due"_s, true}, {u"due_at"_s, inDays(1)}})
+            .status,
+        422);
+    QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {{u"never_due"_s, true}})
+                 .object()
+                 .value("due_text"_L1)
+                 .toString(),
+             u"Never due."_s);
+    QCOMPARE(m_fixture->listed(u"due_before="_s + inDays(9000)), QStringList());
+    QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {}).status, 200);
+    QVERIFY(isDueIn(40));
+}
+
+void TestSecretPages::onlyNewValuesRenewASecret()
+{
+    list({{u"updated_at_source"_s, inDays(-1)}});
+    QCOMPARE(dueInDays(), 10);
+    change({}, SecretFixture::removing(u"B"_s));
+    list({{u"updated_at_source"_s, inDays(0)}});
+    QCOMPARE(dueInDays(), 10);
+    const QString renewal = change({u"A"_s});
+    QCOMPARE(dueInDays(), 90);
+    m_fixture->sql("UPDATE secrets SET changed_at = now() - interval '50 days'");
+    undo(renewal);
+    QCOMPARE(dueInDays(), 40);
+    ++m_version;
+    list({{u"updated_at_source"_s, inDays(-2)}});
+    QCOMPARE(dueInDays(), 88);
+}
+
+void TestSecretPages::theDateOfAPatchCountsOnceItIsExecuted()
+{
+    m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, {u"B"_s}, {{u"due_at"_s, inDays(500)}}));
+    QCOMPARE(dueInDays(), 10);
+    QCOMPARE(
+        m_fixture
+            ->trySubmit(SecretFixture::patchOf(u"shop/db"_s, {u"A"_s}, {{u"due_at"_s, inDays(-1)}}))
+            .status,
+        422);
+    change({u"A"_s}, {{u"due_at"_s, inDays(300)}});
+    QCOMPARE(dueInDays(), 300);
+    change({u"A"_s});
+    QCOMPARE(dueInDays(), 300);
+    m_fixture->sql("UPDATE secrets SET own_due_at = now() - interval '1 day'");
+    QVERIFY(m_fixture->details(m_secret).value("due_text"_L1).toString().startsWith("Overdue"_L1));
+    change({u"A"_s});
+    QCOMPARE(dueInDays(), 90);
+}
+
+void TestSecretPages::aTeamSetsOnlyItsOwnDates()
+{
+    m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('team', '["project.edit"]'))");
+    m_fixture->grant(m_fixture->addUser(u"ours"_s, {u"developer"_s}), u"team"_s,
+                     R"({"environment":"prod"})");
+    m_fixture->grant(m_fixture->addUser(u"theirs"_s, {u"developer"_s}), u"team"_s,
+                     R"({"environment":"dev"})");
+    for (const auto &[part, body] :
+         {std::pair(u"/due"_s, QJsonObject{{u"never_due"_s, true}}),
+          std::pair(u"/watch"_s, QJsonObject{{u"outside_changes"_s, false}})}) {
+        QCOMPARE(m_fixture->send("PUT", m_path + part, body, u"theirs"_s).status, 403);
+        QCOMPARE(m_fixture->send("PUT", m_path + part, body, u"ours"_s).status, 200);
+    }
+    QCOMPARE(
+        m_fixture->count("audit_events WHERE action LIKE 'secret.%.set' AND status = 'success'"),
+        2);
+}
+
+QTEST_GUILESS_MAIN(TestSecretPages)
+#include "tst_secret_pages.moc"

@@ -1,0 +1,230 @@
+// Stores, their default mounts and their discoveries.
+#include "tests/support/broker/secret_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::PlayedAgent;
+using test::SecretFixture;
+using test::servedVault;
+
+namespace {
+
+QJsonObject firstStore(SecretFixture &fixture)
+{
+    return fixture.read(u"/stores"_s)[0].toObject();
+}
+
+QString pathOfFirstStore(SecretFixture &fixture)
+{
+    return u"/stores/"_s + firstStore(fixture).value("id"_L1).toString();
+}
+
+QString mountOfNewRequest(SecretFixture &fixture)
+{
+    return QJsonValue(fixture.submit(
+        SecretFixture::patchOf(u"app/db"_s, {u"K"_s})))["location"_L1]["kv_mount"_L1]
+        .toString();
+}
+
+void withQuickDiscoveries(config::ServerConfig &config)
+{
+    config.hasPeriodicWork = true;
+    config.sweeps.discover = std::chrono::milliseconds(200);
+}
+
+} // namespace
+
+class TestStoreRoutes : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aStoreShowsItsAgentsAndSecrets();
+    void noMountIsFilledInUntilAgentsAgree();
+    void aChangedMountCountsOnceItIsConfirmed();
+    void aStoreWithoutAgentsCanBeForgotten();
+    void aNewStoreIsDiscoveredUntilThatIsSwitchedOff();
+    void aStoreWithoutANameNeedsTheAbility();
+    void onlyAFinishedDiscoveryMakesSecretsMissing();
+    void whatAnAgentMayNotListIsANote();
+};
+
+void TestStoreRoutes::aStoreShowsItsAgentsAndSecrets()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    QVERIFY(!firstStore(fixture).contains("last_discovery_at"_L1));
+    const QJsonValue job = agent.discover({{u"app/db"_s, 1}, {u"app/web"_s, 1}});
+    QCOMPARE(job["result"_L1]["text"_L1].toString(), u"Found 2 secrets, 2 of them new."_s);
+    // A secret that only a request has named does not count.
+    fixture.submit(SecretFixture::patchOf(u"app/new"_s, {u"K"_s}));
+
+    const QJsonValue store = fixture.read(pathOfFirstStore(fixture), u"developer"_s);
+    QCOMPARE(store["name"_L1].toString(), u"eu"_s);
+    QCOMPARE(store["default_mount"_L1].toString(), u"secret"_s);
+    QCOMPARE(store["secret_count"_L1].toInt(), 2);
+    QCOMPARE(test::eachOf(store["agents"_L1], u"id"_s), QStringList{agent.id()});
+    QVERIFY(store["last_discovery_at"_L1].isString());
+
+    QJsonObject sealed = servedVault(u"eu"_s, u"secret"_s);
+    sealed.insert(u"trouble"_s, u"Vault is sealed"_s);
+    agent.serve(sealed);
+    QCOMPARE(firstStore(fixture).value("trouble"_L1).toString(), u"Vault is sealed"_s);
+    const PlayedAgent healthy(fixture, servedVault(u"eu"_s, u"secret"_s));
+    QVERIFY(!firstStore(fixture).contains("trouble"_L1));
+    QCOMPARE(fixture.count("audit_events WHERE action = 'store.create'"), 1);
+}
+
+void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
+{
+    SecretFixture fixture;
+    PlayedAgent older(fixture, servedVault(u"eu"_s, {}));
+    const PlayedAgent newer(fixture, servedVault(u"eu"_s, u"secret"_s));
+    QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains("no default mount"_L1));
+    QCOMPARE(mountOfNewRequest(fixture), QString());
+
+    older.serve(servedVault(u"eu"_s, u"kv"_s));
+    QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains(u"“kv” and “secret”"_s));
+    QCOMPARE(mountOfNewRequest(fixture), QString());
+
+    older.serve(servedVault(u"eu"_s, u"secret"_s));
+    QVERIFY(!firstStore(fixture).contains("mount_note"_L1));
+    QCOMPARE(mountOfNewRequest(fixture), u"secret"_s);
+}
+
+void TestStoreRoutes::aChangedMountCountsOnceItIsConfirmed()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    const QString path = pathOfFirstStore(fixture) + u"/default-mount"_s;
+    QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"hr"_s}}).status, 409);
+
+    agent.serve(servedVault(u"eu"_s, u"hr"_s));
+    QCOMPARE(firstStore(fixture).value("reported_mount"_L1).toString(), u"hr"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'store.default_mount.report'"), 1);
+    fixture.submitApproved(SecretFixture::patchOf(u"app/db"_s, {u"K"_s}));
+    QCOMPARE(
+        QJsonValue(agent.claim(u"patch"_s))["payload"_L1]["target_provider_config"_L1]["kvMount"_L1]
+            .toString(),
+        u"secret"_s);
+
+    QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"hr"_s}}, u"approver"_s).status, 403);
+    QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"other"_s}}).status, 409);
+    QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"hr"_s}}).status, 200);
+    QCOMPARE(mountOfNewRequest(fixture), u"hr"_s);
+    QCOMPARE(fixture.count("audit_events WHERE metadata ->> 'previous_mount' = 'secret'"), 1);
+}
+
+void TestStoreRoutes::aStoreWithoutAgentsCanBeForgotten()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    agent.discover({{u"app/db"_s, 1}});
+    const QString request =
+        fixture.submit(SecretFixture::patchOf(u"app/db"_s, {u"K"_s})).value("id"_L1).toString();
+    const QString path = pathOfFirstStore(fixture);
+    QCOMPARE(fixture.send("DELETE", path, {}).status, 409);
+
+    // The renamed store is a new one, and the secrets of the old one are not missing.
+    agent.serve(servedVault(u"europe"_s, u"secret"_s));
+    agent.discover({{u"app/db"_s, 1}});
+    QCOMPARE(fixture.listed(u"status=present"_s).size(), 2);
+    QCOMPARE(fixture.send("DELETE", path, {}).status, 204);
+    QCOMPARE(test::eachOf(fixture.read(u"/stores"_s), u"name"_s), QStringList{u"europe"_s});
+    QCOMPARE(fixture.listed(), QStringList{u"app/db"_s});
+    QCOMPARE(fixture.statusOf(request), u"pending"_s);
+}
+
+void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
+{
+    SecretFixture fixture(withQuickDiscoveries);
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    const auto waiting = [&] { return fixture.count("sync_jobs WHERE status = 'queued'"); };
+    QTRY_COMPARE(waiting(), 1);
+    const QJsonObject first = agent.claim(u"discover"_s);
+    agent.list(first, {{u"app/db"_s, 1}});
+    agent.complete(first);
+    QCOMPARE(fixture.listed(), QStringList{u"app/db"_s});
+
+    QTRY_COMPARE(waiting(), 1);
+    QCOMPARE(
+        fixture
+            .send("PUT", pathOfFirstStore(fixture) + u"/discovery"_s, {{u"auto_discover"_s, false}})
+            .status,
+        200);
+    agent.complete(agent.claim(u"discover"_s));
+    fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '1 day'");
+    // The job for another store shows that the sweeper has run since.
+    const PlayedAgent other(fixture, servedVault(u"us"_s, u"secret"_s));
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1);
+    QCOMPARE(waiting(), 1);
+}
+
+void TestStoreRoutes::aStoreWithoutANameNeedsTheAbility()
+{
+    SecretFixture fixture(withQuickDiscoveries);
+    PlayedAgent older(fixture, servedVault({}, u"secret"_s), {u"versions"_s});
+    QVERIFY(firstStore(fixture).value("discovery_note"_L1).toString().contains("Upgrade"_L1));
+    PlayedAgent newer(fixture, servedVault({}, u"secret"_s));
+    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
+    QCOMPARE(older.claim(), QJsonObject());
+    const QJsonObject job = newer.claim(u"discover"_s);
+    newer.list(job, {{u"app/db"_s, 1}});
+    newer.complete(job);
+
+    const QJsonValue secret = fixture.read(u"/secrets"_s)["items"_L1][0];
+    QCOMPARE(secret["cluster_name"_L1], QJsonValue(QString()));
+    const QJsonObject request = fixture.submit(
+        SecretFixture::patchOf(u"app/db"_s, {u"K"_s}, {{u"cluster_name"_s, QString()}}));
+    QCOMPARE(request["secret_id"_L1], secret["id"_L1]);
+    QVERIFY(!request.contains("cluster_name"_L1));
+}
+
+void TestStoreRoutes::onlyAFinishedDiscoveryMakesSecretsMissing()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    const QString request =
+        fixture.submit(SecretFixture::patchOf(u"app/dv"_s, {u"K"_s})).value("id"_L1).toString();
+    const auto isUnseen = [&] {
+        return test::textsOf(fixture.request(request).value("warnings"_L1))
+            .contains(u"unseen_secret"_s);
+    };
+    QJsonObject job = agent.beginDiscovery();
+    agent.list(job, {{u"app/db"_s, 1}, {u"app/web"_s, 1}});
+    QVERIFY(!isUnseen());
+    agent.complete(job);
+    QVERIFY(isUnseen());
+
+    job = agent.beginDiscovery();
+    agent.list(job, {{u"app/db"_s, 1}});
+    agent.fail(job, u"Vault is sealed"_s);
+    QCOMPARE(fixture.listed(u"status=missing"_s), QStringList());
+    QVERIFY(
+        firstStore(fixture).value("discovery_note"_L1).toString().contains("Vault is sealed"_L1));
+
+    const QJsonValue done = agent.discover({{u"app/db"_s, 1}});
+    QCOMPARE(done["result"_L1]["text"_L1].toString(),
+             u"Found 1 secret. 1 secret is now missing."_s);
+    QCOMPARE(fixture.listed(u"status=missing"_s), QStringList{u"app/web"_s});
+    QVERIFY(!firstStore(fixture).contains("discovery_note"_L1));
+}
+
+void TestStoreRoutes::whatAnAgentMayNotListIsANote()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    agent.discover({{u"app/db"_s, 1}, {u"hr/pay"_s, 1}, {u"ops/ca"_s, 1}});
+    agent.discover({{u"app/db"_s, 1}}, {{u"listed_only"_s, QJsonArray{u"app/"_s}}});
+    agent.discover({{u"app/db"_s, 1}, {u"ops/ca"_s, 1}}, {{u"not_listed"_s, QJsonArray{u"hr/"_s}}});
+    QCOMPARE(fixture.listed(u"status=missing"_s), QStringList());
+    QCOMPARE(firstStore(fixture).value("discovery_note"_L1).toString(),
+             u"The agent may not list “hr/”."_s);
+    const QJsonObject request = fixture.submit(SecretFixture::patchOf(u"hr/other"_s, {u"K"_s}));
+    QVERIFY(!test::textsOf(request["warnings"_L1]).contains(u"unseen_secret"_s));
+}
+
+QTEST_GUILESS_MAIN(TestStoreRoutes)
+#include "tst_store_routes.moc"

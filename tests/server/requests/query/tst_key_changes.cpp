@@ -1,0 +1,311 @@
+// What a request does to the keys of its secret, and who learns that.
+#include "tests/support/broker/secret_fixture.h"
+#include "tests/support/json_text.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::eachOf;
+using test::PlayedAgent;
+using test::SecretFixture;
+using test::secretWith;
+using test::textsOf;
+
+namespace {
+
+const QStringList knownKeys{u"DB_PASSWORD"_s, u"DB_URL"_s, u"OLD"_s, u"TOKEN_1"_s, u"api-key"_s};
+
+} // namespace
+
+class TestKeyChanges : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+
+    void cleanup()
+    {
+        m_agent.reset();
+        m_fixture.reset();
+    }
+
+    void eachKeyIsReplacedNewOrRemoved();
+    void similarKeysAreWarnedOf_data();
+    void similarKeysAreWarnedOf();
+    void aReadOfAnAbsentKeyIsWarnedOf();
+    void otherKeysAreOnlyForWhoMayListTheSecret();
+    void withoutAReportNothingIsGuessed();
+    void agentsAreAskedOnceAMinuteAndOnlyIfAble();
+    void aCallerAsksForSixtySecretsAMinute();
+    void manyOrOddKeysHoldUpNothing();
+    void anOlderReportDoesNotReplaceANewerOne();
+    void afterwardsTheRequestShowsWhatWasDone();
+    void aChangeOfAnExistingSecretNeverCreatesIt();
+
+private:
+    QString submit(const QStringList &keys, const QJsonObject &more = {},
+                   const QString &who = u"developer"_s)
+    {
+        return m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, keys, more), who)
+            .value("id"_L1)
+            .toString();
+    }
+
+    test::Reply preview(const QString &ref, const QStringList &keys,
+                        const QString &who = u"developer"_s)
+    {
+        return m_fixture->send("POST", u"/requests/preview"_s,
+                               {{u"target_provider_type"_s, u"vault"_s},
+                                {u"target_secret_ref"_s, ref},
+                                {u"target_keys"_s, QJsonArray::fromStringList(keys)}},
+                               who);
+    }
+
+    QJsonValue changesOf(const QString &id, const QString &who = u"approver"_s)
+    {
+        return m_fixture->request(id, who).value("key_changes"_L1);
+    }
+
+    QStringList warningsOf(const QString &id, const QString &who = u"approver"_s)
+    {
+        return textsOf(m_fixture->request(id, who).value("warnings"_L1));
+    }
+
+    std::unique_ptr<SecretFixture> m_fixture;
+    std::unique_ptr<PlayedAgent> m_agent;
+    QString m_secret;
+};
+
+void TestKeyChanges::init()
+{
+    m_fixture = std::make_unique<SecretFixture>();
+    m_agent = std::make_unique<PlayedAgent>(*m_fixture, test::servedVault(u"eu"_s, u"secret"_s));
+    m_agent->discover({{u"shop/db"_s, 1}, {u"shop/web"_s, 1}});
+    m_secret = m_fixture->secretId(u"shop/db"_s);
+    m_fixture->inspect(*m_agent, m_secret, secretWith(1, knownKeys));
+}
+
+void TestKeyChanges::eachKeyIsReplacedNewOrRemoved()
+{
+    m_fixture->change(*m_agent, SecretFixture::patchOf(u"shop/db"_s, {u"DB_URL"_s}),
+                      secretWith(1, knownKeys), secretWith(2, knownKeys));
+    m_fixture->sql("UPDATE access_requests SET finished_at = now() - interval '214 days 1 hour'");
+    const QJsonValue changes =
+        changesOf(submit({u"DB_URL"_s, u"FRESH"_s}, SecretFixture::removing(u"OLD"_s)));
+    QCOMPARE(eachOf(changes["keys"_L1], u"key_name"_s),
+             (QStringList{u"DB_URL"_s, u"FRESH"_s, u"OLD"_s}));
+    QCOMPARE(eachOf(changes["keys"_L1], u"state"_s),
+             (QStringList{u"replaced"_s, u"new"_s, u"removed"_s}));
+    QCOMPARE(changes["keys"_L1][0]["note"_L1].toString(), u"last set by a request 214 days ago"_s);
+    QVERIFY(changes["summary_text"_L1].toString().startsWith("3 other keys stay. As of {time:"_L1));
+    QCOMPARE(changes["is_result"_L1], QJsonValue(false));
+}
+
+void TestKeyChanges::similarKeysAreWarnedOf_data()
+{
+    QTest::addColumn<QStringList>("keys");
+    QTest::addColumn<QString>("similar");
+    QTest::newRow("letter left out") << QStringList{u"DB_PASWORD"_s} << u"DB_PASSWORD"_s;
+    QTest::newRow("letter added") << QStringList{u"DB_URLS"_s} << u"DB_URL"_s;
+    QTest::newRow("letter replaced") << QStringList{u"DB_URI"_s} << u"DB_URL"_s;
+    QTest::newRow("last two swapped") << QStringList{u"DB_ULR"_s} << u"DB_URL"_s;
+    QTest::newRow("case") << QStringList{u"db_password"_s} << u"DB_PASSWORD"_s;
+    QTest::newRow("dash") << QStringList{u"API_KEY"_s} << u"api-key"_s;
+    QTest::newRow("next number") << QStringList{u"TOKEN_2"_s} << QString();
+    QTest::newRow("two letters") << QStringList{u"DB_PASWRD"_s} << QString();
+    QTest::newRow("existing") << QStringList{u"DB_URL"_s} << QString();
+}
+
+void TestKeyChanges::similarKeysAreWarnedOf()
+{
+    QFETCH(const QStringList, keys);
+    QFETCH(const QString, similar);
+    const QJsonValue before = preview(u"shop/db"_s, keys).json();
+    QCOMPARE(textsOf(before["secret_keys"_L1]), knownKeys);
+    QCOMPARE(textsOf(before["warnings"_L1]).contains(u"similar_key"_s), !similar.isEmpty());
+    const QString id = submit(keys);
+    QCOMPARE(changesOf(id)["keys"_L1][0]["similar_key"_L1].toString(), similar);
+    QCOMPARE(warningsOf(id).contains(u"similar_key"_s), !similar.isEmpty());
+}
+
+void TestKeyChanges::aReadOfAnAbsentKeyIsWarnedOf()
+{
+    const QJsonValue wrong =
+        m_fixture->submit(SecretFixture::readOf(u"shop/db"_s, {u"DB_URL"_s, u"NOPE"_s}));
+    QCOMPARE(eachOf(wrong["key_changes"_L1]["keys"_L1], u"state"_s),
+             (QStringList{u"present"_s, u"absent"_s}));
+    QVERIFY(textsOf(wrong["warnings"_L1]).contains(u"absent_key"_s));
+    const QJsonValue right = m_fixture->submit(SecretFixture::readOf(u"shop/db"_s, {u"OLD"_s}));
+    QCOMPARE(textsOf(right["warnings"_L1]), QStringList());
+}
+
+void TestKeyChanges::otherKeysAreOnlyForWhoMayListTheSecret()
+{
+    m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'),
+                      ('voter', '["secret.approve"]'), ('lister', '["secret.list"]'))");
+    const QJsonValue project =
+        m_fixture->create(u"/projects"_s, {{u"name"_s, u"mine"_s}}).value("id"_L1);
+    m_fixture->grant(m_fixture->addUser(u"asker"_s, {u"asker"_s}), u"lister"_s,
+                     test::jsonText({{u"project_id"_s, project}}));
+    m_fixture->addUser(u"voter"_s, {u"voter"_s});
+
+    // The project is only the word of the requester.
+    const QString id = submit({u"DB_PASWORD"_s}, {{u"project_id"_s, project}}, u"asker"_s);
+    QVERIFY(changesOf(id, u"asker"_s).isUndefined());
+    QVERIFY(!warningsOf(id, u"asker"_s).contains(u"similar_key"_s));
+    QCOMPARE(preview(u"shop/db"_s, {u"A"_s}, u"asker"_s).status, 403);
+    QCOMPARE(m_fixture->send("POST", u"/secrets/%1/refresh"_s.arg(m_secret), {}, u"asker"_s).status,
+             404);
+    QCOMPARE(m_fixture->listed(u"search=DB_PASS&with_keys=true"_s, u"asker"_s), QStringList());
+    m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}), u"asker"_s);
+    QCOMPARE(m_fixture->count("sync_jobs WHERE status = 'queued'"), 0);
+
+    QVERIFY(warningsOf(id, u"voter"_s).contains(u"similar_key"_s));
+    QCOMPARE(changesOf(id, u"voter"_s)["keys"_L1][0]["note"_L1].toString(),
+             u"one letter from another key"_s);
+    QVERIFY(changesOf(id, u"voter"_s)["other_key_count"_L1].isUndefined());
+    m_fixture->approve(id);
+    m_agent->write(m_agent->claim(u"patch"_s), secretWith(1, knownKeys),
+                   secretWith(2, knownKeys + QStringList{u"DB_PASWORD"_s}));
+    for (const QString &who : {u"asker"_s, u"voter"_s}) {
+        QVERIFY(!test::jsonText(m_fixture->request(id, who)).contains("DB_PASSWORD"));
+        QVERIFY(!m_fixture->get(u"/api/v1/requests"_s, who).body.contains("DB_PASSWORD"));
+    }
+    QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%DB_PASSWORD%'"), 0);
+    QCOMPARE(changesOf(id)["keys"_L1][0]["similar_key"_L1].toString(), u"DB_PASSWORD"_s);
+}
+
+void TestKeyChanges::withoutAReportNothingIsGuessed()
+{
+    const QString id = submit({u"DB_PASWORD"_s});
+    const auto isUnknown = [&] {
+        return changesOf(id)["summary_text"_L1].toString().contains("not known"_L1) &&
+               changesOf(id)["keys"_L1].toArray().isEmpty() &&
+               !warningsOf(id).contains(u"similar_key"_s);
+    };
+    QVERIFY(!isUnknown());
+    // The keys of a new version can be others.
+    m_agent->discover({{u"shop/db"_s, 2}, {u"shop/web"_s, 1}});
+    QVERIFY(isUnknown());
+
+    m_fixture->inspect(*m_agent, m_secret, secretWith(2, knownKeys));
+    QVERIFY(!isUnknown());
+    m_fixture->submitApproved(SecretFixture::patchOf(u"shop/db"_s, {u"OTHER"_s}));
+    // As an older agent reports.
+    m_agent->complete(m_agent->claim(u"patch"_s));
+    QVERIFY(isUnknown());
+
+    const QString ofSealed = m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}))
+                                 .value("id"_L1)
+                                 .toString();
+    QCOMPARE(changesOf(ofSealed)["is_refreshing"_L1], QJsonValue(true));
+    m_agent->fail(m_agent->claim(), u"Vault is sealed"_s);
+    QCOMPARE(changesOf(ofSealed)["summary_text"_L1].toString(),
+             u"The keys of the secret are not known."_s);
+}
+
+void TestKeyChanges::agentsAreAskedOnceAMinuteAndOnlyIfAble()
+{
+    PlayedAgent older(*m_fixture, test::servedVault(u"eu"_s, u"secret"_s), {u"versions"_s});
+    QCOMPARE(preview(u"shop/web"_s, {}).status, 200);
+    m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}));
+    QCOMPARE(older.claim(), QJsonObject());
+    const QJsonObject job = m_agent->claim();
+    QCOMPARE(job["payload"_L1]["secret_ref"_L1].toString(), u"shop/web"_s);
+    m_agent->fail(job, u"permission denied"_s);
+    QCOMPARE(preview(u"shop/web"_s, {}, u"approver"_s).status, 200);
+    QCOMPARE(m_fixture->count("sync_jobs WHERE payload ->> 'secret_ref' = 'shop/web'"), 1);
+    QCOMPARE(m_fixture->value("SELECT actor FROM audit_events WHERE action = 'secret.inspect' AND "
+                              "metadata ->> 'secret_ref' = 'shop/web'"),
+             u"user:"_s + m_fixture->idOf(u"developer"_s).toString(QUuid::WithoutBraces));
+    QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList());
+}
+
+void TestKeyChanges::aCallerAsksForSixtySecretsAMinute()
+{
+    PlayedAgent::Listing many;
+    for (int number = 0; number < 150; ++number)
+        many.emplace(u"many/%1"_s.arg(number), 1);
+    m_agent->discover(many);
+    for (const auto &[ref, version] : many)
+        QCOMPARE(preview(ref, {}).status, 200);
+    // The calls can fall into two minutes.
+    const int asked = m_fixture->count("sync_jobs WHERE status = 'queued'");
+    QVERIFY2(asked >= 60 && asked <= 120, QByteArray::number(asked).constData());
+}
+
+void TestKeyChanges::manyOrOddKeysHoldUpNothing()
+{
+    QStringList keys{u"a\nb"_s, u"\t"_s, u"<b>{time:x}"_s, u" "_s, QString(600, u'x')};
+    while (keys.size() < 1000)
+        keys.append(u"KEY_%1"_s.arg(keys.size()));
+    m_fixture->inspect(*m_agent, m_secret, secretWith(1, keys));
+    QVERIFY(m_fixture->details(m_secret)
+                .value("keys_text"_L1)
+                .toString()
+                .endsWith("No request can name 4 of them."_L1));
+    const QString id = submit({u"KEY_999"_s});
+    QCOMPARE(changesOf(id)["other_key_count"_L1].toInt(), 999);
+
+    m_fixture->approve(id);
+    m_agent->write(m_agent->claim(u"patch"_s), secretWith(1, keys),
+                   secretWith(2, keys + QStringList{u"MORE"_s}));
+    QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
+    QCOMPARE(m_fixture->details(m_secret).value("keys_text"_L1).toString(),
+             u"The keys of the secret are not known."_s);
+}
+
+void TestKeyChanges::anOlderReportDoesNotReplaceANewerOne()
+{
+    const QString web = m_fixture->secretId(u"shop/web"_s);
+    for (const QJsonObject &late : {secretWith(1, {u"STALE"_s}), test::noSecret()}) {
+        m_fixture->sql("UPDATE secrets SET key_names = NULL");
+        m_fixture->sql("DELETE FROM sync_jobs WHERE is_automatic");
+        m_fixture->submitApproved(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}));
+        const QJsonObject inspection = m_agent->claim();
+        m_agent->write(m_agent->claim(u"patch"_s), secretWith(1, {u"STALE"_s}),
+                       secretWith(2, {u"K"_s}));
+        m_agent->complete(inspection, {{u"secret"_s, late}});
+        const QJsonObject details = m_fixture->details(web);
+        QCOMPARE(eachOf(details["keys"_L1], u"name"_s), QStringList{u"K"_s});
+        QCOMPARE(details["version"_L1].toString(), u"2"_s);
+        QCOMPARE(details["state"_L1].toString(), u"present"_s);
+    }
+}
+
+void TestKeyChanges::afterwardsTheRequestShowsWhatWasDone()
+{
+    const QString id = submit({u"DB_URL"_s, u"FRESH"_s});
+    m_fixture->approve(id);
+    m_agent->write(m_agent->claim(u"patch"_s), secretWith(2, {u"FRESH"_s, u"X"_s}),
+                   secretWith(3, {u"DB_URL"_s, u"FRESH"_s, u"X"_s}));
+    const QJsonValue done = changesOf(id);
+    QCOMPARE(eachOf(done["keys"_L1], u"state"_s), (QStringList{u"new"_s, u"replaced"_s}));
+    QCOMPARE(done["is_result"_L1], QJsonValue(true));
+    QCOMPARE(done["summary_text"_L1].toString(),
+             u"1 other key stayed. The agent has reported this."_s);
+}
+
+void TestKeyChanges::aChangeOfAnExistingSecretNeverCreatesIt()
+{
+    const QString first = submit({u"DB_URL"_s});
+    const QString second = submit({u"OLD"_s});
+    const QJsonObject create{{u"version"_s, u"0"_s}, {u"exists"_s, false}};
+    for (const QString &id : {first, second}) {
+        m_fixture->approve(id);
+        const QJsonObject job = m_agent->claim(u"patch"_s);
+        QCOMPARE(m_agent->call(job, u"write"_s, create).error(), u"wrong_state"_s);
+        m_agent->fail(job, u"The secret was deleted."_s, {{u"wrote_nothing"_s, true}});
+        QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList{u"shop/db"_s});
+    }
+    const QString third = submit({u"DB_URL"_s});
+    QVERIFY(changesOf(third)["summary_text"_L1].toString().contains("this change creates it"_L1));
+    m_fixture->approve(third);
+    m_agent->write(m_agent->claim(u"patch"_s), test::noSecret(), secretWith(1, {u"DB_URL"_s}));
+    QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList());
+}
+
+QTEST_GUILESS_MAIN(TestKeyChanges)
+#include "tst_key_changes.moc"
