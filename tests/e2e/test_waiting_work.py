@@ -8,10 +8,12 @@ import os
 import socketserver
 import threading
 import unittest
+import uuid
 
 from released_server import NEW, SOURCE, DatabaseTest, wait_for
 
 RELEASED_FILES = f"{SOURCE}/tests/e2e/released"
+ABILITIES = ["versions", "generate", "remove", "undo"]
 
 
 def released_file(name):
@@ -41,6 +43,7 @@ class WaitingWork(DatabaseTest):
         waiting = int(self.sql("SELECT count(*) FROM notification_outbox WHERE finished_at IS NULL"))
         self.migrate(NEW)
         self.assertEqual(int(self.sql("SELECT count(*) FROM notification_outbox WHERE finished_at IS NULL")), waiting)
+        self.assert_requests_have_their_secrets()
         smtp = socketserver.ThreadingTCPServer(("127.0.0.1", 0), SmtpHandler)
         smtp.daemon_threads, smtp.mails = True, []
         threading.Thread(target=smtp.serve_forever).start()
@@ -51,6 +54,16 @@ class WaitingWork(DatabaseTest):
         wait_for(lambda: self.sql("SELECT count(*) FROM notification_outbox WHERE finished_at IS NULL") == "0", "the outbox is empty")
         self.assertEqual(self.sql("SELECT fault FROM notification_outbox WHERE fault IS NOT NULL"), "")
         return "\n".join(smtp.mails)
+
+    def assert_requests_have_their_secrets(self):
+        self.assertEqual(self.sql("""
+            SELECT count(*) > 0, count(*) FILTER (WHERE s.id IS NULL) FROM access_requests r
+            LEFT JOIN secrets s ON s.id = r.secret_id AND (s.provider_type, s.cluster_name, s.kv_mount, s.secret_ref)
+                 IS NOT DISTINCT FROM (r.target_provider_type, coalesce(r.cluster_name, ''), r.kv_mount, r.effective_ref)"""), "t|0")
+        self.assertEqual(self.sql("""
+            SELECT count(*) > 0, count(*) FILTER (WHERE j.secret_id IS DISTINCT FROM r.secret_id)
+            FROM sync_jobs j JOIN access_requests r ON r.id = j.request_id WHERE j.status = 'queued'"""), "t|0")
+        self.assertEqual(self.sql("SELECT name FROM stores WHERE auto_discover"), "")
 
     def assert_requests_go_on(self, facts, mails):
         self.assertRegex(mails, r"approver@example.org: .*pending.* needs approval")
@@ -108,6 +121,81 @@ class WaitingWork(DatabaseTest):
         self.ask(403, "developer", "GET /audit-events")
         ended = "SELECT count(*) FROM audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"
         wait_for(lambda: self.sql(ended) == "1", "the end of the grant is audited")
+
+    def upgrade_with_work_on_one_secret(self):
+        """The Vault secret `undone` has an approved undo, a pending patch and a running access. None of them names a store or mount,
+        but a discovery has found the secret since. Returns the facts of the dump, with the IDs of the secret's two rows."""
+        facts = json.loads(released_file("0.3.0.json")) | {"access": str(uuid.uuid4()), "found": str(uuid.uuid4())}
+        self.restore("0.3.0.sql")
+        self.sql(f"""
+            UPDATE access_requests SET target_provider_type = 'vault', target_secret_ref = 'undone', effective_ref = 'undone'
+            WHERE id = '{facts['pending']}';
+            INSERT INTO access_requests
+            SELECT (jsonb_populate_record(r, '{{"id": "{facts['access']}", "type": "read", "job_id": null, "generated_values": {{}},
+                        "notification_channels": [], "max_access_seconds": 3600, "access_seconds": 3600}}')).*
+            FROM access_requests r WHERE status = 'executed';
+            INSERT INTO request_accesses VALUES ('{facts['access']}', now(), now() + interval '1 hour');
+            INSERT INTO secrets (id, cluster_name, provider_type, secret_ref, provider_config, version)
+            VALUES ('{facts['found']}', 'eu', 'vault', 'undone', '{{"kvMount": "kv"}}', '2');
+            UPDATE agents SET last_seen_at = now();
+            DELETE FROM ending_roles;
+            UPDATE user_roles SET scope = '{{"secret_ref_prefix": "undone"}}'
+            WHERE role_id IN (SELECT id FROM roles WHERE name IN ('developer', 'approver'))""")
+        self.upgrade()
+        self.log_in("admin", "approver", "developer")
+        self.headers["vault"] = {"X-Agent-Secret": facts["vault_agent"]["agent_secret"]}
+        facts["named"] = self.ask(200, "developer", f"GET /requests/{facts['pending']}")["secret_id"]
+        self.assertNotEqual(facts["named"], facts["found"])
+        return facts
+
+    def do_next_job(self, facts, report, request, **result):
+        """Ends the job of this request like an agent. Returns the store and the mount of the job."""
+        jobs = f"/agents/{facts['vault_agent']['id']}/jobs"
+        job = self.ask(200, "vault", f"POST {jobs}/claim", report)
+        payload = job["payload"]
+        self.assertEqual((payload["request_id"], payload["target_secret_ref"]), (request, "undone"))
+        if job["job_type"] == "patch":
+            # No other change of the secret passes it.
+            self.ask(204, "vault", f"POST {jobs}/claim", report)
+        self.ask(204, "vault", f"POST {jobs}/{job['id']}/complete", {"status": "succeeded"} | result, {"X-Claim-Id": job["claim_id"]})
+        return payload.get("cluster_name"), payload["target_provider_config"].get("kvMount")
+
+    def assert_work_on_one_secret_goes_on(self, facts, report, place):
+        """`place` is the store and the mount that a new undo or reveal of an old request gets."""
+        self.approve(facts["pending"])
+        newer = self.approve(self.submit("undone", target_provider_type="vault", key_values={"K": "newer"}))
+        self.assertEqual(self.do_next_job(facts, report, facts["undo"], version_before="2", version_after="3"), (None, None))
+        self.assertEqual(self.do_next_job(facts, report, facts["pending"], version_before="3", version_after="4"), (None, None))
+        self.assertEqual(self.do_next_job(facts, report, newer, version_before="4", version_after="5"), ("eu", place[1]))
+        undo = self.approve(self.ask(201, "developer", f"POST /requests/{facts['pending']}/undo", {"justification": "back"})["id"])
+        self.assertEqual(self.do_next_job(facts, report, undo, version_before="5", version_after="6"), place)
+        self.wait_until_executed(facts["undo"], facts["pending"], newer, undo)
+
+        look = self.ask(201, "developer", f"POST /requests/{facts['access']}/reveal-again", {})
+        self.assertEqual((look["status"], look["access_request_id"]), ("approved", facts["access"]))
+        self.assertEqual(self.do_next_job(facts, report, look["id"], status="failed", error="sealed"), place)
+
+        self.assertEqual(self.sql(f"""SELECT DISTINCT num_nonnulls(cluster_name, kv_mount) FROM access_requests
+                                      WHERE id IN ('{facts['undo']}', '{facts['pending']}', '{facts['access']}')"""), "0")
+        for secret in (facts["named"], facts["found"]):
+            self.assertEqual(len(self.ask(200, "admin", f"GET /requests?secret_id={secret}")), 7)
+            self.assertEqual([entry["kind"] for entry in self.ask(200, "admin", f"GET /secrets/{secret}/history?type=patch")],
+                             ["undone", "changed", "changed", "undone", "changed"])
+
+    def test_work_goes_on_while_its_secret_is_provisional(self):
+        facts = self.upgrade_with_work_on_one_secret()
+        self.assert_work_on_one_secret_goes_on(facts, {"abilities": ABILITIES}, (None, None))
+
+    def test_work_goes_on_after_its_secret_is_merged(self):
+        facts = self.upgrade_with_work_on_one_secret()
+        self.ask(404, "developer", f"GET /secrets/{facts['found']}")
+        report = {"abilities": ABILITIES, "stores": [{"provider_type": "vault", "cluster_name": "eu", "default_mount": "kv"}]}
+        self.ask(204, "vault", f"POST /agents/{facts['vault_agent']['id']}/heartbeat", report)
+        wait_for(lambda: self.ask(200, "admin", f"GET /secrets/{facts['named']}/details")["id"] == facts["found"], "the rows are merged")
+        for secret in (facts["named"], facts["found"]):
+            self.assertEqual(self.ask(200, "developer", f"GET /secrets/{secret}")["id"], facts["found"])
+        self.assert_work_on_one_secret_goes_on(facts, report, ("eu", "kv"))
+        self.assertEqual(self.ask(200, "developer", f"GET /secrets/{facts['named']}/details")["version"], "6")
 
 
 if __name__ == "__main__":
