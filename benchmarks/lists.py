@@ -2,6 +2,7 @@
 
 import argparse
 import http.client
+import itertools
 import math
 import os
 import platform
@@ -26,9 +27,18 @@ SCOPED = {
 }
 
 
-def seed(server, requests, audit, secrets):
-    """Creates two years of work by 100 users in 20 projects, with one job per request."""
-    psql(server.owner, f"""
+def secret_id(number):
+    """Returns SQL for the ID of the secret with this number."""
+    return f"('0b000000-0000-4000-8003-' || lpad(({number})::text, 12, '0'))::uuid"
+
+
+def seed(database, requests, audit, secrets, is_released=False):
+    """Creates two years of work by 100 users in 20 projects, with one job per request.
+
+    One request in 101 is for the secret with the number 0. The others go to all secrets in turn. `is_released` is for the tables of version 0.3.0.
+    """
+    link_column, link = ("", "") if is_released else (", secret_id", ", s.id")
+    psql(database, f"""
         SET synchronous_commit = off;
         INSERT INTO users (id, email) SELECT ('0b000000-0000-4000-8000-' || lpad(n::text, 12, '0'))::uuid, 'bench' || n || '@example.org'
             FROM generate_series(0, 99) n;
@@ -37,22 +47,29 @@ def seed(server, requests, audit, secrets):
         INSERT INTO agents (id, name, secret_hash)
             SELECT ('0b000000-0000-4000-8002-' || lpad(n::text, 12, '0'))::uuid, 'bench ' || n, decode(repeat('00', 32), 'hex')
             FROM generate_series(0, 9) n;
-        INSERT INTO access_requests (requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
+        INSERT INTO secrets (id, cluster_name, provider_type, secret_ref, labels, status)
+        SELECT {secret_id('n')}, CASE WHEN n % 2 = 0 THEN 'eu' ELSE 'us' END, CASE WHEN n % 7 = 6 THEN 'file' ELSE 'vault' END,
+               'team/' || n % 900 || '/' || n,
+               jsonb_build_object('team', 't' || n % 300, 'tier', 'gold'), CASE WHEN n % 40 = 39 THEN 'missing' ELSE 'present' END
+        FROM generate_series(0, {secrets} - 1) n;
+        ANALYZE secrets;
+        INSERT INTO access_requests (id, requester_id, type, status, target_provider_type, target_secret_ref, effective_ref, target_keys,
             cluster_name, project_id, environment, environment_type, workflow_id, workflow_name, min_approvers, further_groups, allow_self_approval,
             require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
-            request_ttl_seconds, expires_at, decided_at, finished_at, created_at)
-        SELECT ('0b000000-0000-4000-8000-' || lpad((n % 100)::text, 12, '0'))::uuid,
+            request_ttl_seconds, expires_at, decided_at, finished_at, created_at{link_column})
+        SELECT md5(n::text)::uuid, ('0b000000-0000-4000-8000-' || lpad((n % 100)::text, 12, '0'))::uuid,
                CASE WHEN n % 5 = 0 THEN 'read' ELSE 'patch' END,
                CASE WHEN n % 2000 = 0 THEN 'pending' WHEN n % 50 = 1 THEN 'failed' WHEN n % 50 = 2 THEN 'rejected'
                     WHEN n % 50 = 3 THEN 'cancelled' WHEN n % 50 = 4 THEN 'expired' ELSE 'executed' END,
-               CASE WHEN n % 3 = 0 THEN 'file' ELSE 'vault' END, 'team/' || n % 9000, 'team/' || n % 9000,
-               CASE WHEN n % 2 = 0 THEN 'eu' ELSE 'us' END,
+               s.provider_type, s.secret_ref, s.secret_ref, jsonb_build_array('KEY_' || n % 9), s.cluster_name,
                CASE WHEN n % 4 = 0 THEN ('0b000000-0000-4000-8001-' || lpad((n / 4 % 20)::text, 12, '0'))::uuid END,
                environment, environment,
-               gen_random_uuid(), 'standard', 1, '[]', false, true, 60, 60, 60, 60, now() + interval '30 days', now(), now(),
-               now() - n * (2 * interval '{YEAR}' / {requests})
-        FROM generate_series(1, {requests}) n,
-             LATERAL (SELECT CASE n % 8 WHEN 0 THEN 'prod' WHEN 4 THEN 'dev' END) e (environment);
+               gen_random_uuid(), 'standard', 1, '[]', false, true, 60, 60, 60, 60, now() + interval '30 days', at, at, at{link}
+        FROM generate_series(1, {requests}) n
+        CROSS JOIN LATERAL (SELECT CASE n % 8 WHEN 0 THEN 'prod' WHEN 4 THEN 'dev' END,
+                                   now() - n * (2 * interval '{YEAR}' / {requests})) e (environment, at)
+        JOIN secrets s ON s.id = {secret_id(f'CASE WHEN n % 101 = 0 THEN 0 ELSE (n + n / {secrets}) % {secrets} END')}
+        ORDER BY n;
         INSERT INTO sync_jobs (job_type, status, request_id, correlation_id, claimed_by, finished_at, created_at)
         SELECT type, CASE status WHEN 'failed' THEN 'failed' ELSE 'succeeded' END, id, id,
                ('0b000000-0000-4000-8002-' || lpad((extract(epoch FROM created_at)::bigint % 10)::text, 12, '0'))::uuid, now(), created_at
@@ -61,13 +78,16 @@ def seed(server, requests, audit, secrets):
         SELECT 'user:0b000000-0000-4000-8000-' || lpad((n % 100)::text, 12, '0'),
                (ARRAY['request.submit', 'request.approve', 'job.claim', 'job.complete', 'wrap.retrieve'])[1 + n % 5],
                'request:' || n / 2, CASE WHEN n % 100 = 0 THEN 'denied' ELSE 'success' END,
-               md5((n / 10)::text)::uuid, '{{"n": 1}}', now() - n * (2 * interval '{YEAR}' / {audit})
-        FROM generate_series(1, {audit}) n;
-        INSERT INTO secrets (cluster_name, provider_type, secret_ref, labels, status)
-        SELECT CASE WHEN n % 2 = 0 THEN 'eu' ELSE 'us' END, 'vault', 'team/' || n % 900 || '/' || n,
-               jsonb_build_object('team', 't' || n % 300, 'tier', 'gold'), CASE WHEN n % 40 = 0 THEN 'missing' ELSE 'present' END
-        FROM generate_series(1, {secrets}) n;""")
-    psql(server.owner, "VACUUM ANALYZE")
+               md5((n / 2)::text)::uuid, '{{"n": 1}}', now() - n * (2 * interval '{YEAR}' / {audit})
+        FROM generate_series(1, {audit}) n;""")
+    if not is_released:
+        psql(database, """
+            INSERT INTO stores (provider_type, name, auto_discover) SELECT DISTINCT provider_type, cluster_name, false FROM secrets;
+            UPDATE secrets SET form = 'keys', key_count = 10, keys_known_at = now(), key_names = (
+                SELECT 'TOKEN_' || right(id::text, 5) || string_agg(E'\\nKEY_' || n, '') FROM generate_series(0, 8) n)""")
+        # Removes the rows that the UPDATE has left.
+        psql(database, "VACUUM FULL secrets")
+    psql(database, "VACUUM ANALYZE")
 
 
 def seed_administration(server):
@@ -146,6 +166,15 @@ def pages(server):
     yield from each("developer", "secrets", [
         "", "limit=1000", "cluster_name=eu", "provider=vault", "status=missing", "ref_prefix=team/77/", "label=team:t7",
         "label=team:t7&label=tier:gold&cluster_name=us", "offset=5000"])
+    for role in ["developer", *SCOPED]:
+        yield from each(role, "secrets", ["search=team/77", "search=team", "search=token_00077&with_keys=true", "search=key&with_keys=true"])
+    yield from each("admin", "stores", [""])
+    for name, number, roles in (("usual", 77, ["admin", "developer", "team's"]), ("busy", 0, ["admin", "developer", "cluster's"])):
+        secret = psql(server.owner, "SELECT " + secret_id(number))
+        page = ["secrets/{}/details", "secrets/{}/history", "secrets/{}/history?type=read&since=" + half, "requests?secret_id={}&open=true",
+                "requests?secret_id={}"]
+        for role, route in [*itertools.product(roles, page), ("admin", "audit-events?secret_id={}")]:
+            yield route.format(f"{{{name}}}"), role, "/api/v1/" + route.format(secret)
 
 
 class Refused(Exception):
@@ -215,7 +244,7 @@ def main():
     server = Server(options.programs, directory, SB_GITOPS_ENABLED="true")
     try:
         began = time.monotonic()
-        seed(server, options.requests, options.audit, options.secrets)
+        seed(server.owner, options.requests, options.audit, options.secrets)
         seed_administration(server)
         print(f"{os.cpu_count()} cores, {platform.platform()}; {options.requests:,} requests, {options.audit:,} audit rows, "
               f"{options.secrets:,} secrets, seeded in {time.monotonic() - began:.0f} s; milliseconds, aim: p99 < {AIM_MS}\n", flush=True)
