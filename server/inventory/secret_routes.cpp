@@ -122,7 +122,7 @@ void addSecretPageRoutes(Routes &routes, const services::SecretPages &pages,
 
     routes.put(paths::secretDue, edit, [&](const Request &request) {
         const QUuid id = idOf(request);
-        const auto due = changeFrom<api::SecretDueEdit>(request);
+        const auto due = replacementFrom<api::SecretDueEdit>(request);
         return respondWithLink(pagesUrl, orRefuse(pages.setDue(request.call, id, due)));
     });
 

@@ -120,7 +120,7 @@ QJsonObject objectSchemas()
         {u"ScimTokenInput"_s, creationSchema<api::ScimToken>()},
         {u"SecondFactor"_s, answerSchema<api::SecondFactor>()},
         {u"SecretDetails"_s, answerSchema<api::SecretDetails>()},
-        {u"SecretDueEdit"_s, changeSchema<api::SecretDueEdit>()},
+        {u"SecretDueEdit"_s, replacementSchema<api::SecretDueEdit>()},
         {u"SecretHistoryEntry"_s, answerSchema<api::SecretHistoryEntry>()},
         {u"SecretKey"_s, answerSchema<api::SecretKey>()},
         {u"SecretWatchEdit"_s, changeSchema<api::SecretDetails>()},
