@@ -6,7 +6,9 @@
 
 #include <optional>
 
-namespace sb::storage::secret_identity {
+namespace sb::storage {
+
+namespace secret_identity {
 
 /// Returns the ID of the secret at this place, and adds its row if there is none.
 [[nodiscard]] QUuid findOrAdd(Transaction &tx, const api::Location &location);
@@ -18,4 +20,6 @@ namespace sb::storage::secret_identity {
 /// With `secretRef`, only those of this name. Returns their number.
 int completePlaces(Transaction &tx, const std::optional<QString> &secretRef, int limit);
 
-} // namespace sb::storage::secret_identity
+} // namespace secret_identity
+
+} // namespace sb::storage
