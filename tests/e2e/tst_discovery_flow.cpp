@@ -69,6 +69,11 @@ struct Site
     std::unique_ptr<AgentProcess> agent;
 };
 
+/// The store of prod-eu is then listed only by the jobs of the test.
+const QByteArray withoutHourlyDiscovery =
+    "INSERT INTO stores (provider_type, name, auto_discover) VALUES ('file', 'prod-eu', false), "
+    "('vault', 'prod-eu', false)";
+
 QString endOf(BrokerFixture &fixture, const QString &job)
 {
     QString status;
@@ -163,7 +168,13 @@ void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
     const Reply ambiguous = ask(fixture, "both");
     QCOMPARE(ambiguous.status, 422);
     QCOMPARE(ambiguous.error(), u"cluster_ambiguous"_s);
-    QVERIFY2(!ambiguous.body.contains("prod-us"), "whoever may not list is not told where");
+    QVERIFY2(ambiguous.body.contains("“prod-eu” or “prod-us”"), ambiguous.body.constData());
+    fixture.grant(fixture.addUser(u"european"_s), u"developer"_s, R"({"cluster_name":"prod-eu"})");
+    const Reply partly = fixture.post(
+        u"/api/v1/requests/read"_s, u"european"_s,
+        R"({"target_provider_type":"file","target_secret_ref":"both","justification":"test"})");
+    QCOMPARE(partly.error(), u"cluster_ambiguous"_s);
+    QVERIFY2(!partly.body.contains("prod-us"), "nobody is told of a store outside their grants");
     const Reply named = ask(fixture, "both", R"(,"cluster_name":"prod-us")");
     QCOMPARE(named.status, 201);
     QCOMPARE(named.object().value(u"cluster_name"_s).toString(), u"prod-us"_s);
@@ -216,6 +227,7 @@ void TestDiscoveryFlow::scheduledDiscoveries()
         config.discoverTargets = {
             {.name = u"eu"_s, .cluster = u"prod-eu"_s, .providerType = u"file"_s}};
     });
+    fixture.sql(withoutHourlyDiscovery);
     QVERIFY(QTest::qWaitFor([&] { return fixture.count("sync_jobs") > 0; }, 10'000));
     // No agent claims the job, so no second one is created.
     QTest::qWait(1'500);
@@ -244,6 +256,7 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
         config.hasPeriodicWork = true;
         config.sweeps.jobsRecovery = 500ms;
     });
+    fixture.sql(withoutHourlyDiscovery);
     Site site(fixture, u"prod-eu"_s, &vault);
     site.start();
     const Reply made =

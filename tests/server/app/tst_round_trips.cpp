@@ -64,6 +64,9 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}", "user", 5},
         {"/api/v1/jobs/{id}", "job", 5},
         {"/api/v1/secrets/{id}", "secret", 5},
+        {"/api/v1/secrets/{id}/details", "secret", 6},
+        {"/api/v1/secrets/{id}/history", "changed secret", 7},
+        {"/api/v1/stores/{id}", "store", 2},
         {"/api/v1/requests/{id}/explain", "request", 8},
         {"/api/v1/requests/{id}/timeline", "request", 5},
         {"/api/v1/requests/{id}/comments", "request", 5},
@@ -87,6 +90,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/projects", "", 2},
         {"/api/v1/environments", "", 2},
         {"/api/v1/agents", "", 2},
+        {"/api/v1/stores", "", 2},
         {"/api/v1/argocd-endpoints", "", 2},
         {"/api/v1/gitops-app-mappings", "", 2},
         {"/api/v1/users", "", 6},
@@ -176,6 +180,10 @@ void TestRoundTrips::initTestCase()
     m_ids["wrap"] = fixture.value("SELECT id FROM secret_wraps LIMIT 1");
     m_ids["executed"] = fixture.submitPatch();
     test::executeInVault(fixture, m_ids["executed"]);
+    m_ids["changed secret"] =
+        fixture.value("SELECT secret_id FROM access_requests WHERE status = 'executed'");
+    m_ids["store"] = fixture.value(
+        "INSERT INTO stores (provider_type, name) VALUES ('aws-sm', 'eu') RETURNING id");
     // Logs both in.
     for (const QString &who : {u"admin"_s, u"developer"_s})
         QCOMPARE(fixture.get(u"/api/v1/users/me"_s, who).status, 200);
@@ -279,10 +287,11 @@ void TestRoundTrips::writes()
                 m_ids["project"].toLatin1() + R"(","key_values":)" + values + '}');
     };
 
-    // With GitOps, a completed job also looks for the applications that use the secret.
+    // A completed job renews its secret. With GitOps, it also looks for the applications that use
+    // it.
     const std::map<QByteArray, int> expected{{"submit", 10},  {"submit 3 values", 10},
                                              {"approve", 11}, {"heartbeat", 4},
-                                             {"claim", 5},    {"complete", 10}};
+                                             {"claim", 5},    {"complete", 11}};
     std::map<QByteArray, int> waited;
     const auto count = [&](const char *what, const auto &call) {
         const int trips = during(call);

@@ -9,6 +9,7 @@
 #include "tests/support/programs/terminal.h"
 #include "tests/support/services/own_cluster.h"
 #include "tests/support/services/postgres_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -397,10 +398,10 @@ void TestInit::doctorMissesTheSweepers()
                      "target_secret_ref, effective_ref, workflow_id, workflow_name, min_approvers, "
                      "allow_self_approval, require_justification, wrap_ttl_created_seconds, "
                      "wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds, request_ttl_seconds, "
-                     "secret_id, expires_at) SELECT id, 'read', 'file', 'app/db', 'app/db', "
-                     "gen_random_uuid(), 'standard', 1, false, false, 60, 60, 60, 60, "
-                     "gen_random_uuid(), now() - "
-                     "interval '1 hour' FROM users LIMIT 1");
+                     "expires_at, secret_id) SELECT id, 'read', 'file', 'app/db', 'app/db', "
+                     "gen_random_uuid(), 'standard', 1, false, false, 60, 60, 60, 60, now() - "
+                     "interval '1 hour', gen_random_uuid() FROM users LIMIT 1" +
+                         linkSecrets);
     const Ended ended = runServer({u"doctor"_s}, settings);
     QCOMPARE(ended.exitCode, 1);
     QVERIFY2(ended.out.contains("FAIL  sweepers") && ended.out.contains("requests 1, values 0"),

@@ -1,6 +1,7 @@
 // Changes of one secret are written in the order in which they become due (invariant S2).
 #include "shared/core/clock.h"
 #include "tests/support/services/job_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -197,11 +198,13 @@ private Q_SLOTS:
         const QUuid first = approved(vaultPatch());
         m_fixture->sql(R"(
             CREATE TEMP TABLE ids AS SELECT gen_random_uuid() AS id, n FROM generate_series(1, 1000) n;
-            INSERT INTO access_requests SELECT (jsonb_populate_record(r, jsonb_build_object('id', ids.id, 'job_id', NULL))).*
+            INSERT INTO access_requests SELECT (jsonb_populate_record(r, jsonb_build_object('id', ids.id, 'job_id', NULL,
+                'effective_ref', r.effective_ref || n))).*
             FROM access_requests r, ids;
             INSERT INTO sync_jobs SELECT (jsonb_populate_record(j, jsonb_build_object('id', ids.id, 'request_id', ids.id,
-                'location', j.location || n, 'created_at', now()))).*
-            FROM sync_jobs j, ids)");
+                'created_at', now()))).*
+            FROM sync_jobs j, ids)" +
+                       test::linkSecrets);
         static const QString countRows = uR"(
             SELECT seq_tup_read + idx_tup_fetch AS how_many FROM pg_stat_xact_user_tables WHERE relname = 'sync_jobs')"_s;
         storage::Transaction tx(m_fixture->db.database.connection());

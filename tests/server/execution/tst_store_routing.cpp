@@ -2,12 +2,14 @@
 #include "server/requests/values/timed_access.h"
 #include "shared/core/wording.h"
 #include "tests/support/services/job_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
+using domain::AccessRequest;
 using services::Submission;
 using test::JobFixture;
 using test::quoted;
@@ -88,8 +90,44 @@ private:
 
     void found(const QByteArray &store)
     {
-        m_fixture->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('" +
-                       store + "', 'file', 'app/db')");
+        m_fixture->sql(test::listedSecret(store, "file", "app/db"));
+    }
+
+    AccessRequest corrected(const QUuid &id)
+    {
+        Submission correction = JobFixture::aPatch({});
+        correction.correctsId = id;
+        correction.values.push_back({.keyName = u"K"_s, .isKept = true});
+        return submit(correction).value();
+    }
+
+    /// Returns the undo of a change that is made now.
+    Submission undoOfAChange()
+    {
+        Submission undo = JobFixture::aPatch({});
+        undo.undoesId = approved(JobFixture::aPatch());
+        undo.targetKeys = QStringList{u"K"_s};
+        m_fixture->complete(*undo.undoesId);
+        return undo;
+    }
+
+    QUuid runningAccess()
+    {
+        m_fixture->setWorkflow("max_access_seconds = 3600");
+        Submission forAnHour = JobFixture::aRead({u"K"_s});
+        forAnHour.accessSeconds = 3600;
+        const QUuid id = approved(forAnHour);
+        const QUuid wrap = m_fixture->postWrap(id, u"K"_s, "k");
+        m_fixture->complete(id);
+        (void)m_fixture->reveal.reveal(m_fixture->as(m_fixture->dora), id, wrap).value();
+        return id;
+    }
+
+    AccessRequest revealedAgain(const QUuid &id)
+    {
+        const services::TimedAccess access(m_fixture->unitOfWork, m_fixture->submission,
+                                           m_fixture->query);
+        return access.revealAgain(m_fixture->as(m_fixture->dora), id).value();
     }
 
 private Q_SLOTS:
@@ -216,17 +254,18 @@ private Q_SLOTS:
         started(u"us"_s);
         started(u"eu"_s);
         QCOMPARE(core::textOf(submit(JobFixture::aRead()).error()),
-                 u"There are several stores of this type. Name the cluster: eu or us."_s);
+                 u"There are several stores of this type. Name the store: “eu” or “us”."_s);
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
         m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"eu"})");
         const auto asLimited = [&] {
-            return test::codeOf(
-                m_fixture->submission.submit(m_fixture->as(limited), JobFixture::aRead()));
+            return m_fixture->submission.submit(m_fixture->as(limited), JobFixture::aRead());
         };
-        QCOMPARE(asLimited(), u"cluster_ambiguous"_s);
+        QCOMPARE(test::codeOf(asLimited()), u"cluster_ambiguous"_s);
+        QCOMPARE(core::textOf(asLimited().error()),
+                 u"There are several stores of this type. Name the store: “eu”."_s);
         m_fixture->revokeGrants(limited);
         m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"ap"})");
-        QCOMPARE(asLimited(), u"missing_permission"_s);
+        QCOMPARE(test::codeOf(asLimited()), u"missing_permission"_s);
     }
 
     void leavingOutTheNameAvoidsNoPolicy()
@@ -256,29 +295,41 @@ private Q_SLOTS:
 
     void aCorrectionKeepsTheStoreOfItsValues()
     {
-        const auto corrected = [&](const QUuid &id) {
-            Submission correction = JobFixture::aPatch({});
-            correction.correctsId = id;
-            correction.values.push_back({.keyName = u"K"_s, .isKept = true});
-            return submit(correction).value();
-        };
-        const QUuid before = submit(JobFixture::aPatch()).value().id;
+        const auto before = submit(JobFixture::aPatch()).value();
+        const auto unchanged = corrected(before.id);
+        QCOMPARE(unchanged.clusterName, std::nullopt);
         started(u"eu"_s);
         const auto after = submit(JobFixture::aPatch()).value();
         QVERIFY(after.warnings.contains(u"other_request_waits"_s));
-        QCOMPARE(corrected(before).clusterName, std::nullopt);
+        // The only store is the one that the first request has meant.
+        QCOMPARE(after.secretId, before.secretId);
         started(u"us"_s);
+        found("us");
+        QCOMPARE(corrected(unchanged.id).clusterName, u"eu"_s);
         QCOMPARE(corrected(after.id).clusterName, u"eu"_s);
+    }
+
+    void keptValuesGetNoStoreThatIsOnlyAGuess()
+    {
+        const QUuid before = submit(JobFixture::aPatch()).value().id;
+        started(u"eu+us"_s);
+        found("us");
+        QCOMPARE(corrected(before).clusterName, std::nullopt);
+    }
+
+    void anUndoGoesToTheOnlyStore()
+    {
+        const Submission undo = undoOfAChange();
+        started(u"eu"_s);
+        QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
+        started(u"us"_s);
+        QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
     }
 
     void anUndoStaysWithTheStoreWithoutAName()
     {
-        Submission undo = JobFixture::aPatch({});
-        undo.undoesId = QUuid::createUuid();
-        undo.targetKeys = QStringList{u"K"_s};
-        started(u"eu"_s);
-        QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
-        started(u"us"_s);
+        const Submission undo = undoOfAChange();
+        started(u"eu+us"_s);
         QVERIFY(core::textOf(submit(undo).error()).contains(u"It cannot be undone."));
         started(u"-"_s);
         found("eu");
@@ -287,29 +338,32 @@ private Q_SLOTS:
 
     void anAccessOutlastsTheNamingOfItsStore()
     {
-        m_fixture->setWorkflow("max_access_seconds = 3600");
-        Submission forAnHour = JobFixture::aRead({u"K"_s});
-        forAnHour.accessSeconds = 3600;
-        const QUuid id = approved(forAnHour);
-        const QUuid wrap = m_fixture->postWrap(id, u"K"_s, "k");
-        m_fixture->complete(id);
-        QVERIFY(m_fixture->reveal.reveal(m_fixture->as(m_fixture->dora), id, wrap));
+        const QUuid id = runningAccess();
         started(u"eu"_s);
-
-        const services::TimedAccess access(m_fixture->unitOfWork, m_fixture->submission,
-                                           m_fixture->query);
-        const auto again = access.revealAgain(m_fixture->as(m_fixture->dora), id);
-        QCOMPARE(test::codeOf(again), u"none"_s);
-        QCOMPARE(again->clusterName, std::nullopt);
-        const auto plain = submit(JobFixture::aRead({u"K"_s})).value();
-        QCOMPARE(plain.accessRequestId, id);
-        QCOMPARE(plain.clusterName, std::nullopt);
-        // Nobody has approved a store that the requester names now.
-        QVERIFY(submit(inStore(JobFixture::aRead({u"K"_s}), u"eu"_s))->isPending());
-        // No agent could take a look without a name now.
+        const Submission read = JobFixture::aRead({u"K"_s});
+        for (const AccessRequest &look :
+             {revealedAgain(id), submit(read).value(),
+              submit(inStore(JobFixture::aRead({u"K"_s}), u"eu"_s)).value()}) {
+            QCOMPARE(look.accessRequestId, id);
+            QCOMPARE(look.status, api::RequestStatus::Approved);
+            QCOMPARE(look.clusterName, u"eu"_s);
+        }
+        // Nobody has approved the store that comes later.
         started(u"us"_s);
+        found("us");
+        QVERIFY(submit(read)->isPending());
+        QCOMPARE(revealedAgain(id).clusterName, u"eu"_s);
+    }
+
+    void anAccessCoversNoStoreThatIsOnlyAGuess()
+    {
+        const QUuid id = runningAccess();
+        started(u"eu+us"_s);
         found("eu");
-        QVERIFY(submit(JobFixture::aRead({u"K"_s}))->isPending());
+        const Submission read = JobFixture::aRead({u"K"_s});
+        QVERIFY(submit(read)->isPending());
+        QVERIFY(submit(inStore(JobFixture::aRead({u"K"_s}), u"us"_s))->isPending());
+        QCOMPARE(revealedAgain(id).clusterName, std::nullopt);
     }
 };
 

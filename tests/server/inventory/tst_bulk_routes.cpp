@@ -196,7 +196,10 @@ void TestBulkRoutes::nothingFound()
     const Reply reply = fixture.asAgent(fixture.mintAgent(), "POST", bulk, body);
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.body, R"({"upserted_ids":null,"count":0})"_ba);
-    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 0);
+    // That the store is empty is knowledge, too.
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 1);
+    QCOMPARE(fixture.count("stores WHERE name = 'eu' AND last_discovery_at IS NOT NULL"), 1);
+    QCOMPARE(fixture.count("secrets"), 0);
 }
 
 void TestBulkRoutes::badReports_data()

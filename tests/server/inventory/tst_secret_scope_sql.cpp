@@ -59,6 +59,12 @@ domain::Scope randomScope(Chance &chance)
     return scope;
 }
 
+/// The other stores have none.
+QString defaultMountOf(const api::DiscoveredSecret &secret)
+{
+    return secret.providerType == "vault"_L1 && secret.clusterName == "eu"_L1 ? u"kv"_s : QString();
+}
+
 struct World
 {
     std::vector<domain::EnvironmentClaim> claims = {};
@@ -69,7 +75,8 @@ struct World
 World randomWorld(Chance &chance, const QString &owner)
 {
     World world;
-    QByteArray sql;
+    QByteArray sql = "INSERT INTO stores (provider_type, name, default_mount) VALUES ('vault', "
+                     "'eu', 'kv'), ('vault', 'us', NULL);";
     for (const QString &project : projects)
         sql += "INSERT INTO projects (id, name) VALUES (" + literal(project) + ", " +
                literal(project) + "); INSERT INTO environments (project_id, name) VALUES (" +
@@ -173,8 +180,9 @@ private Q_SLOTS:
                     seen.insert(secret.id);
                 QCOMPARE(page.total, static_cast<std::int64_t>(page.items.size()));
                 for (const api::DiscoveredSecret &secret : known.secrets) {
-                    const bool isCovered = domain::holdsFor(identity, u"secret.list"_s,
-                                                            domain::placeOf(secret, known.claims));
+                    const bool isCovered = domain::holdsFor(
+                        identity, u"secret.list"_s,
+                        domain::placeOf(secret, known.claims, defaultMountOf(secret)));
                     QVERIFY2(seen.contains(secret.id) == isCovered,
                              qPrintable(secret.clusterName + u' ' + secret.secretRef));
                     ++(isCovered ? listed : hidden);

@@ -40,6 +40,8 @@ const QUuid manyRequester(u"0a000000-0000-4000-8000-000000000001"_s);
 const QUuid fewRequester(u"0a000000-0000-4000-8000-000000000002"_s);
 const QUuid approver(u"0a000000-0000-4000-8000-000000000003"_s);
 const QUuid project(u"0a000000-0000-4000-8000-00000000000b"_s);
+/// Of the first request: md5('1').
+const QUuid secret(u"c4ca4238-a0b9-2382-0dcc-509a6f75849b"_s);
 const QUuid busyAgent(u"0a000000-0000-4000-8000-0000000000a1"_s);
 
 /// One year of requests by two users. One in 500 is pending. Each request has a job and two audit
@@ -59,7 +61,7 @@ QByteArray seed()
         INSERT INTO access_requests (id, requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
             cluster_name, project_id, environment, workflow_id, workflow_name, min_approvers, allow_self_approval,
             require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
-            request_ttl_seconds, expires_at, created_at)
+            request_ttl_seconds, expires_at, created_at, secret_id)
         SELECT gen_random_uuid(),
                CASE WHEN n % 2000 = 0 THEN '0a000000-0000-4000-8000-000000000002' ELSE '0a000000-0000-4000-8000-000000000001' END::uuid,
                CASE WHEN n % 1000 = 7 THEN 'read' ELSE 'patch' END,
@@ -68,9 +70,11 @@ QByteArray seed()
                CASE WHEN n % 900 = 3 THEN '0a000000-0000-4000-8000-00000000000b' END::uuid,
                CASE WHEN n % 900 = 3 THEN 'prod' END,
                gen_random_uuid(), 'standard', 1, false, true, 60, 60, 60, 60, now() + interval '1 day',
-               now() - n * interval '8 minutes'
+               now() - n * interval '8 minutes', md5(n::text)::uuid
         FROM generate_series(1, )" +
            QByteArray::number(requests) + R"() n;
+        INSERT INTO secrets (id, cluster_name, provider_type, secret_ref, status, is_discovered)
+        SELECT secret_id, cluster_name, target_provider_type, effective_ref, 'unknown', false FROM access_requests;
         INSERT INTO sync_jobs (job_type, status, request_id, correlation_id, claimed_by, created_at)
         SELECT type, CASE status WHEN 'pending' THEN 'queued' WHEN 'failed' THEN 'failed' ELSE 'succeeded' END, id, id,
                CASE WHEN status = 'failed' THEN '0a000000-0000-4000-8000-0000000000a2' ELSE '0a000000-0000-4000-8000-0000000000a1' END::uuid,
@@ -255,6 +259,8 @@ private Q_SLOTS:
             {.requesterId = manyRequester, .status = u"failed"_s}, {.limit = 50});
         few("project", 60, seeingAll(), {.projectId = project});
         few("environment", 60, seeingAll(), {.environment = u"prod"_s});
+        few("secret", 1, seeingAll(), {.secretId = secret});
+        few("open of a secret", 0, seeingAll(), {.secretId = secret, .isOpen = true});
         few("time", 100, seeingAll(), {.until = monthsAgo});
         few("may decide", 30, seeingAll(), {.mayDecide = true});
         few("never together", 0, seeingAll(), {.projectId = project, .environment = u"dev"_s});
@@ -305,6 +311,7 @@ private Q_SLOTS:
         few("action", 40, {.action = u"role.edit"_s});
         few("resource", 1, {.resource = u"request:77"_s});
         few("correlation", 0, {.correlationId = QUuid::createUuid()});
+        few("secret", 0, {.secretId = secret});
         few("until", 100, {.until = monthsAgo});
         few("since", 100, {.since = monthsAgo});
         few("actor and action", 8,
@@ -409,6 +416,8 @@ private Q_SLOTS:
     {
         const QByteArray scans = "SELECT seq_scan + idx_scan FROM pg_stat_user_tables "
                                  "WHERE relname = 'access_requests'";
+        // The scans of earlier statements could otherwise be counted later.
+        test::runSql(m_owner, "SELECT pg_stat_force_next_flush()");
         const int before = test::sqlValue(m_owner, scans).toInt();
         rowsRead([](Transaction &tx) {
             // It plans as for a much larger table.

@@ -294,6 +294,9 @@ void TestMigrator::noTableIsRewritten()
 {
     // Migration 0049 rewrites the users.
     constexpr int lastRewrite = 49;
+    // These belong to a release with a pause, where an UPDATE of each row would take longer.
+    const QStringList duringAPause{u"0085_one_identity.sql: access_requests "_s,
+                                   u"0087_known_keys.sql: secrets "_s};
     const QByteArray readFiles = "SELECT string_agg(relname || ' ' || relfilenode, ',' ORDER BY "
                                  "relname) FROM pg_class WHERE relkind = 'r' AND relnamespace = "
                                  "'public'::regnamespace";
@@ -311,8 +314,9 @@ void TestMigrator::noTableIsRewritten()
             const bool isDropped =
                 std::none_of(after.begin(), after.end(),
                              [&](const QString &one) { return one.startsWith(name); });
-            QVERIFY2(isDropped || after.contains(table),
-                     qPrintable(migration.name + u": "_s + name));
+            const QString what = migration.name + u": "_s + name;
+            QVERIFY2(isDropped || after.contains(table) || duringAPause.contains(what),
+                     qPrintable(what));
         }
         before = after;
     }

@@ -50,7 +50,8 @@ bool coversInCode(const QJsonObject &scope, const QJsonObject &place)
                       .effectiveRef = place[u"effective_ref"_s].toString()},
          .isOwned = place[u"is_owned"_s].toBool(),
          .environmentType =
-             api::fromWord<api::EnvironmentType>(place[u"environment_type"_s].toString())});
+             api::fromWord<api::EnvironmentType>(place[u"environment_type"_s].toString()),
+         .isDefaultMount = place[u"is_default_mount"_s].toBool()});
 }
 
 class Chance
@@ -103,7 +104,8 @@ QJsonObject randomPlace(Chance &chance)
              chance.oneOf({u"pay/db"_s, u"pay"_s, u"payroll/x"_s, u"it's/x"_s, u"pxy/z"_s})},
             {u"cluster_name"_s, chance.oneOf({none, u"eu"_s})},
             {u"kv_mount"_s, chance.oneOf({none, u"kv"_s})},
-            {u"is_owned"_s, chance.now(2)}};
+            {u"is_owned"_s, chance.now(2)},
+            {u"is_default_mount"_s, chance.now(3)}};
 }
 
 } // namespace

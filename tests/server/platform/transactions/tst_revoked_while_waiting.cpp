@@ -5,6 +5,7 @@
 #include "tests/server/app/route_bodies.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/fakes/authenticator_app.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <thread>
 
@@ -79,6 +80,7 @@ private:
     void addAgents();
     void addRequests();
     void addFollowUps();
+    void addStoresAndSecrets();
     [[nodiscard]] QString made(const QString &path, const QJsonObject &body);
     void sendWhileDisabling(const std::vector<test::Call> &calls);
     [[nodiscard]] QString state() const;
@@ -292,11 +294,42 @@ void TestRevokedWhileWaiting::addFollowUps()
     add("POST", "/api/v1/requests/{id}/links", {made(u"/api/v1/requests"_s, byLink)});
 }
 
+void TestRevokedWhileWaiting::addStoresAndSecrets()
+{
+    // The second mount waits for a confirmation, and the agent can be asked for keys.
+    const auto agent = m_fixture->mintAgent();
+    for (const QByteArray mount : {"old", "kv"}) {
+        const QByteArray beat =
+            R"({"abilities":["inspect"],"stores":[{"provider_type":"vault","cluster_name":"eu","default_mount":")" +
+            mount + R"("}]})";
+        QCOMPARE(m_fixture->asAgent(agent, "POST", u"/heartbeat"_s, beat).status, 204);
+    }
+    const QString store = m_fixture->value("SELECT id FROM stores");
+    add("PUT", "/api/v1/stores/{id}/discovery", {store}, {{u"auto_discover"_s, false}});
+    add("PUT", "/api/v1/stores/{id}/default-mount", {store});
+    // An agent that reports no stores would serve it.
+    m_fixture->sql("UPDATE agents SET stores = '[]' WHERE stores IS NULL");
+    add("DELETE", "/api/v1/stores/{id}",
+        {m_fixture->value(
+            "INSERT INTO stores (provider_type, name) VALUES ('aws-sm', 'gone') RETURNING id")});
+
+    m_fixture->sql(test::listedSecret("eu", "vault", "a", "old") +
+                   test::listedSecret("eu", "vault", "b", "old"));
+    const QString secret = m_fixture->value("SELECT id FROM secrets WHERE secret_ref = 'a'");
+    add("PUT", "/api/v1/secrets/{id}/due", {secret}, {{u"never_due"_s, true}});
+    add("PUT", "/api/v1/secrets/{id}/watch", {secret}, {{u"outside_changes"_s, false}});
+    add("POST", "/api/v1/secrets/{id}/refresh", {secret});
+    add("POST", "/api/v1/requests/preview", {},
+        {{u"target_provider_type"_s, u"vault"_s}, {u"target_secret_ref"_s, u"b"_s}});
+}
+
 /// Returns a text that differs after any change by one of the calls.
 QString TestRevokedWhileWaiting::state() const
 {
     return m_fixture->value(
-        "SELECT md5(string_agg(table_to_xml(c.oid, true, false, '')::text, '' ORDER BY c.relname)) "
+        // As texts, because XML has no infinite times.
+        "SELECT md5(string_agg(query_to_xml(format('SELECT t::text FROM %I t', c.relname), true, "
+        "false, '')::text, '' ORDER BY c.relname)) "
         "|| (SELECT md5(string_agg(concat(id, enabled, password_hash, second_factor), '' ORDER BY "
         "id)) FROM users WHERE email NOT LIKE 'boss@%') || (SELECT md5(string_agg(concat(id, "
         "revoked_at), '' ORDER BY id)) FROM sessions) "
@@ -360,6 +393,7 @@ void TestRevokedWhileWaiting::nothingHappens()
     addAgents();
     addRequests();
     addFollowUps();
+    addStoresAndSecrets();
     for (const http::Route &route : m_fixture->application->routes()) {
         const QByteArray title = http::nameOf(route.method) + " " + route.path;
         const bool isOfUsers =

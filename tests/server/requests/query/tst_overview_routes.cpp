@@ -1,5 +1,6 @@
 // GET /overview: every request that the caller may see counts once, on its day.
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -22,14 +23,15 @@ void addRequest(const BrokerFixture &fixture, const QByteArray &status, const QB
         INSERT INTO access_requests (requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
             cluster_name, workflow_id, workflow_name, min_approvers, allow_self_approval, require_justification,
             wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds, request_ttl_seconds,
-            expires_at, created_at, finished_at)
+            expires_at, created_at, finished_at, secret_id)
         SELECT id, 'patch', ')" +
         status + "', 'vault', 'shop/db', 'shop/db', '" + cluster +
         "', gen_random_uuid(), 'w', 1, false, false, 60, 60, 60, 60, now() + interval '1 day', "
         "now() - interval '" +
         age + "', CASE WHEN '" + status +
         "' NOT IN ('pending', 'approved') THEN now() - interval '" + age + "' + interval '" + took +
-        "' END FROM users WHERE email = 'developer@example.org'");
+        "' END, gen_random_uuid() FROM users WHERE email = 'developer@example.org'" +
+        test::linkSecrets);
 }
 
 QJsonObject figuresOf(BrokerFixture &fixture, const QString &name, const QString &query = {})

@@ -1,6 +1,7 @@
 // Requests for other secrets must not slow down the read of a request.
 #include "server/requests/access_request_repository.h"
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QTest>
 
@@ -20,13 +21,12 @@ private Q_SLOTS:
         // The statistics know only the crowded secret.
         fixture.sql(R"(
             ALTER TABLE access_requests SET (autovacuum_enabled = false);
-            UPDATE access_requests SET effective_ref = 'crowded';
             INSERT INTO access_requests
             SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid()))).*
             FROM access_requests r, generate_series(1, 2000) n;
             ANALYZE access_requests)");
         fixture.sql("UPDATE access_requests SET effective_ref = 'other' WHERE id = '" +
-                    id.toByteArray() + '\'');
+                    id.toByteArray() + '\'' + test::linkSecrets);
 
         storage::Transaction tx(fixture.db.database.connection());
         const auto rowsRead = [&] {

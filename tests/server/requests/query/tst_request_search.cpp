@@ -29,19 +29,19 @@ const QByteArray seed = R"(
     INSERT INTO users (id, email) VALUES ('0a000000-0000-4000-8000-000000000001', 'ada@example.org'),
                                          ('0a000000-0000-4000-8000-000000000002', 'ben@example.org');
     INSERT INTO access_requests (id, requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
-        cluster_name, kv_mount, is_owned, project_id, environment, environment_type, workflow_id, workflow_name, min_approvers,
+        cluster_name, kv_mount, is_owned, is_default_mount, project_id, environment, environment_type, workflow_id, workflow_name, min_approvers,
         allow_self_approval, require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
-        request_ttl_seconds, expires_at, created_at)
+        request_ttl_seconds, expires_at, created_at, secret_id)
     SELECT gen_random_uuid(),
            CASE WHEN n % 3 = 0 THEN '0a000000-0000-4000-8000-000000000001' ELSE '0a000000-0000-4000-8000-000000000002' END::uuid,
            CASE WHEN n % 5 = 0 THEN 'read' ELSE 'patch' END, CASE WHEN n % 2 = 0 THEN 'pending' ELSE 'executed' END,
            CASE WHEN n % 7 < 4 THEN 'vault' ELSE 'file' END, 'x',
            (ARRAY['pay/db', 'pay', 'payroll/x', 'it''s/x', 'p%y/z'])[1 + n % 5],
-           CASE WHEN n % 4 = 0 THEN 'eu' END, CASE WHEN n % 6 = 0 THEN 'kv' END, n % 12 = 0,
+           CASE WHEN n % 4 = 0 THEN 'eu' END, CASE WHEN n % 6 = 0 THEN 'kv' END, n % 12 = 0, n % 18 = 0,
            CASE WHEN n % 3 < 2 THEN '0a000000-0000-4000-8000-00000000000b'::uuid END,
            CASE n % 11 % 3 WHEN 0 THEN 'prod' WHEN 1 THEN 'dev' END, (ARRAY['prod', 'uat'])[1 + n % 13 % 3],
            gen_random_uuid(), 'standard', 1, false, true, 60, 60, 60, 60, now() + interval '1 day',
-           now() - n / 3 * interval '1 minute'
+           now() - n / 3 * interval '1 minute', gen_random_uuid()
     FROM generate_series(1, )" +
                         QByteArray::number(requests) + ") n";
 
@@ -161,7 +161,7 @@ private Q_SLOTS:
         qInfo("SB_TEST_SEED=%u", start);
         Chance chance(start);
         test::TestDatabase db;
-        test::runSql(test::PostgresFixture::ownerUrl(db.url), seed);
+        test::runSql(test::PostgresFixture::ownerUrl(db.url), seed + test::linkSecrets);
 
         Transaction tx(db.database.connection(), Access::ReadOnly);
         const auto everything = walk(tx, {.readAll = true}, {}, 1000);
@@ -221,4 +221,5 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestRequestSearch)
 #include "server/requests/request_permissions.h"
+#include "tests/support/services/secret_rows.h"
 #include "tst_request_search.moc"

@@ -2,6 +2,7 @@
 // about later changes, and the actions open to the caller.
 #include "server/requests/expiry.h"
 #include "tests/support/services/job_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <thread>
 
@@ -164,9 +165,10 @@ void TestRequestWarnings::otherKeysAndPlacesDoNotMatter()
     // The other request names neither, so it may mean the same.
     fixture.sql(
         "UPDATE access_requests SET cluster_name = 'us', kv_mount = 'payments' WHERE id = " +
-        quoted(request));
+        quoted(request) + test::linkSecrets);
     QVERIFY(warnings(fixture, request).contains(u"other_request_waits"_s));
-    fixture.sql("UPDATE access_requests SET " + change + " WHERE id = " + quoted(other));
+    fixture.sql("UPDATE access_requests SET " + change + " WHERE id = " + quoted(other) +
+                test::linkSecrets);
     QCOMPARE(warnings(fixture, request), QStringList{u"no_live_agent"_s});
 }
 
@@ -219,8 +221,11 @@ void TestRequestWarnings::aSecretThatNoAgentHasSeen()
         return *fixture.submission.submit(fixture.as(fixture.dora), patch);
     };
     QVERIFY2(!ask(u"shop/databse"_s).warnings.contains(code), "there was no discovery");
-    fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
-                "('eu', 'file', 'shop/database'), ('us', 'vault', 'shop/databse')");
+    fixture.sql(test::listedSecret("eu", "file", "shop/database") +
+                test::listedSecret("us", "vault", "shop/databse"));
+    QVERIFY2(!ask(u"shop/databse"_s).warnings.contains(code), "the discovery has not ended");
+    fixture.sql(test::finishedDiscovery("eu", "file") +
+                test::finishedDiscovery("us", "vault", "shop"));
     const auto mistyped = ask(u"shop/databse"_s);
     QVERIFY(mistyped.warnings.contains(code));
     QVERIFY(warnings(fixture, mistyped.id).contains(code));
@@ -228,11 +233,14 @@ void TestRequestWarnings::aSecretThatNoAgentHasSeen()
     QVERIFY(ask(u"shop/databse"_s, u"eu"_s).warnings.contains(code));
     QVERIFY2(!ask(u"shop/databse"_s, u"us"_s).warnings.contains(code), "no discovery there");
     // A request that was executed proves that the secret exists.
-    fixture.complete(mistyped.id);
+    QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), mistyped.id, {}));
+    const QUuid agent = fixture.mint();
+    const auto job = fixture.claimed(agent);
+    QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job.id,
+                                   {.succeeded = true, .claimId = job.claimId}));
     QVERIFY(!ask(u"shop/databse"_s).warnings.contains(code));
 
-    fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config)
-                 VALUES ('us', 'vault', 'prod/db', '{"kvMount":"shop"}'))");
+    fixture.sql(test::listedSecret("us", "vault", "prod/db", "shop"));
     const auto isUnseenIn = [&](const QString &mount) {
         auto patch = JobFixture::aPatch();
         patch.targetProviderType = u"vault"_s;
@@ -241,6 +249,8 @@ void TestRequestWarnings::aSecretThatNoAgentHasSeen()
         return fixture.submission.submit(fixture.as(fixture.dora), patch)->warnings.contains(code);
     };
     QVERIFY(!isUnseenIn(u"shop"_s));
+    QVERIFY2(!isUnseenIn(u"billing"_s), "no discovery there");
+    fixture.sql(test::finishedDiscovery("us", "vault", "billing"));
     QVERIFY(isUnseenIn(u"billing"_s));
 }
 

@@ -1,6 +1,7 @@
 // What a request tells about its surroundings: the type of its environment, its link, and what came
 // before it.
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -131,11 +132,11 @@ void TestRequestContext::lastChangeIsTheLastThatEnded()
     m_fixture->addUser(u"marta"_s, {u"developer"_s});
     const auto execute = [&](const QJsonObject &request, const QByteArray &columns) {
         m_fixture->sql("UPDATE access_requests SET status = 'executed', " + columns +
-                       " WHERE id = '" + idOf(request) + "'");
+                       " WHERE id = '" + idOf(request) + "'" + test::linkSecrets);
     };
     const QJsonObject asked = submit(u"developer"_s, "e");
     m_fixture->sql("UPDATE access_requests SET cluster_name = 'eu' WHERE id = '" + idOf(asked) +
-                   "'");
+                   "'" + test::linkSecrets);
     QVERIFY(historyOf(asked)[u"last_change_at"].isUndefined());
     const QJsonObject last = submit(u"marta"_s, "e");
     execute(last, "finished_at = '2026-03-02T00:00:00Z'");

@@ -244,10 +244,8 @@ private Q_SLOTS:
         expect(false);
         m_fixture->sql("UPDATE secrets SET version = '5'");
         expect(true);
-        m_fixture->sql(
-            "UPDATE secrets SET version = '3', last_seen_at = now() - interval '1 hour'");
+        m_fixture->sql("UPDATE secrets SET version = '3', known_since = now() - interval '1 hour'");
         expect(false);
-        m_fixture->sql("DELETE FROM secrets");
         executed(u"4"_s, u"4"_s);
         expect(false);
         executed(u"4"_s, u"5"_s);

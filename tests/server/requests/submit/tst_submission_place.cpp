@@ -1,6 +1,7 @@
 // Project, environment and cluster of a request that leaves some of them out. Only callers with
 // permission for the secret learn why a submission is ambiguous.
 #include "tests/support/services/request_fixture.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QTest>
 
@@ -39,9 +40,7 @@ void TestSubmissionPlace::clusterThatAnEnvironmentClaimsIsNamed()
     submission.clusterName = u"us"_s;
     QCOMPARE(fixture.submission.submit(fixture.as(user), submission)->environment, std::nullopt);
     // If discovery has seen the secret in one cluster only, the cluster may be left out.
-    fixture.sql(
-        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'file', "
-        "'app/db')");
+    fixture.sql(test::listedSecret("eu", "file", "app/db"));
     QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aPatch())->environment,
              u"prod"_s);
 }

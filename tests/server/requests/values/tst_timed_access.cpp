@@ -4,6 +4,7 @@
 #include "shared/api/access_text.h"
 #include "tests/support/services/job_fixture.h"
 #include "tests/support/services/race.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <atomic>
 #include <latch>
@@ -201,7 +202,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         const QUuid look = again(running()).value().id;
         const QByteArray where = " WHERE id = " + quoted(look);
-        m_fixture->sql("UPDATE access_requests SET status = 'pending', " + change + where);
+        m_fixture->sql("UPDATE access_requests SET status = 'pending', " + change + where +
+                       test::linkSecrets);
         m_fixture->sql("UPDATE access_requests SET status = 'approved'" + where);
         QTEST(m_fixture->statusOf(look), "status");
     }
