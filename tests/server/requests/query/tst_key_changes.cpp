@@ -35,6 +35,7 @@ private Q_SLOTS:
     void similarKeysAreWarnedOf_data();
     void similarKeysAreWarnedOf();
     void aReadOfAnAbsentKeyIsWarnedOf();
+    void aPreviewRefusesWhatASubmissionWould();
     void otherKeysAreOnlyForWhoMayListTheSecret();
     void withoutAReportNothingIsGuessed();
     void agentsAreAskedOnceAMinuteAndOnlyIfAble();
@@ -139,6 +140,14 @@ void TestKeyChanges::aReadOfAnAbsentKeyIsWarnedOf()
     QVERIFY(textsOf(wrong["warnings"_L1]).contains(u"absent_key"_s));
     const QJsonValue right = m_fixture->submit(SecretFixture::readOf(u"shop/db"_s, {u"OLD"_s}));
     QCOMPARE(textsOf(right["warnings"_L1]), QStringList());
+}
+
+void TestKeyChanges::aPreviewRefusesWhatASubmissionWould()
+{
+    QCOMPARE(preview(u"shop/../db"_s, {}).error(), u"invalid_target"_s);
+    QCOMPARE(preview(u"shop/db"_s, {u"a\nb"_s}).error(), u"invalid_value"_s);
+    const PlayedAgent other(*m_fixture, test::servedVault(u"us"_s, u"secret"_s));
+    QCOMPARE(preview(u"shop/new"_s, {}).error(), u"cluster_ambiguous"_s);
 }
 
 void TestKeyChanges::otherKeysAreOnlyForWhoMayListTheSecret()
