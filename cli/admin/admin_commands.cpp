@@ -249,6 +249,7 @@ std::vector<Column> jobColumns()
             {u"attempts"_s, u"attempts"_s},
             {u"request"_s, u"request_id"_s},
             {u"error"_s, u"error"_s},
+            {u"result"_s, u"result/text"_s},
             {u"note"_s, u"note"_s},
             {u"created"_s, u"created_at"_s},
             {u"updated"_s, u"updated_at"_s}};
@@ -291,8 +292,8 @@ std::vector<Command> adminCommands()
          .positionals = {u"name"_s},
          .options = {{u"--provider"_s, u"PROVIDER"_s,
                       u"Type of secret store that the agent serves (default: any)"_s, true},
-                     {u"--cluster"_s, u"CLUSTER"_s,
-                      u"Cluster that the agent serves (default: any)"_s, true},
+                     {u"--cluster"_s, u"STORE"_s,
+                      u"Name of a store that the agent serves (default: any)"_s, true},
                      {asToken, {}, u"Print a token, with which the agent makes its secret"_s},
                      {enrollmentFile, u"FILE"_s,
                       u"Write such a token to this file (mode 0600), for the agent's "
@@ -330,7 +331,7 @@ std::vector<Command> adminCommands()
              .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
              .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
                           MemberForm::TextIfAny}},
-             .examples = {u"edge-1 --reason \"the cluster is gone\""_s}}),
+             .examples = {u"edge-1 --reason \"the machine is gone\""_s}}),
         jobList(),
         showing({.word = u"job"_s, .sample = u"7c9e6679"_s, .routes = jobRoutes}, u"Show a job"_s,
                 jobColumns()),
@@ -338,6 +339,7 @@ std::vector<Command> adminCommands()
          .options = withPaging(auditFilterOptions()),
          .help = u"Show the audit trail, newest first"_s,
          .examples = {u"sbctl audit --actor ada@example.org --since 7d"_s,
+                      u"sbctl audit --secret shop/db --since 7d"_s,
                       u"sbctl audit --resource request:d68d11b5"_s},
          .run = audit},
     };

@@ -1,10 +1,8 @@
 #include "cli/admin/audit_filters.h"
 
+#include "cli/core/listing.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
-#include "cli/terminal/time_input.h"
-#include "shared/core/clock.h"
-#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::cli {
@@ -30,6 +28,7 @@ const ObjectRoutes *kindOf(const QString &type)
                                                            {u"environment"_s, &environmentRoutes},
                                                            {u"argocd_endpoint"_s, &argocdRoutes},
                                                            {u"request"_s, &requestRoutes},
+                                                           {u"secret"_s, &secretRoutes},
                                                            {u"job"_s, &jobRoutes}};
     return kinds.value(type);
 }
@@ -136,6 +135,7 @@ std::vector<Option> auditFilterOptions()
             {resourceOption, u"TYPE:NAME"_s,
              u"Only actions on this object, such as request:d68d11b5 or role:admin"_s},
             {correlationOption, u"REQUEST"_s, u"Only actions that belong to this request"_s},
+            {u"--secret"_s, u"SECRET"_s, u"Only actions on this secret and on its requests"_s},
             {u"--since"_s, u"TIME"_s,
              u"Only actions since this time, such as 2h, 7d or \"2026-03-31 08:00\""_s},
             {u"--until"_s, u"TIME"_s, u"Only actions before this time"_s}};
@@ -143,7 +143,7 @@ std::vector<Option> auditFilterOptions()
 
 client::Query auditFiltersFrom(Session &session, const Invocation &given)
 {
-    client::Query query;
+    client::Query query = periodQuery(given);
     for (const auto &[option, name, read] :
          {std::tuple(actorOption, names::actor, &actorFrom),
           std::tuple(resourceOption, names::resource, &resourceFrom)}) {
@@ -158,16 +158,9 @@ client::Query auditFiltersFrom(Session &session, const Invocation &given)
     }
     if (given.has(u"--action"_s))
         query.emplace_back(names::action, given.value(u"--action"_s));
-    for (const auto &[option, name] :
-         {std::pair(u"--since"_s, names::since), std::pair(u"--until"_s, names::until)}) {
-        if (!given.has(option))
-            continue;
-        const auto time = timeFromInput(given.value(option), core::SystemClock().now());
-        if (!time)
-            stop(u"“%1” is not a time. Use 2h, 7d, 2026-03-31 or \"2026-03-31 08:00\"."_s.arg(
-                harmless(given.value(option))));
-        query.emplace_back(name, QString::fromLatin1(core::toTextTn(*time)));
-    }
+    if (given.has(u"--secret"_s))
+        query.emplace_back(names::secretId,
+                           lookUpId(session, secretRoutes, given.value(u"--secret"_s)));
     return query;
 }
 

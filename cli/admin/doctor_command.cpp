@@ -1,3 +1,4 @@
+#include "cli/admin/stores.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/parsed_object.h"
@@ -197,6 +198,37 @@ void checkMetrics(Report &report, const ApiResult<HttpResponse> &answer)
             u"The server cannot load the new certificate files. It uses the old certificate until that expires."_s);
 }
 
+/// Reads all pages. After an error, warns and returns nullopt, so that the other checks go on.
+template <typename Object>
+std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session,
+                                                const QString &what, const char *route)
+{
+    std::vector<Object> all;
+    client::Query query{{u"limit"_s, u"1000"_s}};
+    for (;;) {
+        const auto page = session.tryGet(contract::pathOf(route), query);
+        if (!page) {
+            if (!client::isMissingFeature(page.error()))
+                report.warn(what, page.error().toText());
+            return std::nullopt;
+        }
+        for (const QJsonValue &object : page->value.toArray())
+            all.push_back(parsed<Object>(object.toObject()));
+        if (page->nextCursor.isEmpty())
+            return all;
+        query = {{u"limit"_s, u"1000"_s}, {u"cursor"_s, page->nextCursor}};
+    }
+}
+
+void checkMounts(Report &report, Session &session)
+{
+    const auto stores = fetchToCheck<api::Store>(report, session, u"stores"_s, routes::stores);
+    for (const api::Store &store : stores.value_or(std::vector<api::Store>())) {
+        if (!store.mountNote.isEmpty())
+            report.warn(u"stores"_s, u"%1: %2"_s.arg(storeTitle(store), mountAdvice(store)));
+    }
+}
+
 void checkAgents(Report &report, Session &session)
 {
     const auto me = session.tryGet(contract::pathOf(routes::me));
@@ -208,28 +240,18 @@ void checkAgents(Report &report, Session &session)
         report.pass(u"agents"_s, u"Not checked, because you may not list agents"_s);
         return;
     }
-    std::vector<api::Agent> agents;
-    client::Query query{{u"limit"_s, u"1000"_s}};
-    for (;;) {
-        const auto page = session.tryGet(contract::pathOf(routes::agents), query);
-        if (!page) {
-            report.warn(u"agents"_s, page.error().toText());
-            return;
-        }
-        for (const QJsonValue &agent : page->value.toArray())
-            agents.push_back(parsed<api::Agent>(agent.toObject()));
-        if (page->nextCursor.isEmpty())
-            break;
-        query = {{u"limit"_s, u"1000"_s}, {u"cursor"_s, page->nextCursor}};
-    }
+    const auto agents = fetchToCheck<api::Agent>(report, session, u"agents"_s, routes::agents);
+    if (!agents)
+        return;
     int active = 0;
-    for (const api::Agent &agent : agents) {
+    for (const api::Agent &agent : *agents) {
         if (agent.status == api::AgentStatus::Stale)
             report.warn(u"agents"_s, agent.name + u" is offline"_s);
         active += agent.status == api::AgentStatus::Active ? 1 : 0;
     }
-    for (const QString &warning : api::storeNameWarnings(agents))
+    for (const QString &warning : api::storeNameWarnings(*agents))
         report.warn(u"stores"_s, warning);
+    checkMounts(report, session);
     if (active == 0)
         report.warn(u"agents"_s, u"No agent is online"_s);
     else
@@ -263,11 +285,13 @@ int doctor(Session &session, const Invocation &)
 
 std::vector<Command> doctorCommands()
 {
-    return {{.words = {u"doctor"_s},
-             .help = u"Check the connection, the server and its agents\n\nThe exit code is 1 if a "
-                     u"check fails, and 7 if the server does not respond."_s,
-             .examples = {u"sbctl doctor"_s},
-             .run = doctor}};
+    return {
+        {.words = {u"doctor"_s},
+         .help =
+             u"Check the connection, the server, its agents and stores\n\nThe exit code is 1 if a "
+             u"check fails, and 7 if the server does not respond."_s,
+         .examples = {u"sbctl doctor"_s},
+         .run = doctor}};
 }
 
 } // namespace sb::cli

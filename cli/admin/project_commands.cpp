@@ -2,7 +2,9 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
+#include "cli/core/parsed_object.h"
 #include "cli/core/report.h"
+#include "cli/terminal/local_time.h"
 #include "shared/api/project.h"
 #include "shared/contract/routes.h"
 
@@ -65,6 +67,95 @@ int setType(Session &session, const Invocation &given)
                         environment.id(), u"updated"_s);
 }
 
+const std::vector<MemberOption> &watchMemberOptions()
+{
+    static const std::vector<MemberOption> table{
+        {u"--max-age"_s, u"DURATION"_s,
+         u"A secret is due this long after its last change, such as 90d; 0 sets no age"_s,
+         u"max_age_seconds"_s, MemberForm::Seconds},
+        {u"--notify"_s, u"CHANNEL"_s,
+         u"Where messages go: email:ADDRESS, slack:URL, teams:URL, webhook:URL, or none"_s,
+         u"notification_channels"_s, MemberForm::List}};
+    return table;
+}
+
+/// Names no channel, because whoever knows the URL of a webhook can post to it.
+QString watchText(const api::WatchRule &watch)
+{
+    const qsizetype channels = watch.notificationChannels.size();
+    QStringList sentences{watch.maxAgeSeconds > 0
+                              ? u"Its secrets are due %1 after their last change."_s.arg(
+                                    durationText(std::chrono::seconds(watch.maxAgeSeconds)))
+                              : u"Only its secrets with a date come due."_s,
+                          watch.outsideChanges ? u"Changes outside are reported."_s
+                                               : u"Changes outside are not reported."_s};
+    if (channels == 0)
+        sentences.append(u"Nobody gets a message. Add a channel with --notify."_s);
+    else
+        sentences.append(channels == 1 ? u"Messages go to 1 channel."_s
+                                       : u"Messages go to %1 channels."_s.arg(channels));
+    return sentences.join(u' ');
+}
+
+int setWatch(Session &session, const Invocation &given)
+{
+    QJsonObject body;
+    orStop(setMembers(body, watchMemberOptions(), given));
+    const bool isReported = given.has(u"--outside-changes"_s);
+    if (isReported && given.has(u"--no-outside-changes"_s))
+        stop(u"Use either --outside-changes or --no-outside-changes."_s);
+    if (isReported || given.has(u"--no-outside-changes"_s))
+        body.insert(u"outside_changes"_s, isReported);
+    if (body.isEmpty() != given.has(u"--off"_s))
+        stop(
+            u"Say what to watch with --max-age, --outside-changes or --notify, or use --off alone."_s);
+    if (body.isEmpty())
+        body = {{u"max_age_seconds"_s, 0},
+                {u"outside_changes"_s, false},
+                {u"notification_channels"_s, QJsonArray()}};
+    session.requireLogin();
+    const auto environment = environmentOf(session, given);
+    const QJsonObject written =
+        replaceObject(session, contract::pathOf(routes::environmentWatch, {environment.id()}), body,
+                      environment.entityTag);
+    warn(written.value("warnings"_L1));
+    const auto watch = parsed<api::Environment>(written).watch;
+    return reportChange(session,
+                        u"Environment “%1” is %2"_s.arg(environment.name(),
+                                                        watch ? u"watched. "_s + watchText(*watch)
+                                                              : u"not watched."_s),
+                        environment.id(), u"updated"_s);
+}
+
+Command watchCommand()
+{
+    std::vector<Option> options = optionsOf(watchMemberOptions());
+    options.insert(options.end(),
+                   {{u"--outside-changes"_s,
+                     {},
+                     u"Report secrets that change, appear or go without a request"_s},
+                    {u"--no-outside-changes"_s, {}, u"Do not report them"_s},
+                    {u"--off"_s, {}, u"Watch nothing, and remove the channels"_s}});
+    return {.words = {u"environment"_s, u"set-watch"_s},
+            .positionals = {environmentName},
+            .options = std::move(options),
+            .help = u"Watch the age of secrets, and changes outside Secret Broker\n\nWhat you do "
+                    u"not name stays as it is. The server learns of both from discoveries."_s,
+            .examples = {u"sbctl environment set-watch shop/prod --max-age 90d --outside-changes "
+                         u"--notify email:shop@example.org"_s},
+            .run = setWatch};
+}
+
+std::vector<Column> environmentColumns()
+{
+    auto columns =
+        listColumnsOf<api::Environment>({u"id", u"project_id", u"name", u"type", u"targets"});
+    columns.insert(columns.end() - 1,
+                   {{u"MAX AGE"_s, u"watch/max_age_seconds"_s, Shown::AtTerminal},
+                    {u"OUTSIDE CHANGES"_s, u"watch/outside_changes"_s, Shown::AtTerminal}});
+    return columns;
+}
+
 std::vector<Command> environmentCommands(const Subject &project)
 {
     const Subject environment{.word = u"environment"_s,
@@ -73,16 +164,15 @@ std::vector<Command> environmentCommands(const Subject &project)
                               .argument = environmentName,
                               .find = lookUpEnvironment};
     return {
-        listingAll(
-            environment,
-            u"List environments and their targets, which are the places of their secrets"_s,
-            listColumnsOf<api::Environment>({u"id", u"project_id", u"name", u"type", u"targets"}),
-            {.filters = {{.option = {u"--project"_s, u"PROJECT"_s,
-                                     u"Only environments of this project"_s},
-                          .route = routes::projectEnvironments,
-                          .find = project.find,
-                          .repeated = u"project_id"_s}},
-             .examples = {u"--project shop"_s}}),
+        listingAll(environment,
+                   u"List environments and their targets, which are the places of their secrets"_s,
+                   environmentColumns(),
+                   {.filters = {{.option = {u"--project"_s, u"PROJECT"_s,
+                                            u"Only environments of this project"_s},
+                                 .route = routes::projectEnvironments,
+                                 .find = project.find,
+                                 .repeated = u"project_id"_s}},
+                    .examples = {u"--project shop"_s}}),
         creating(environment,
                  formOf({{.option = u"--type"_s,
                           .valueName = u"TYPE"_s,
@@ -113,6 +203,7 @@ std::vector<Command> environmentCommands(const Subject &project)
                  u"change prod into another type, you also need the permission policy.edit."_s,
          .examples = {u"sbctl environment set-type shop/live --type prod"_s},
          .run = setType},
+        watchCommand(),
         deleting(environment, u"Delete an environment"_s),
     };
 }

@@ -1,11 +1,18 @@
+#include "cli/admin/secret_view.h"
+#include "cli/admin/stores.h"
 #include "cli/core/command_groups.h"
-#include "cli/core/object_columns.h"
+#include "cli/core/listing.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/own_permissions.h"
+#include "cli/core/report.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/api/discovered_secret.h"
+#include "cli/terminal/time_input.h"
+#include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
 
 #include <QDeadlineTimer>
 
@@ -18,14 +25,117 @@ namespace names = contract::query_names;
 
 namespace {
 
+const QString secretWord = u"secret"_s;
+
 std::vector<Column> secretListColumns()
 {
-    auto columns = listColumnsOf<api::DiscoveredSecret>({u"id", u"cluster_name", u"provider_type",
-                                                         u"secret_ref", u"status", u"version",
-                                                         u"last_seen_at", u"labels"});
-    columns.insert(columns.begin() + 3,
-                   {u"MOUNT"_s, u"provider_config/kvMount"_s, Shown::AtTerminal});
-    return columns;
+    return {{u"ID"_s, u"id"_s},
+            {u"CLUSTER"_s, u"cluster_name"_s, Shown::InPipes},
+            {u"STORE"_s, u"cluster_name"_s, Shown::AtTerminal},
+            {u"PROVIDER"_s, u"provider_type"_s},
+            {u"MOUNT"_s, u"provider_config/kvMount"_s, Shown::AtTerminal},
+            {u"REF"_s, u"secret_ref"_s},
+            {u"MATCHING KEYS"_s, u"matching_keys"_s, Shown::AtTerminal},
+            {u"STATUS"_s, u"status"_s},
+            {u"DUE"_s, u"due_at"_s, Shown::AtTerminal},
+            {u"CHANGED OUTSIDE"_s, u"changed_outside_at"_s, Shown::AtTerminal},
+            {u"VERSION"_s, u"version"_s},
+            {u"LAST SEEN"_s, u"last_seen_at"_s, Shown::InPipes},
+            {u"LAST SEEN"_s, u"last_seen_at"_s, Shown::AtWideTerminal},
+            {u"LABELS"_s, u"labels"_s}};
+}
+
+Command secretList()
+{
+    return listing(
+        {.word = secretWord, .routes = secretRoutes},
+        u"List the secrets that agents have found or written\n\nThe list has no values. “sbctl "
+        u"request read” requests them."_s,
+        secretListColumns(),
+        {.filters =
+             {{.option = {u"--search"_s, u"WORDS"_s,
+                          u"Only secrets with these words in their path, store or known keys"_s},
+               .parameter = names::search,
+               .implied = {{names::withKeys, u"true"_s}}},
+              {{u"--cluster"_s, u"STORE"_s, u"Only secrets in stores with this name"_s},
+               names::clusterName},
+              {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
+               names::provider},
+              {{u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
+               names::refPrefix},
+              {{u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
+               names::status},
+              {{u"--label"_s, u"KEY:VALUE"_s, u"Only secrets with this label"_s, true},
+               names::label},
+              {.option = {u"--due-within"_s, u"DURATION"_s,
+                          u"Only secrets that are overdue or due within this time, such as 30d"_s},
+               .parameter = names::dueBefore,
+               .find = [](Session &,
+                          const QString &text) { return timeTextOfOption(text, Tense::Future); }},
+              {{u"--changed-outside"_s,
+                {},
+                u"Only secrets that were changed outside Secret Broker"_s},
+               names::changedOutside}},
+         .examples = {u"--prefix shop/"_s, u"--search DB_PASSWORD"_s, u"--due-within 30d"_s}});
+}
+
+QString namedSecretId(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    return lookUpId(session, secretRoutes, given.argument(secretWord));
+}
+
+int secretHistory(Session &session, const Invocation &given)
+{
+    client::Query filters = periodQuery(given);
+    if (given.has(u"--type"_s))
+        filters.emplace_back(names::type, given.value(u"--type"_s));
+    const QString path = contract::pathOf(routes::secretHistory, {namedSecretId(session, given)});
+    const auto page = session.get(path, pageQuery(given, filters));
+    const int shown = showHistory(session, page.value);
+    printHowToContinue(page);
+    return shown;
+}
+
+/// Returns the secret as it is afterwards.
+QJsonObject editSecret(Session &session, const Invocation &given, const char *route,
+                       const QJsonObject &body)
+{
+    return replaceObject(session, contract::pathOf(route, {namedSecretId(session, given)}), body,
+                         {});
+}
+
+int reportSecret(const Session &session, const QJsonObject &secret, const QString &state)
+{
+    return reportChange(
+        session, u"Secret “%1”: %2"_s.arg(secret[u"location"][u"effective_ref"].toString(), state),
+        secret[u"id"].toString(), u"updated"_s);
+}
+
+int setSecretDue(Session &session, const Invocation &given)
+{
+    const QStringList choices{u"--on"_s, u"--never"_s, u"--by-rule"_s};
+    if (std::ranges::count_if(choices, [&](const QString &each) { return given.has(each); }) != 1)
+        stop(u"Use one of --on DATE, --never and --by-rule."_s);
+    QJsonObject body{{u"never_due"_s, given.has(u"--never"_s)}};
+    if (given.has(u"--on"_s))
+        body.insert(u"due_at"_s, timeTextOfOption(given.value(u"--on"_s), Tense::Future));
+    const QJsonObject secret = editSecret(session, given, routes::secretDue, body);
+    const QString due = api::withLocalTimes(secret[u"due_text"].toString());
+    return reportSecret(
+        session, secret,
+        due.isEmpty() ? u"Neither its store nor its environment gives it a due date."_s : due);
+}
+
+int setSecretWatch(Session &session, const Invocation &given)
+{
+    const bool isOn = given.has(u"--on"_s);
+    if (isOn == given.has(u"--off"_s))
+        stop(u"Use either --on or --off."_s);
+    return reportSecret(
+        session, editSecret(session, given, routes::secretWatch, {{u"outside_changes"_s, isOn}}),
+        isOn ? u"Changes outside are reported if its environment watches for them."_s
+             : u"Changes outside are ignored."_s);
 }
 
 /// Writes `key=value` pairs as members of an object. Returns false if one has no key.
@@ -105,12 +215,34 @@ int tellDiscovery(Session &session, const QJsonValue &job)
                                                            : u"The discovery has failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
-    const QString result = note.isEmpty() ? u"The discovery has finished."_s : note;
+    // Older servers give no result. The agent's note repeats it, and says why a place is left out.
+    QString result = harmless(job[u"result"][u"text"].toString());
+    if (result.isEmpty())
+        result = note.isEmpty() ? u"The discovery has finished."_s : note;
+    else if (job[u"result"][u"not_listed"].toInt() > 0 && !note.isEmpty())
+        result += u" The agent says: "_s + note;
     if (session.form() == OutputForm::Table && terminalWidth())
         print(result + u"\nNext: sbctl secret list"_s);
     else
         printNote(result);
     return exit_codes::done;
+}
+
+/// A job without the name of a store can go to an agent of any store of its type. Where that makes
+/// a difference, returns an online agent of the store without a name.
+QString agentOfUnnamedStore(Session &session, const QString &type)
+{
+    if (!session.hasFeature(contract::pathOf(routes::stores)))
+        return {};
+    std::vector<api::Store> stores = fetchStores(session);
+    std::erase_if(stores, [&](const api::Store &store) { return store.providerType != type; });
+    const auto unnamed = std::ranges::find(stores, QString(), &api::Store::name);
+    if (stores.size() < 2 || unnamed == stores.end())
+        return {};
+    const auto online = std::ranges::find_if(unnamed->agents, [](const api::StoreAgent &agent) {
+        return agent.status == api::AgentStatus::Active && agent.trouble.isEmpty();
+    });
+    return online == unnamed->agents.end() ? QString() : core::toText(online->id);
 }
 
 int discover(Session &session, const Invocation &given)
@@ -126,6 +258,8 @@ int discover(Session &session, const Invocation &given)
     QString agentId;
     if (given.has(u"--agent-id"_s))
         agentId = lookUpId(session, agentRoutes, given.value(u"--agent-id"_s));
+    else if (maySee && given.value(u"--cluster"_s).isEmpty())
+        agentId = agentOfUnnamedStore(session, given.argument(u"provider"_s));
     const QByteArray body = discoverJson(given, agentId);
     if (body.isEmpty())
         stop(u"--label and --config need KEY=VALUE."_s);
@@ -147,31 +281,49 @@ int discover(Session &session, const Invocation &given)
 
 std::vector<Command> secretCommands()
 {
-    const Subject secret{.word = u"secret"_s, .sample = u"shop/db"_s, .routes = secretRoutes};
     return {
-        listing(
-            secret,
-            u"List secrets that agents have discovered\n\nThe list has no values. “sbctl "
-            u"request read” requests them."_s,
-            secretListColumns(),
-            {.filters =
-                 {{{u"--cluster"_s, u"CLUSTER"_s, u"Only secrets of this cluster"_s},
-                   names::clusterName},
-                  {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
-                   names::provider},
-                  {{u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
-                   names::refPrefix},
-                  {{u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
-                   names::status},
-                  {{u"--label"_s, u"KEY:VALUE"_s, u"Only secrets with this label"_s, true},
-                   names::label}},
-             .examples = {u"--prefix shop/"_s}}),
-        showing(secret, u"Show a discovered secret, without its values"_s,
-                columnsOf<api::DiscoveredSecret>()),
+        secretList(),
+        {.words = {secretWord, u"show"_s},
+         .positionals = {secretWord},
+         .help =
+             u"Show a secret with its keys, requests and history\n\nAn agent looks up the names "
+             u"of the keys, at most once a minute. The output has no values."_s,
+         .examples = {u"sbctl secret show shop/db"_s},
+         .run =
+             [](Session &session, const Invocation &given) {
+                 return showSecret(session, namedSecretId(session, given));
+             }},
+        {.words = {secretWord, u"history"_s},
+         .positionals = {secretWord},
+         .options = withPaging({{u"--type"_s, u"patch|read"_s, u"Only changes or only reads"_s},
+                                {u"--since"_s, u"TIME"_s,
+                                 u"Only entries since this time, such as 7d or 2026-03-31"_s}}),
+         .help = u"Show who has changed or read a secret, newest first\n\nThe history has the "
+                 u"requests that you may see, and the changes outside Secret Broker."_s,
+         .examples = {u"sbctl secret history shop/db --type read --since 7d"_s},
+         .run = secretHistory},
+        {.words = {secretWord, u"set-due"_s},
+         .positionals = {secretWord},
+         .options = {{u"--on"_s, u"DATE"_s, u"Its own date, such as 2029-05-01, or 90d from now"_s},
+                     {u"--never"_s, {}, u"It never comes due"_s},
+                     {u"--by-rule"_s,
+                      {},
+                      u"The date in its store or the rule of its environment counts again"_s}},
+         .help = u"Set when a secret is due for a new value"_s,
+         .examples = {u"sbctl secret set-due shop/ca --on 2029-05-01"_s},
+         .run = setSecretDue},
+        {.words = {secretWord, u"set-watch"_s},
+         .positionals = {secretWord},
+         .options = {{u"--off"_s, {}, u"Ignore its changes outside Secret Broker"_s},
+                     {u"--on"_s, {}, u"Report them again, if its environment watches for them"_s}},
+         .help = u"Ignore the changes outside of one secret, or report them again\n\nThis is for "
+                 u"secrets that another tool rotates, such as AWS or cert-manager."_s,
+         .examples = {u"sbctl secret set-watch shop/tls --off"_s},
+         .run = setSecretWatch},
         {.words = {u"job"_s, u"discover"_s},
          .positionals = {u"provider"_s},
-         .options = {{u"--cluster"_s, u"CLUSTER"_s,
-                      u"Cluster whose agent lists the secrets (default: any)"_s},
+         .options = {{u"--cluster"_s, u"STORE"_s,
+                      u"Name of the store (default: the store without a name, or else any)"_s},
                      {u"--agent-id"_s, u"AGENT"_s,
                       u"Agent that lists the secrets (default: any)"_s},
                      {u"--scope"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},

@@ -150,11 +150,13 @@ private:
             return {.wantsFiles = true};
         if (kind == "provider"_L1 || kind == "provider_type"_L1)
             return beginningWith(begun, before, candidatesFrom(api::providerTypeNames()));
-        return beginningWith(begun, before,
-                             m_names({.kind = kind,
-                                      .begun = begun,
-                                      .command = m_command ? m_command->words : QStringList(),
-                                      .positionals = m_positionals}));
+        NameQuery asked{.kind = kind,
+                        .begun = begun,
+                        .command = m_command ? m_command->words : QStringList(),
+                        .positionals = m_positionals};
+        for (const auto &[option, value] : m_parts.options)
+            asked.options.insert(option, value.value_or(QString()));
+        return beginningWith(begun, before, m_names(asked));
     }
 
     QString m_last;

@@ -26,6 +26,8 @@ struct NameQuery
     QStringList command = {};
     /// The arguments before.
     QMap<QString, QString> positionals = {};
+    /// The options before, with their values.
+    QMap<QString, QString> options = {};
 };
 
 using NameSource = std::function<std::vector<Candidate>(const NameQuery &)>;

@@ -1,8 +1,11 @@
 #include "cli/app/server_names.h"
 
+#include "cli/core/member_options.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
+#include "shared/api/object_json.h"
 #include "shared/model/permission.h"
 
 #include <map>
@@ -126,8 +129,10 @@ public:
             return secrets(asked);
         if (kind == "project/environment"_L1)
             return environmentsOfProjects();
-        if (kind == "cluster"_L1 || kind == "cluster_name"_L1)
-            return clusters();
+        if (kind == "store"_L1 || kind == "cluster_name"_L1)
+            return stores(asked);
+        if (kind == "key"_L1 || kind == "key=path"_L1 || kind == "key=email"_L1)
+            return keys(asked);
         if (kind == "token"_L1)
             return tokensOf(asked.positionals.value(u"user"_s));
         if (kind == "application"_L1)
@@ -137,19 +142,22 @@ public:
 
 private:
     /// Returns null if the call fails or takes too long.
-    [[nodiscard]] QJsonValue get(const QString &path, const Query &query = {})
+    template <typename Start> [[nodiscard]] static QJsonValue answerInTime(const Start &start)
     {
         std::stop_source giveUp;
         QTimer timer;
         timer.setSingleShot(true);
         QObject::connect(&timer, &QTimer::timeout, [&giveUp] { giveUp.request_stop(); });
         timer.start(maxWait);
-        const auto answer = client::await<JsonResponse>(
-            [&](QObject *context, PeopleCallback<JsonResponse> callback) {
-                m_session.api().get(path, query, context, std::move(callback));
-            },
-            giveUp.get_token());
+        const auto answer = client::await<JsonResponse>(start, giveUp.get_token());
         return answer ? answer->value : QJsonValue();
+    }
+
+    [[nodiscard]] QJsonValue get(const QString &path, const Query &query = {})
+    {
+        return answerInTime([&](QObject *context, PeopleCallback<JsonResponse> callback) {
+            m_session.api().get(path, query, context, std::move(callback));
+        });
     }
 
     /// Returns the first page of a list.
@@ -180,19 +188,54 @@ private:
         return found;
     }
 
-    /// Returns the clusters to which agents are limited.
-    [[nodiscard]] std::vector<Candidate> clusters()
+    /// Returns the names of stores, and those to which agents are limited.
+    [[nodiscard]] std::vector<Candidate> stores(const NameQuery &asked)
     {
+        const QString type = asked.positionals.value(u"provider"_s);
         QStringList found;
-        for (const QJsonValue &agent : pageOf(routes::agents)) {
-            for (const QJsonValue &cluster : agent[u"scope"][u"clusters"].toArray())
-                found.append(cluster.toString());
+        for (const QJsonValue &store : pageOf(routes::stores)) {
+            if (type.isEmpty() || store[u"provider_type"] == type)
+                found.append(store[u"name"].toString());
         }
+        const bool mustExist = asked.command.value(0) == "store"_L1;
+        for (const QJsonValue &agent : mustExist ? QJsonArray() : pageOf(routes::agents))
+            found += agent[u"scope"][u"clusters"].toVariant().toStringList();
+        found.removeAll(QString());
         found.removeDuplicates();
         std::vector<Candidate> candidates;
-        for (const QString &cluster : found)
-            candidates.push_back({.value = cluster});
+        for (const QString &name : found)
+            candidates.push_back({.value = name});
         return candidates;
+    }
+
+    /// Returns the keys of the secret that the command line names.
+    [[nodiscard]] std::vector<Candidate> keys(const NameQuery &asked)
+    {
+        api::RequestDraft draft{.targetProviderType = asked.positionals.value(u"provider"_s),
+                                .targetSecretRef = asked.positionals.value(u"secret"_s),
+                                .clusterName = asked.options.value(u"--cluster"_s)};
+        for (const MemberOption &option : providerMemberOptions()) {
+            if (asked.options.contains(option.option))
+                draft.targetProviderConfig.insert(option.member,
+                                                  asked.options.value(option.option));
+        }
+        if (draft.targetSecretRef.isEmpty() ||
+            !mayList(routes::secrets, [&] { return get(contract::pathOf(routes::me)); }))
+            return {};
+        const auto ask = [&](QObject *context, PeopleCallback<JsonResponse> callback) {
+            m_session.api().post(contract::pathOf(routes::requestsPreview),
+                                 api::creationBody(draft), {}, context, std::move(callback));
+        };
+        const QDeadlineTimer end(maxWait);
+        QJsonObject preview = answerInTime(ask).toObject();
+        while (preview.value(u"secret_keys").toArray().isEmpty() &&
+               memberOf(preview, u"key_changes/is_refreshing"_s).toBool() && pausesForKeys(end))
+            preview = answerInTime(ask).toObject();
+        std::vector<Candidate> found;
+        for (const QJsonValue &key : preview.value(u"secret_keys").toArray())
+            found.push_back(
+                {.value = key.toString() + (asked.kind == "key"_L1 ? QString() : u"="_s)});
+        return found;
     }
 
     /// The server searches, because there can be many secrets.

@@ -61,8 +61,8 @@ private:
             createObject(m_session, routesOf(step.object), creationOf(m_state, step).body);
         m_state.remember(step.object, step.name, made.value("id"_L1).toString());
         warnOf(made);
-        if (const auto completion = completionOf(m_state, step))
-            replace(*completion, {});
+        for (const StepCall &completion : completionsOf(m_state, step))
+            replace(completion, {});
     }
 
     /// Reads the object from the server. Fails if it has changed since the plan was made.

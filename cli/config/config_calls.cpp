@@ -19,6 +19,13 @@ StepCall replacing(const char *route, const QString &id, const QString &member,
             .body = {{member, object.value(member)}}};
 }
 
+StepCall watching(const QString &environmentId, const ConfigStep &step)
+{
+    return {.method = "PUT"_ba,
+            .path = contract::pathOf(routes::environmentWatch, {environmentId}),
+            .body = step.after.value("watch"_L1).toObject()};
+}
+
 } // namespace
 
 ObjectRoutes routesOf(StepObject object)
@@ -38,6 +45,8 @@ ObjectRoutes routesOf(StepObject object)
         return {routes::userRoles, routes::userRole, nounOf(object)};
     case StepObject::GroupRole:
         return {routes::groupRoles, routes::groupRole, nounOf(object)};
+    case StepObject::Store:
+        return {routes::stores, routes::store, nounOf(object)};
     case StepObject::Environment:
         break;
     }
@@ -49,6 +58,7 @@ StepCall creationOf(const ConfigState &state, const ConfigStep &step)
     QJsonObject body = state.toServer(step.object, step.after);
     if (step.object == StepObject::Environment) {
         body.remove(u"targets"_s);
+        body.remove(u"watch"_s);
         body.insert(u"project_id"_s, state.idOf(StepObject::Project, firstOf(step.name)));
     }
     return {.method = "POST"_ba,
@@ -56,13 +66,19 @@ StepCall creationOf(const ConfigState &state, const ConfigStep &step)
             .body = std::move(body)};
 }
 
-std::optional<StepCall> completionOf(const ConfigState &state, const ConfigStep &step)
+std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &step)
 {
-    if (step.object != StepObject::Environment ||
-        step.after.value("targets"_L1).toArray().isEmpty())
-        return std::nullopt;
-    return replacing(routes::environmentTargets, state.idOf(step.object, step.name), u"targets"_s,
-                     state.toServer(step.object, step.after));
+    std::vector<StepCall> calls;
+    if (step.object != StepObject::Environment)
+        return calls;
+    const QString id = state.idOf(step.object, step.name);
+    const QJsonObject chosen = withoutDefaults(step.object, step.after);
+    if (chosen.contains("targets"_L1))
+        calls.push_back(replacing(routes::environmentTargets, id, u"targets"_s,
+                                  state.toServer(step.object, step.after)));
+    if (chosen.contains("watch"_L1))
+        calls.push_back(watching(id, step));
+    return calls;
 }
 
 StepCall changeOf(const ConfigState &state, const ConfigStep &step)
@@ -80,6 +96,10 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
         return creationOf(state, step);
     if (step.object == StepObject::Role)
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);
+    if (step.object == StepObject::Store)
+        return replacing(routes::storeDiscovery, id, u"auto_discover"_s, after);
+    if (step.before.value("watch"_L1) != step.after.value("watch"_L1))
+        return watching(id, step);
     if (step.object == StepObject::Environment)
         return step.before.value("type"_L1) == step.after.value("type"_L1)
                    ? replacing(routes::environmentTargets, id, u"targets"_s, after)

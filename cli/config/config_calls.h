@@ -3,6 +3,8 @@
 
 #include "cli/config/config_state.h"
 
+#include <vector>
+
 namespace sb::cli {
 
 struct StepCall
@@ -15,9 +17,9 @@ struct StepCall
 [[nodiscard]] ObjectRoutes routesOf(StepObject object);
 
 [[nodiscard]] StepCall creationOf(const ConfigState &state, const ConfigStep &step);
-/// Returns the call that adds what the creation cannot set: the locations of an environment.
-[[nodiscard]] std::optional<StepCall> completionOf(const ConfigState &state,
-                                                   const ConfigStep &step);
+/// Returns the calls that add what the creation cannot set: the locations and the watch of an
+/// environment.
+[[nodiscard]] std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &step);
 /// Returns the call that updates or deletes the object. `state` must know its id.
 [[nodiscard]] StepCall changeOf(const ConfigState &state, const ConfigStep &step);
 

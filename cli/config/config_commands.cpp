@@ -21,6 +21,7 @@ const QString fileOption = QStringLiteral("-f");
 const QString pruneOption = QStringLiteral("--prune");
 const QString dryRunOption = QStringLiteral("--dry-run");
 const QString grantsOption = QStringLiteral("--grants");
+const QString storesOption = QStringLiteral("--stores");
 const QString yesOption = QStringLiteral("--yes");
 
 void printLine(const QString &text)
@@ -74,6 +75,8 @@ Proposal propose(Session &session, const Invocation &given)
     const bool hasGrants =
         source.document().grants.has_value() || source.document().groupRoles.has_value();
     auto state = ConfigState::fetch(session, hasGrants ? Grants::Read : Grants::Skip);
+    if (source.document().stores)
+        state.fetchStores(session);
     state.requireFeatures(session, source.document());
     source.rename(state.named(source.document()));
     ConfigPlan plan = planOf(
@@ -179,9 +182,12 @@ int exportConfig(Session &session, const Invocation &given)
     session.requireLogin();
     // Another server may not know the users. Then it rejects a file with their grants.
     const bool wantsGrants = given.has(grantsOption);
-    const auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
+    auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
     if (wantsGrants && !state.document().grants)
         stop(u"To export grants, you need the permission user.edit."_s, exit_codes::forbidden);
+    // The same holds for stores.
+    if (given.has(storesOption))
+        state.fetchStores(session);
     const QJsonObject file = fileFrom(state.document());
     (void)writeOutput(session.form() == OutputForm::Json
                           ? QJsonDocument(file).toJson(QJsonDocument::Indented)
@@ -286,7 +292,8 @@ std::vector<Command> configCommands()
     applyOptions.push_back({yesOption, {}, u"Make the changes without a question"_s});
     return {
         {.words = {u"export"_s},
-         .options = {{grantsOption, {}, u"Also export which users and groups hold which role"_s}},
+         .options = {{grantsOption, {}, u"Also export which users and groups hold which role"_s},
+                     {storesOption, {}, u"Also export which stores are discovered every hour"_s}},
          .help = u"Print the server's configuration as a file"_s,
          .examples = {u"sbctl export --grants > broker.yaml"_s},
          .run = exportConfig},

@@ -43,14 +43,15 @@ enum class ValueForm {
     Selector,
     Environments,
     Targets,
-    Groups
+    Groups,
+    Watch
 };
 
 struct Member
 {
     QString name = {};
     ValueForm form = ValueForm::Prose;
-    /// Undefined for a required member.
+    /// Undefined for a required member. Null for one that stays as it is on the server.
     QJsonValue byDefault = QJsonValue(QJsonValue::Undefined);
     /// Allowed values of a Word, in any letter case, or the keys of a Selector or scope.
     QStringList words = {};
@@ -148,6 +149,22 @@ const Members &projectMembers()
     return members;
 }
 
+const Members &watchMembers()
+{
+    static const Members members{{u"max_age_seconds"_s, ValueForm::Seconds, 0},
+                                 {u"outside_changes"_s, ValueForm::Flag, false},
+                                 {u"notification_channels"_s, ValueForm::Channels, QJsonArray{}}};
+    return members;
+}
+
+const Members &storeMembers()
+{
+    static const Members members{{u"provider_type"_s},
+                                 {u"name"_s, ValueForm::Text, u""_s},
+                                 {u"auto_discover"_s, ValueForm::Flag}};
+    return members;
+}
+
 const Members &environmentMembers()
 {
     static const Members members{{u"name"_s},
@@ -155,7 +172,8 @@ const Members &environmentMembers()
                                   ValueForm::Word,
                                   u"other"_s,
                                   {u"dev"_s, u"staging"_s, u"uat"_s, u"prod"_s, u"other"_s}},
-                                 {u"targets"_s, ValueForm::Targets, QJsonArray{}}};
+                                 {u"targets"_s, ValueForm::Targets, QJsonArray{}},
+                                 {u"watch"_s, ValueForm::Watch, QJsonValue::Null}};
     return members;
 }
 
@@ -191,7 +209,7 @@ const Members &groupRoleMembers()
     return members;
 }
 
-/// An absent cluster or mount is an empty string here.
+/// An absent store or mount is an empty string here.
 const Members &targetMembers()
 {
     static const Members members{{u"provider_type"_s},
@@ -263,7 +281,7 @@ public:
                 read.insert(member.name, form(given.value(member.name), member, place));
             else if (member.byDefault.isUndefined())
                 fault(place, quoted(member.name) + u" is missing."_s);
-            else
+            else if (!member.byDefault.isNull())
                 read.insert(member.name, member.defaultIn(read));
         }
         checkKeys(given, namesOf(members), pointer);
@@ -366,6 +384,8 @@ private:
                 return selector(value.toObject(), member.words, pointer);
             return fitting(value, false,
                            u"must be an object with texts. Put a number into quotes."_s);
+        case ValueForm::Watch:
+            return completeWatch(object(value, watchMembers(), pointer));
         case ValueForm::Environments:
         case ValueForm::Targets:
         case ValueForm::Groups:
@@ -440,7 +460,10 @@ QJsonObject sparse(const QJsonObject &object, const Members &members)
                 inner.append(sparse(one.toObject(), *inside));
             value = inner;
         }
-        said.insert(member.name, value);
+        if (member.form == ValueForm::Watch)
+            value = sparse(value.toObject(), watchMembers());
+        if (member.form != ValueForm::Watch || !value.toObject().isEmpty())
+            said.insert(member.name, value);
     }
     return said;
 }
@@ -462,6 +485,8 @@ const Members &membersOf(StepObject object)
         return grantMembers();
     case StepObject::GroupRole:
         return groupRoleMembers();
+    case StepObject::Store:
+        return storeMembers();
     case StepObject::Environment:
         break;
     }
@@ -480,6 +505,7 @@ const std::vector<ConfigSection> &configSections()
         {u"gitops_mappings"_s, StepObject::Mapping, &ConfigDocument::mappings},
         {u"grants"_s, StepObject::Grant, &ConfigDocument::grants},
         {u"group_roles"_s, StepObject::GroupRole, &ConfigDocument::groupRoles},
+        {u"stores"_s, StepObject::Store, &ConfigDocument::stores},
     };
     return all;
 }
@@ -527,6 +553,18 @@ QJsonObject laterMembers(StepObject kind, const QJsonObject &answer)
             later.insert(member.name, member.defaultIn(answer));
     }
     return later;
+}
+
+QJsonObject completeWatch(QJsonObject watch)
+{
+    for (const Member &member : watchMembers()) {
+        if (!watch.contains(member.name))
+            watch.insert(member.name, member.byDefault);
+    }
+    QStringList channels = watch.value("notification_channels"_L1).toVariant().toStringList();
+    channels.sort();
+    watch.insert(u"notification_channels"_s, QJsonArray::fromStringList(channels));
+    return watch;
 }
 
 QJsonObject fileFrom(const ConfigDocument &document)

@@ -1,5 +1,6 @@
 // Content of a configuration file (docs/configuration-as-code.md): roles, workflows, policies,
-// projects with their environments, GitOps mappings, and which users and groups hold which role.
+// projects with their environments, GitOps mappings, stores, and which users and groups hold which
+// role.
 #pragma once
 
 #include "cli/config/config_step.h"
@@ -16,7 +17,8 @@
 namespace sb::cli {
 
 /// A section that the file does not have is nullopt and is not changed on the server. Objects have
-/// every member. References are names.
+/// every member, except for the `watch` of an environment, which then stays as it is. References
+/// are names.
 struct ConfigDocument
 {
     std::optional<QJsonArray> roles = {};
@@ -29,6 +31,8 @@ struct ConfigDocument
     std::optional<QJsonArray> grants = {};
     /// The same for groups of the identity provider.
     std::optional<QJsonArray> groupRoles = {};
+    /// Agents report stores, so a file neither creates nor deletes one.
+    std::optional<QJsonArray> stores = {};
 
     bool operator==(const ConfigDocument &) const = default;
 };
@@ -53,6 +57,9 @@ struct ConfigSection
 /// Returns the members that `answer` lacks, because its server is older than they are, with their
 /// defaults. Such a server refuses them.
 [[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &answer);
+/// Returns the watch of an environment with every member, and with its channels sorted. An empty
+/// object becomes the watch that is off.
+[[nodiscard]] QJsonObject completeWatch(QJsonObject watch);
 /// Returns content that `configFrom` reads back. Members with their default value are omitted.
 [[nodiscard]] QJsonObject fileFrom(const ConfigDocument &document);
 

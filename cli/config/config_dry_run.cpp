@@ -34,8 +34,8 @@ public:
         const QString id = core::toText(QUuid::createUuid());
         addCall(index, creationOf(m_state, step), id);
         m_state.remember(step.object, step.name, id);
-        if (const auto completion = completionOf(m_state, step))
-            addCall(index, *completion);
+        for (const StepCall &completion : completionsOf(m_state, step))
+            addCall(index, completion);
         return true;
     }
 

@@ -83,6 +83,26 @@ ByName mappingsOf(const std::optional<QJsonArray> &list)
     return mappings;
 }
 
+ByName storesOf(const std::optional<QJsonArray> &list)
+{
+    ByName stores;
+    for (const QJsonValue &value : list.value_or(QJsonArray()))
+        stores.emplace(storeName(value.toObject()), value.toObject());
+    return stores;
+}
+
+/// Returns the environment of a file with the watch that it has afterwards.
+QJsonObject withWatchOf(const QJsonObject &current, QJsonObject wanted)
+{
+    const QString member = u"watch"_s;
+    if (!wanted.contains(member))
+        wanted.insert(member, current.value(member));
+    // Only the hidden forms can be compared.
+    else if (hasHiddenAddress(current.value(member).toObject()))
+        wanted.insert(member, completeWatch(withHiddenAddresses(wanted.value(member).toObject())));
+    return wanted;
+}
+
 /// Returns all environments by their `joined` names. Their targets are sorted.
 ByName environmentsOf(const ByName &projects)
 {
@@ -192,6 +212,7 @@ public:
         planEnvironments();
         planPolicies();
         planMappings();
+        planStores();
         planGrants(StepObject::Grant, m_current.grants, m_wanted.grants);
         planGrants(StepObject::GroupRole, m_current.groupRoles, m_wanted.groupRoles);
         if (m_wanted.groupRoles && !m_current.groupRoles && m_current.grants)
@@ -370,15 +391,16 @@ private:
             if (there == m_environments.end()) {
                 m_steps.push_back(
                     {.object = StepObject::Environment, .name = name, .after = wanted});
-            } else if (there->second != wanted) {
-                planEnvironment(name, there->second, wanted);
-                there->second = wanted;
+            } else {
+                const QJsonObject whole = withWatchOf(there->second, wanted);
+                planEnvironment(name, there->second, whole);
+                there->second = whole;
             }
         }
     }
 
-    /// Type and targets have a route each. In this order, the targets that production gains or
-    /// loses never have the other type.
+    /// Type, targets and watch have a route each. In this order, the targets that production gains
+    /// or loses never have the other type.
     void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
     {
         // `other` is also what a file without a type has.
@@ -389,12 +411,13 @@ private:
             return;
         }
         const QString first = after.value("type"_L1) == "prod"_L1 ? u"type"_s : u"targets"_s;
-        QJsonObject between = before;
-        between.insert(first, after.value(first));
-        if (between != before)
-            update(StepObject::Environment, name, before, between);
-        if (between != after)
-            update(StepObject::Environment, name, between, after);
+        QJsonObject reached = before;
+        for (const QString &member : {first, u"type"_s, u"targets"_s, u"watch"_s}) {
+            const QJsonObject was = reached;
+            reached.insert(member, after.value(member));
+            if (reached != was)
+                update(StepObject::Environment, name, was, reached);
+        }
     }
 
     void checkClaims(const QString &name, const QJsonObject &environment, const ByName &all)
@@ -462,6 +485,19 @@ private:
         for (const auto &[name, mapping] : after)
             checkProject(StepObject::Mapping, name, mapping, u"selector"_s);
         compareNames(StepObject::Mapping, mappingsOf(m_current.mappings), after);
+    }
+
+    void planStores()
+    {
+        const ByName before = storesOf(m_current.stores);
+        for (const auto &[name, wanted] : storesOf(m_wanted.stores)) {
+            const auto there = before.find(name);
+            if (there == before.end())
+                fault(StepObject::Store, name, {},
+                      u"No agent has reported this store. “sbctl store list” shows all stores."_s);
+            else if (there->second != wanted)
+                update(StepObject::Store, name, there->second, wanted);
+        }
     }
 
     void planGrants(StepObject object, const std::optional<QJsonArray> &current,

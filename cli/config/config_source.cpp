@@ -53,6 +53,8 @@ std::vector<NamedPart> partsOf(StepObject object, const QJsonObject &element)
     const QString name = element.value("name"_L1).toString();
     if (object == StepObject::Mapping)
         return {{object, mappingName(element)}};
+    if (object == StepObject::Store)
+        return {{object, storeName(element)}};
     std::vector<NamedPart> parts;
     if (object == StepObject::Grant || object == StepObject::GroupRole) {
         const QString holders = object == StepObject::Grant ? u"/users"_s : u"/groups"_s;

@@ -165,6 +165,12 @@ void ConfigState::requireFeatures(const Session &session, const ConfigDocument &
                 session.requireFeature(u"/%1/%2"_s.arg(rules, key));
         }
     }
+    for (const QJsonValue &project : wanted.projects.value_or(QJsonArray())) {
+        for (const QJsonValue &one : project["environments"_L1].toArray()) {
+            if (withoutDefaults(StepObject::Environment, one.toObject()).contains("watch"_L1))
+                session.requireFeature(QString::fromLatin1(routes::environmentWatch));
+        }
+    }
     const auto types = environmentTypesIn(m_document);
     for (const auto &[names, type] : environmentTypesIn(wanted)) {
         if (const auto now = types.find(names); now != types.end() && now->second != type)
@@ -179,6 +185,7 @@ QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
         given.insert(member.key(), member.value());
     switch (object) {
     case StepObject::Role:
+    case StepObject::Store:
         return picked(given, memberNames(object));
     case StepObject::Workflow:
         return picked(
@@ -214,6 +221,7 @@ QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
     }
     QJsonObject read = picked(given, memberNames(object));
     read.insert(u"targets"_s, targetsFrom(given.value("targets"_L1).toArray()));
+    read.insert(u"watch"_s, completeWatch(given.value("watch"_L1).toObject()));
     return read;
 }
 
@@ -265,6 +273,7 @@ QJsonObject ConfigState::toServer(StepObject object, const QJsonObject &wanted) 
                 {u"scope"_s, withIds(wanted.value("scope"_L1).toObject())}};
     case StepObject::Role:
     case StepObject::Project:
+    case StepObject::Store:
         sent.remove(u"environments"_s);
         break;
     }
@@ -310,6 +319,16 @@ ConfigState ConfigState::fetch(Session &session, Grants grants)
     if (grants == Grants::Read)
         state.fetchGrants(session);
     return state;
+}
+
+void ConfigState::fetchStores(Session &session)
+{
+    QJsonArray stores;
+    for (const QJsonValue &one : fetchAll(session, contract::pathOf(routes::stores))) {
+        remember(StepObject::Store, storeName(one.toObject()), one["id"_L1].toString());
+        stores.append(fromServer(StepObject::Store, one.toObject()));
+    }
+    m_document.stores = stores;
 }
 
 void ConfigState::fetchCaller(Session &session)

@@ -21,6 +21,9 @@ public:
     /// grants if the caller may not read them all.
     [[nodiscard]] static ConfigState fetch(Session &session, Grants grants);
 
+    /// Adds the stores. Their list needs a permission of its own.
+    void fetchStores(Session &session);
+
     [[nodiscard]] const ConfigDocument &document() const { return m_document; }
 
     [[nodiscard]] const api::SignedInUser &caller() const { return m_caller; }

@@ -72,13 +72,20 @@ QString mappingName(const QJsonObject &mapping)
     return name;
 }
 
-QJsonObject withHiddenAddresses(QJsonObject workflow)
+QString storeName(const QJsonObject &store)
 {
+    return joined(store.value("provider_type"_L1).toString(), store.value("name"_L1).toString());
+}
+
+QJsonObject withHiddenAddresses(QJsonObject object)
+{
+    if (object.contains("watch"_L1))
+        object.insert(u"watch"_s, withHiddenAddresses(object.value("watch"_L1).toObject()));
     const QString member = u"notification_channels"_s;
-    if (!workflow.contains(member))
-        return workflow;
+    if (!object.contains(member))
+        return object;
     QJsonArray channels;
-    for (const QJsonValue &value : workflow.value(member).toArray()) {
+    for (const QJsonValue &value : object.value(member).toArray()) {
         const QString channel = value.toString();
         const QUrl url(channel.section(u':', 1));
         channels.append(
@@ -86,8 +93,8 @@ QJsonObject withHiddenAddresses(QJsonObject workflow)
                 ? channel
                 : u"%1:%2://%3/…"_s.arg(channel.section(u':', 0, 0), url.scheme(), url.host()));
     }
-    workflow.insert(member, channels);
-    return workflow;
+    object.insert(member, channels);
+    return object;
 }
 
 QString joined(const QString &first, const QString &second)
@@ -102,6 +109,10 @@ QString firstOf(const QString &names)
 
 QString shownName(StepObject object, const QString &name)
 {
+    if (object == StepObject::Store) {
+        const QString own = name.section(unitSeparator, 1);
+        return firstOf(name) + u' ' + (own.isEmpty() ? u"(no name)"_s : own);
+    }
     if (object != StepObject::Grant && object != StepObject::GroupRole)
         return QString(name).replace(unitSeparator, u'/');
     const QStringList parts = name.split(unitSeparator);
@@ -141,6 +152,8 @@ QString nounOf(StepObject object)
         return u"grant"_s;
     case StepObject::GroupRole:
         return u"group role"_s;
+    case StepObject::Store:
+        return u"store"_s;
     case StepObject::Mapping:
         break;
     }

@@ -9,14 +9,24 @@
 namespace sb::cli {
 
 enum class StepKind { Create, Update, Delete };
-enum class StepObject { Role, Workflow, Policy, Project, Environment, Mapping, Grant, GroupRole };
+enum class StepObject {
+    Role,
+    Workflow,
+    Policy,
+    Project,
+    Environment,
+    Mapping,
+    Grant,
+    GroupRole,
+    Store
+};
 
 struct ConfigStep
 {
     StepKind kind = StepKind::Create;
     StepObject object = StepObject::Role;
     /// `joined` names of project and environment, `mappingName` of a mapping, `grantName` of a
-    /// grant or a group's role.
+    /// grant or a group's role, `storeName` of a store.
     QString name = {};
     /// State before the step. Empty for Create.
     QJsonObject before = {};
@@ -31,10 +41,13 @@ struct ConfigStep
 /// Identifies a mapping by its whole content: application, endpoint and all other members.
 [[nodiscard]] QString mappingName(const QJsonObject &mapping);
 
-/// Returns a workflow with the webhooks' URLs as the server shows them to callers who may not edit
-/// workflows: `https://host/…`. Anyone can post to a webhook whose full URL they know, and plans
-/// are often kept in logs.
-[[nodiscard]] QJsonObject withHiddenAddresses(QJsonObject workflow);
+/// Identifies a store by its type and its name.
+[[nodiscard]] QString storeName(const QJsonObject &store);
+
+/// Returns a workflow, a watch or its environment with the webhooks' URLs as the server shows them
+/// to callers who may not edit it: `https://host/…`. Anyone can post to a webhook whose full URL
+/// they know, and plans are often kept in logs.
+[[nodiscard]] QJsonObject withHiddenAddresses(QJsonObject object);
 
 /// Joins both names with a separator that is not a slash, because names may contain slashes.
 [[nodiscard]] QString joined(const QString &first, const QString &second);

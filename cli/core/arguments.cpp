@@ -14,8 +14,11 @@ using core::Result;
 
 namespace {
 
-bool takesValue(const QString &name)
+/// `plain` has the words before the option. If they name its command, that decides.
+bool takesValue(const QString &name, const QStringList &plain)
 {
+    if (const Option *own = findOption(findCommand(plain), name))
+        return !own->valueName.isEmpty();
     for (const Command &command : commandTable()) {
         const Option *option = findOption(&command, name);
         if (option && !option->valueName.isEmpty())
@@ -34,7 +37,7 @@ QString synonymOf(const QString &word, const QStringList &known)
 {
     static const std::vector<QStringList> alike{
         {u"create"_s, u"add"_s, u"mint"_s, u"new"_s},
-        {u"delete"_s, u"remove"_s, u"revoke"_s, u"archive"_s, u"rm"_s},
+        {u"delete"_s, u"remove"_s, u"revoke"_s, u"archive"_s, u"forget"_s, u"rm"_s},
         {u"update"_s, u"set-permissions"_s, u"set-targets"_s, u"set-type"_s, u"edit"_s, u"set"_s},
         {u"show"_s, u"get"_s, u"view"_s, u"describe"_s},
         {u"list"_s, u"ls"_s},
@@ -210,10 +213,11 @@ SplitWords splitWords(const QStringList &words)
             optionsAreOver = true;
         } else if (word.startsWith("--"_L1) && word.contains(u'=')) {
             parts.options.append({word.section(u'=', 0, 0), word.section(u'=', 1)});
-        } else if (!word.startsWith("--"_L1) && word.size() > 2 && takesValue(word.first(2))) {
+        } else if (!word.startsWith("--"_L1) && word.size() > 2 &&
+                   takesValue(word.first(2), parts.plain)) {
             // `-ojson` and `-o=json`.
             parts.options.append({word.first(2), word.sliced(word[2] == u'=' ? 3 : 2)});
-        } else if (takesValue(word) && at + 1 < words.size()) {
+        } else if (takesValue(word, parts.plain) && at + 1 < words.size()) {
             parts.options.append({word, words[++at]});
         } else {
             parts.options.append({word, std::nullopt});

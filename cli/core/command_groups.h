@@ -17,6 +17,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> revealCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();
+[[nodiscard]] std::vector<Command> storeCommands();
 /// `login`, `logout`, `whoami` and `passwd`.
 [[nodiscard]] std::vector<Command> sessionCommands();
 [[nodiscard]] std::vector<Command> userCommands();

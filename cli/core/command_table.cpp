@@ -45,7 +45,8 @@ const std::vector<Command> &commandTable()
                               conformanceCommands(),  gitopsCommands(),    doctorCommands(),
                               auditExportCommands(),  eventCommands(),     kmsCommands(),
                               helpCommands(),         overviewCommands(),  userSessionCommands(),
-                              secondFactorCommands(), scimTokenCommands(), valueCommands()})
+                              secondFactorCommands(), scimTokenCommands(), valueCommands(),
+                              storeCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);
@@ -72,7 +73,7 @@ const std::vector<CommandSection> &commandSections()
            u"“sbctl request” alone asks at the terminal for everything that a request needs."_s},
           {u"reveal"_s},
           {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},
-          {u"secret"_s, u"Find secrets that agents have discovered"_s}}},
+          {u"secret"_s, u"Find secrets, and see their keys, history and due dates"_s}}},
         {u"Your login"_s,
          {{u"login"_s},
           {u"logout"_s},
@@ -94,6 +95,7 @@ const std::vector<CommandSection> &commandSections()
         {u"Configuration as code"_s, {{u"export"_s}, {u"diff"_s}, {u"apply"_s}}},
         {u"Agents"_s,
          {{u"agent"_s, u"Manage agents, which read and write secrets"_s},
+          {u"store"_s, u"See the secret stores that agents serve"_s},
           {u"job"_s, u"Follow the work of agents, and discover secrets"_s}}},
         {u"ArgoCD"_s,
          {{u"argocd"_s, u"Manage ArgoCD servers"_s},

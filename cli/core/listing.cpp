@@ -1,5 +1,7 @@
 #include "cli/core/listing.h"
 
+#include "cli/terminal/time_input.h"
+
 #include <QJsonArray>
 #include <QJsonObject>
 
@@ -26,6 +28,16 @@ client::Query pageQuery(const Invocation &given, client::Query filters)
     for (const QString &name : {u"limit"_s, u"cursor"_s}) {
         if (given.has(u"--"_s + name))
             filters.emplace_back(name, given.value(u"--"_s + name));
+    }
+    return filters;
+}
+
+client::Query periodQuery(const Invocation &given)
+{
+    client::Query filters;
+    for (const QString &name : {u"since"_s, u"until"_s}) {
+        if (given.has(u"--"_s + name))
+            filters.emplace_back(name, timeTextOfOption(given.value(u"--"_s + name), Tense::Past));
     }
     return filters;
 }

@@ -17,6 +17,9 @@ void printHowToContinue(const client::JsonResponse &page);
 /// Returns the filters with what the options for paging say.
 [[nodiscard]] client::Query pageQuery(const Invocation &given, client::Query filters);
 
+/// Returns the filters of the options `--since` and `--until`.
+[[nodiscard]] client::Query periodQuery(const Invocation &given);
+
 /// Shows one page. Prints on standard error how to get the next one. Returns the exit code.
 /// `forPeople` adds texts to each row at a terminal.
 [[nodiscard]] int showPage(Session &session, const client::JsonResponse &page,

@@ -116,6 +116,8 @@ QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QStri
         facts.removeAll(QString());
         printError(u"  "_s + harmless(facts.join(u"  "_s)));
     }
+    if (std::ssize(found) > maxListed)
+        printError(u"  and %1 more"_s.arg(std::ssize(found) - maxListed));
     throw Stop{exit_codes::usage};
 }
 

@@ -69,15 +69,15 @@ inline const ObjectRoutes mappingRoutes{
     .noun = QStringLiteral("mapping"),
     .nameMember = QStringLiteral("application_name"),
     .description = {QStringLiteral("application_name"), QStringLiteral("secret_ref_prefix")}};
-inline const ObjectRoutes secretRoutes{.all = contract::routes::secrets,
-                                       .one = contract::routes::secret,
-                                       .noun = QStringLiteral("secret"),
-                                       .nameMember = QStringLiteral("secret_ref"),
-                                       .nameFilter = contract::query_names::refPrefix,
-                                       .hasIdFilter = true,
-                                       .description = {QStringLiteral("cluster_name"),
-                                                       QStringLiteral("provider_type"),
-                                                       QStringLiteral("secret_ref")}};
+inline const ObjectRoutes secretRoutes{
+    .all = contract::routes::secrets,
+    .one = contract::routes::secret,
+    .noun = QStringLiteral("secret"),
+    .nameMember = QStringLiteral("secret_ref"),
+    .nameFilter = contract::query_names::refPrefix,
+    .hasIdFilter = true,
+    .description = {QStringLiteral("provider_type"), QStringLiteral("cluster_name"),
+                    QStringLiteral("provider_config/kvMount"), QStringLiteral("secret_ref")}};
 inline const ObjectRoutes requestRoutes{
     .all = contract::routes::requests,
     .one = contract::routes::request,

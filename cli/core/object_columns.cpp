@@ -9,6 +9,9 @@ using namespace Qt::StringLiterals;
 
 QString headingOf(QLatin1StringView member, QLatin1StringView title)
 {
+    // Scripts read this heading. People get “store” (object_output.cpp).
+    if (member == "cluster_name"_L1)
+        return u"cluster"_s;
     if (!title.isEmpty())
         return title;
     QString heading = member;

@@ -51,6 +51,8 @@ bool isOption(const Filter &filter)
 
 QStringList valuesOf(const Filter &filter, const Invocation &given)
 {
+    if (isOption(filter) && filter.option.valueName.isEmpty() && given.has(filter.option.name))
+        return {u"true"_s};
     if (isOption(filter))
         return given.options.value(filter.option.name);
     const QString argument = given.argument(filter.option.name);
@@ -70,6 +72,7 @@ struct Selection
             path = contract::pathOf(filter.route, {value});
         else
             query.emplace_back(filter.parameter, value);
+        query.insert(query.end(), filter.implied.begin(), filter.implied.end());
         std::erase_if(columns, [&](const Column &each) { return each.member == filter.repeated; });
     }
 };

@@ -27,7 +27,7 @@ struct Subject
 /// An option or an argument that narrows a list.
 struct Filter
 {
-    /// A name without dashes is that of an argument.
+    /// A name without dashes is that of an argument. A switch has the value `true`.
     Option option = {};
     /// Query parameter that gets the value.
     QString parameter = {};
@@ -39,6 +39,8 @@ struct Filter
     std::optional<QString> usual = {};
     /// Member whose column is left out, because it would only repeat the value.
     QString repeated = {};
+    /// Query parameters that the filter also sets.
+    client::Query implied = {};
 };
 
 /// What only some lists have.

@@ -37,8 +37,12 @@ std::vector<Column> shownColumns(std::vector<Column> columns, bool isTerminal)
 }
 
 /// Pipes keep the headings of version 0.1.0. Returns the word that people read instead.
-QString readableTitle(const QString &title)
+QString readableTitle(const Column &column)
 {
+    const QString &title = column.title;
+    // The cluster of an ArgoCD application is no store.
+    if (column.member.endsWith("cluster_name"_L1))
+        return title.isUpper() ? u"STORE"_s : u"store"_s;
     static const QMap<QString, QString> words{
         {u"last"_s, u"last check"_s}, {u"more"_s, u"details"_s},  {u"ref"_s, u"secret"_s},
         {u"seen"_s, u"last check"_s}, {u"trouble"_s, u"error"_s}, {u"votes"_s, u"approvals"_s},
@@ -110,7 +114,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
     head.reserve(columns.size());
     for (const Column &column : columns)
         head.push_back(
-            {.title = readableTitle(column.title),
+            {.title = readableTitle(column),
              .cut = cutOf(column.member),
              .isOptional = column.shown == Shown::AtWideTerminal || isSecondary(column.member),
              // A finding of the lint cannot be shown alone.
@@ -182,8 +186,7 @@ void printObject(Session &session, const QJsonValue &object, const std::vector<C
                                  : harmless(plainText(value));
         if (!text.isEmpty())
             print(u"%1 %2"_s
-                      .arg((isTerminal ? readableTitle(column.title) : column.title) + u':',
-                           -titleWidth)
+                      .arg((isTerminal ? readableTitle(column) : column.title) + u':', -titleWidth)
                       .arg(text));
     }
 }

@@ -23,6 +23,7 @@ QString permissionFor(QLatin1StringView route)
     static const std::map<QLatin1StringView, QString> needed{
         {QLatin1StringView(routes::users), permissions::userEdit},
         {QLatin1StringView(routes::agents), permissions::agentList},
+        {QLatin1StringView(routes::stores), permissions::agentList},
         {QLatin1StringView(routes::jobs), permissions::agentList},
         {QLatin1StringView(routes::auditActors), permissions::auditRead},
         {QLatin1StringView(routes::secrets), permissions::secretList}};

@@ -92,6 +92,8 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
         const bool hasObjects = !texts.isEmpty() && value.toArray().first().isObject();
         return texts.join(hasObjects ? u"; "_s : u", "_s);
     }
+    if (name == "max_age_seconds"_L1 && value == 0)
+        return u"none"_s;
     if (value.isDouble() && name.endsWith("_seconds"_L1))
         return durationText(std::chrono::seconds(value.toInteger()));
     if (!value.isObject())

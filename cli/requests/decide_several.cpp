@@ -3,8 +3,10 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/object_names.h"
 #include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
+#include "cli/terminal/local_time.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/alike_requests.h"
@@ -96,8 +98,11 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
                           request.kvMount.value_or(QString())};
         store.removeAll(QString());
         add(u"store"_s, store.join(u", "_s));
+        for (const QString &line : keyChangeLines(request.keyChanges))
+            add(u"keys"_s, line);
         add(u"access"_s, told[u"access_text"].toString());
         add(u"not before"_s, told[u"not_before_text"].toString());
+        add(u"new due date"_s, request.dueAt ? localTime(*request.dueAt) : QString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());
         add(u"effect"_s, told[u"undo_text"].toString());
@@ -158,10 +163,10 @@ Option withoutQuestionOption()
     return {withoutQuestion, {}, u"Do not ask for a confirmation"_s};
 }
 
-void confirmOverwrite(const Invocation &given, const AccessRequest &request)
+void confirmDespiteWarnings(const Invocation &given, const AccessRequest &request)
 {
     const QStringList warnings = api::warningLines(request);
-    QStringList texts;
+    QStringList texts = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     for (const QString &code : {u"changed_since"_s, u"newer_change"_s}) {
         if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
             texts.append(u"Warning: "_s + harmless(warnings[at]));

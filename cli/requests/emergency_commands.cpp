@@ -22,7 +22,7 @@ std::vector<Command> emergencyCommands()
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
          .said = u"Approved in an emergency. One of the approvers must review it."_s,
-         .before = confirmOverwrite});
+         .before = confirmDespiteWarnings});
     emergency.options.push_back(withoutQuestionOption());
     return {
         std::move(emergency),

@@ -5,6 +5,7 @@
 #include "cli/core/value_text.h"
 #include "cli/requests/comment_commands.h"
 #include "cli/requests/decide_several.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/local_time.h"
@@ -41,7 +42,10 @@ QUuid namedRequestId(Session &session, const Invocation &given)
 int listRequests(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    client::Query filters;
+    client::Query filters = periodQuery(given);
+    if (given.has(u"--secret"_s))
+        filters.emplace_back(names::secretId,
+                             lookUpId(session, secretRoutes, given.value(u"--secret"_s)));
     for (const auto &[option, name] :
          {std::pair(u"--status"_s, names::status), std::pair(u"--type"_s, names::type)}) {
         if (given.has(option))
@@ -164,6 +168,8 @@ void showEnd(Session &session, const api::AccessRequest &request)
 {
     const bool isDone = request.status == api::RequestStatus::Executed;
     if (!isForPrograms(session)) {
+        if (isDone)
+            sayIndented(keyChangeLines(request.keyChanges));
         if (isDone && !request.isPatch())
             print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
         return;
@@ -233,9 +239,14 @@ std::vector<Command> requestCommands()
                           .valueName = u"STATUS"_s,
                           .help = u"Only requests with this status"_s,
                           .words = api::allWords<api::RequestStatus>()},
-                         {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s}}),
+                         {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
+                         {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
+                         {u"--since"_s, u"TIME"_s,
+                          u"Only requests since this time, such as 7d or 2026-03-31"_s},
+                         {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
          .help = u"List requests that you may see, newest first"_s,
-         .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s},
+         .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
+                      u"sbctl request list --secret shop/db --type read --since 7d"_s},
          .run = listRequests},
         onAnyRequest(u"show"_s, showOneRequest, u"Show a request and its votes"_s),
         voting(api::Decision::Approve,
@@ -245,7 +256,7 @@ std::vector<Command> requestCommands()
                 .route = routes::requestApprove,
                 .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
                 .said = u"Approved."_s,
-                .before = confirmOverwrite}),
+                .before = confirmDespiteWarnings}),
         voting(
             api::Decision::Reject,
             {.word = u"reject"_s,

@@ -1,6 +1,7 @@
 #include "cli/requests/request_prompt.h"
 
 #include "cli/core/object_names.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
 #include "cli/requests/submit_commands.h"
@@ -78,8 +79,8 @@ private:
         return kind.has_value();
     }
 
-    /// Returns the keys of the user's latest requests for this secret. Agents do not report keys.
-    [[nodiscard]] QStringList knownKeys()
+    /// Returns the keys of the user's latest requests for this secret.
+    [[nodiscard]] QStringList earlierKeys()
     {
         QStringList keys;
         const auto requests = m_session.tryGet(
@@ -99,10 +100,27 @@ private:
         return keys;
     }
 
+    [[nodiscard]] api::RequestPreview previewWith(const QStringList &keys)
+    {
+        const auto type = m_isPatch ? api::RequestType::Patch : api::RequestType::Read;
+        return fetchPreview(m_session, previewDraftOf(m_draft, type, keys), m_endOfWait);
+    }
+
+    [[nodiscard]] bool isMeant(const QString &key)
+    {
+        const QStringList doubts = keyDoubts(previewWith({key}).keyChanges);
+        for (const QString &doubt : doubts)
+            print(doubt);
+        return doubts.isEmpty() || askYesNo(u"Use this key anyway?"_s, Usual::No);
+    }
+
     bool askKeys()
     {
-        if (const QStringList keys = knownKeys(); !keys.isEmpty())
-            print(harmless(u"Keys of your earlier requests: "_s + keys.join(u", "_s)));
+        m_endOfWait = QDeadlineTimer(maxWaitForKeys);
+        if (const QStringList keys = previewWith({}).secretKeys; !keys.isEmpty())
+            print(harmless(u"Keys of the secret: "_s + keys.join(u", "_s)));
+        else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
+            print(harmless(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
         for (;;) {
             const bool isFirst = m_keys.isEmpty();
             const auto key = askLine(!isFirst    ? u"Another key (Enter to go on):"_s
@@ -117,6 +135,8 @@ private:
                                      : u"This key is in the request already."_s);
                 continue;
             }
+            if (!isMeant(*key))
+                continue;
             if (m_isPatch && !askValue(*key))
                 return false;
             m_keys.append(*key);
@@ -172,7 +192,7 @@ private:
             !mount.isEmpty())
             place.append(u"mount "_s + mount);
         if (const auto &cluster = m_draft.clusterName; cluster && !cluster->isEmpty())
-            place.append(u"cluster "_s + *cluster);
+            place.append(u"name "_s + *cluster);
         const auto line = [](const QString &title, const QString &text) {
             if (!text.isEmpty())
                 print(u"  %1 %2"_s.arg(title + u':', -12).arg(harmless(text)));
@@ -197,6 +217,8 @@ private:
     RequestDraft m_draft;
     QStringList m_keys;
     PatchValues m_values;
+    /// The form waits for an agent only once.
+    QDeadlineTimer m_endOfWait;
 };
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "cli/requests/request_series.h"
 
 #include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
@@ -46,12 +47,16 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
     QJsonObject row = seriesRow(core::toText(answer->id), secret, m_done);
     row.insert(u"request"_s, answer->source);
     m_rows.append(row);
-    if (isForPrograms(m_session))
+    if (isForPrograms(m_session)) {
+        if (id.isEmpty())
+            warnOfKeys(*answer);
         return;
+    }
     print(u"Request "_s + requestTitle(*answer));
     print(u"  "_s + stateText(*answer));
     // A voter has read them before.
     if (id.isEmpty()) {
+        sayIndented(keyChangeLines(answer->keyChanges));
         for (const QString &warning : api::warningLines(*answer))
             print(u"  warning: "_s + harmless(warning));
     }

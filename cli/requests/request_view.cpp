@@ -2,6 +2,7 @@
 
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/access_text.h"
@@ -85,6 +86,7 @@ std::vector<Column> requestColumns()
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
             {u"next"_s, u"next_text"_s, Shown::AtTerminal},
+            {u"undone"_s, u"undone_text"_s, Shown::AtTerminal},
             {u"emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
             {u"review"_s, u"review_text"_s, Shown::AtTerminal},
             {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
@@ -102,9 +104,11 @@ std::vector<Column> requestColumns()
             {u"keys"_s, u"keys_text"_s, Shown::AtTerminal},
             {u"undoes"_s, u"undoes_id"_s, Shown::AtTerminal},
             {u"effect"_s, u"undo_text"_s, Shown::AtTerminal},
+            {u"new due date"_s, u"due_at"_s, Shown::AtTerminal},
             {u"project"_s, u"target_scope/project_id"_s, Shown::AtTerminal},
             {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
             {u"history"_s, u"history_text"_s, Shown::AtTerminal},
+            {u"about the secret"_s, u"secret_command"_s, Shown::AtTerminal},
             {u"justification"_s, u"justification"_s, Shown::InPipes},
             {u"reason"_s, u"justification"_s, Shown::AtTerminal},
             {u"approvals"_s, u"approve_count"_s, Shown::InPipes},
@@ -140,7 +144,11 @@ std::vector<Column> requestColumns()
             {u"first request"_s, u"access_request_id"_s, Shown::InPipes},
             {u"emergency by"_s, u"emergency/user_email"_s, Shown::InPipes},
             {u"reviewed by"_s, u"emergency/reviewer_email"_s, Shown::InPipes},
-            {u"whole value"_s, u"target_provider_config/wholeValue"_s, Shown::InPipes}};
+            {u"whole value"_s, u"target_provider_config/wholeValue"_s, Shown::InPipes},
+            {u"secret id"_s, u"secret_id"_s, Shown::InPipes},
+            {u"new due date"_s, u"due_at"_s, Shown::InPipes},
+            {u"undone"_s, u"undo/at"_s, Shown::InPipes},
+            {u"undone by"_s, u"undo/request_id"_s, Shown::InPipes}};
 }
 
 /// Returns `“security” (Ana, Ben)`, or nothing.
@@ -208,7 +216,7 @@ QJsonObject requestForPeople(const AccessRequest &request)
     else
         told.remove(u"expires_at");
     if (isOpen(request) && api::waitsUntil(request, now))
-        told[u"due_at"] = request.source[u"not_before"];
+        told[u"starts_at"] = request.source[u"not_before"];
     if (request.accessSeconds)
         told[u"type_text"] =
             QString(u"read for "_s + api::accessLengthText(*request.accessSeconds));
@@ -227,6 +235,13 @@ QJsonObject requestForPeople(const AccessRequest &request)
         told[u"status"] = QString(api::accessLeftText(request, now) + u" left"_s);
     else if (request.isReadyToReveal())
         told[u"status"] = u"ready to reveal"_s;
+    if (request.undo) {
+        told[u"status"] = u"undone"_s;
+        told[u"undone_text"] = undoneText(*request.undo);
+    }
+    if (request.secretId && request.maySeeSecret.value_or(false))
+        told[u"secret_command"] =
+            QString(u"sbctl secret show "_s + core::toText(*request.secretId));
     if (!api::hasReadableVersions(request)) {
         told.remove(u"version_before");
         told.remove(u"version_after");
@@ -242,7 +257,7 @@ std::vector<Column> requestListColumns()
             {u"EMERGENCY"_s, u"to_review_text"_s, Shown::AtTerminal},
             {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
-            {u"NOT BEFORE"_s, u"due_at"_s, Shown::AtTerminal},
+            {u"NOT BEFORE"_s, u"starts_at"_s, Shown::AtTerminal},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::AtWideTerminal},
             {u"SECRET"_s, u"location/effective_ref"_s},
@@ -295,12 +310,34 @@ QString stateText(const AccessRequest &request)
     return withProgress(start, request);
 }
 
+QString undoneText(const api::Undo &undo)
+{
+    QString text = u"on "_s + localTime(undo.at);
+    if (!undo.requesterName.isEmpty())
+        text += u" by "_s + undo.requesterName;
+    return undo.requestId ? text + u", with request "_s + listedId(*undo.requestId) : text;
+}
+
+void warnOfKeys(const AccessRequest &request)
+{
+    for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))
+        printError(doubt);
+}
+
 int showRequest(Session &session, const AccessRequest &request)
 {
-    if (isForPrograms(session))
-        return session.showObject(request.source, requestColumns());
+    const QStringList keys = keyChangeLines(request.keyChanges);
+    if (isForPrograms(session)) {
+        const int shown = session.showObject(request.source, requestColumns());
+        if (session.form() == OutputForm::Table)
+            sayLines(u"key changes"_s, keys);
+        return shown;
+    }
     const int shown = session.showObject(requestForPeople(request), requestColumns());
     sayDetails(request);
+    if (!keys.isEmpty())
+        print(u"\nKeys"_s);
+    sayIndented(keys);
     return shown;
 }
 
@@ -329,9 +366,14 @@ void showVotes(Session &session, const AccessRequest &request)
 
 int showSubmitted(Session &session, const AccessRequest &request)
 {
-    if (isForPrograms(session))
+    if (isForPrograms(session)) {
+        warnOfKeys(request);
         return showRequest(session, request);
+    }
     print(u"Requested "_s + requestTitle(request));
+    sayIndented(keyChangeLines(request.keyChanges));
+    if (request.dueAt)
+        print(u"After this change, the secret is due on %1."_s.arg(api::laterText(*request.dueAt)));
     if (request.correctsId)
         print(u"The request %1 is withdrawn."_s.arg(listedId(*request.correctsId)));
     sayAccess(request);
@@ -353,6 +395,7 @@ int showDecided(Session &session, const QJsonValue &response, const QString &don
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Request "_s + requestTitle(request));
+    sayIndented(keyChangeLines(request.keyChanges));
     sayAccess(request);
     print(isOpen(request) ? withProgress(done, request) : done);
     sayLines(u"warning"_s, api::warningLines(request));

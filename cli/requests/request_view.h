@@ -21,6 +21,12 @@ namespace sb::cli {
 /// Returns the state in the server's words: `Pending. 1 more approval is needed.`
 [[nodiscard]] QString stateText(const api::AccessRequest &request);
 
+/// Returns `on 2026-05-30 12:11:12 by Bo, with request 1f0c9a77`, as far as the reader may know it.
+[[nodiscard]] QString undoneText(const api::Undo &undo);
+
+/// Tells a script's log of keys that are probably misspelt.
+void warnOfKeys(const api::AccessRequest &request);
+
 [[nodiscard]] int showRequest(Session &session, const api::AccessRequest &request);
 /// Shows nothing for a request without votes, or with `-o json`.
 void showVotes(Session &session, const api::AccessRequest &request);

@@ -110,7 +110,8 @@ bool askForPlace(RequestDraft &draft)
         if (!mount->isEmpty())
             draft.targetProviderConfig.insert(option.name.toString(), *mount);
     }
-    const auto cluster = askLine(u"Cluster (Enter for the only one that has the secret):"_s);
+    const auto cluster =
+        askLine(u"Name of the store (Enter for the only one that has the secret):"_s);
     draft.clusterName = cluster.value_or(QString());
     return cluster.has_value();
 }
@@ -152,7 +153,7 @@ bool askForSecret(Session &session, RequestDraft &draft)
     const auto chosen = choose({.question = u"Secret:"_s,
                                 .columns = {{u"SECRET"_s, Cut::Path},
                                             {u"ENVIRONMENT"_s, Cut::Name, true},
-                                            {u"CLUSTER"_s, Cut::Name},
+                                            {u"STORE"_s, Cut::Name},
                                             {u"PROVIDER"_s, Cut::Name, true},
                                             {u"MOUNT"_s, Cut::Name, true}},
                                 .find = [&](const QString &words) { return secrets.find(words); },

@@ -6,7 +6,7 @@
 namespace sb::cli {
 
 /// Offers the known secrets and accepts any other path. Sets the provider, its options, the
-/// cluster, the project and the environment in `draft`. Returns false after Ctrl+D.
+/// store, the project and the environment in `draft`. Returns false after Ctrl+D.
 [[nodiscard]] bool askForSecret(Session &session, client::RequestDraft &draft);
 
 } // namespace sb::cli

@@ -3,8 +3,11 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/member_options.h"
 #include "cli/core/named_objects.h"
+#include "cli/requests/decide_several.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
@@ -50,6 +53,7 @@ const QString atOnceOption = u"--at-once"_s;
 const QString withoutOption = u"--without"_s;
 const QString secretOption = u"--secret"_s;
 const QString forOption = u"--for"_s;
+const QString dueOption = u"--due"_s;
 
 std::vector<Option> targetOptions()
 {
@@ -60,8 +64,8 @@ std::vector<Option> targetOptions()
         {projectOption, u"PROJECT"_s, u"Project of the secret (default: the one that claims it)"_s},
         {u"--environment"_s, u"ENVIRONMENT"_s,
          u"Environment of the project (default: the one that claims the secret)"_s},
-        {u"--cluster"_s, u"CLUSTER"_s,
-         u"Cluster of the secret (default: the only one that has it)"_s}};
+        {u"--cluster"_s, u"STORE"_s,
+         u"Name of the secret's store (default: the only one that has it)"_s}};
     for (Option &option : optionsOf(providerMemberOptions()))
         options.push_back(std::move(option));
     return options;
@@ -91,6 +95,10 @@ void applyOptions(Session &session, const Invocation &given, RequestDraft &draft
         draft.accessSeconds =
             length->count() > 0 ? std::optional<std::int64_t>(length->count()) : std::nullopt;
     }
+    if (given.value(dueOption) == "none"_L1)
+        draft.dueAt.reset();
+    else if (given.has(dueOption))
+        draft.dueAt = timeOfOption(given.value(dueOption), Tense::Future);
     if (!given.has(notBeforeOption))
         return;
     const auto time =
@@ -137,14 +145,21 @@ void addValue(PatchValues &values, const Invocation &given, const QString &key,
     orStop(values.add(key, std::move(value)));
 }
 
+/// Returns the keys of `values`, and those whose values addEntered() reads.
+QStringList allKeys(const PatchValues &values, const Invocation &given)
+{
+    QStringList keys =
+        values.keys() + given.options.value(keyOption) + given.options.value(valueStdin);
+    for (const QString &pair : given.options.value(valueFile))
+        keys.append(keyAndPath(pair).first);
+    return keys;
+}
+
 /// Adds the keys of a .env file. A key that another option names gets its value from that, so that
 /// people can type one that the file cannot express.
 void addEnvFile(PatchValues &values, const Invocation &given)
 {
-    QStringList named =
-        values.keys() + given.options.value(keyOption) + given.options.value(valueStdin);
-    for (const QString &pair : given.options.value(valueFile))
-        named.append(keyAndPath(pair).first);
+    const QStringList named = allKeys(values, given);
     const QString path = given.value(envFile);
     client::EnvText read = client::envTextFrom(orStop(readSecretFromFile(path)).view());
     for (const client::RefusedKey &each : read.refused) {
@@ -206,8 +221,7 @@ std::vector<Option> askOptions()
         {askNoteOption, u"TEXT"_s, u"What to enter, for those who are asked"_s}};
 }
 
-/// Reads a .env file first, then the prompted values, those from files, and the one from standard
-/// input.
+/// Returns the keys that need no value, and those of a .env file.
 PatchValues valuesFrom(const Invocation &given)
 {
     PatchValues values;
@@ -217,6 +231,12 @@ PatchValues valuesFrom(const Invocation &given)
     addAsked(values, given);
     if (given.has(envFile))
         addEnvFile(values, given);
+    return values;
+}
+
+/// Reads the prompted values first, then those from files, and the one from standard input.
+void addEntered(PatchValues &values, const Invocation &given)
+{
     for (const QString &key : given.options.value(keyOption))
         addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
     for (const QString &pair : given.options.value(valueFile)) {
@@ -225,7 +245,34 @@ PatchValues valuesFrom(const Invocation &given)
     }
     if (given.has(valueStdin))
         addValue(values, given, given.value(valueStdin), readValueFromStdin());
-    return values;
+}
+
+QStringList namedSecrets(const Invocation &given, const QString &first)
+{
+    QStringList secrets = QStringList{first} + given.options.value(alsoOption);
+    secrets.removeDuplicates();
+    return secrets;
+}
+
+/// Asks whether to go on with keys that look misspelt. A script gets its warning from the request.
+void confirmKeys(Session &session, const Invocation &given, api::RequestDraft draft)
+{
+    if (draft.targetKeys.isEmpty() || !canAsk() || isForPrograms(session) ||
+        given.has(withoutQuestionOption().name))
+        return;
+    const QDeadlineTimer end(maxWaitForKeys);
+    bool hasDoubts = false;
+    for (const QString &secret : namedSecrets(given, draft.targetSecretRef)) {
+        draft.targetSecretRef = secret;
+        const QStringList doubts = keyDoubts(fetchPreview(session, draft, end).keyChanges);
+        if (!doubts.isEmpty() && given.has(alsoOption))
+            print(harmless(secret) + u':');
+        for (const QString &doubt : doubts)
+            print(doubt);
+        hasDoubts = hasDoubts || !doubts.isEmpty();
+    }
+    if (hasDoubts && !askYesNo(u"Request it anyway?"_s, Usual::No))
+        stop(u"Nothing was requested."_s, exit_codes::refused);
 }
 
 /// Makes one request for each secret that the command names.
@@ -234,10 +281,8 @@ int submitEach(Session &session, const Invocation &given, RequestDraft draft,
 {
     if (!given.has(alsoOption))
         return showSubmitted(session, session.orStop(send(draft)));
-    QStringList secrets = QStringList{draft.targetSecretRef} + given.options.value(alsoOption);
-    secrets.removeDuplicates();
     RequestSeries series(session, u"requested"_s);
-    for (const QString &secret : secrets) {
+    for (const QString &secret : namedSecrets(given, draft.targetSecretRef)) {
         draft.targetSecretRef = secret;
         series.send({}, secret, [&] { return send(draft); });
     }
@@ -249,7 +294,14 @@ int submitPatch(Session &session, const Invocation &given)
     const auto draft = draftFrom(session, given);
     if (given.has(keyOption))
         session.confirmLogin();
-    const PatchValues values = valuesFrom(given);
+    // Otherwise people type values for nothing.
+    if (draft.dueAt)
+        session.requireFeature(u"/due_at"_s);
+    PatchValues values = valuesFrom(given);
+    confirmKeys(session, given,
+                previewDraftOf(draft, api::RequestType::Patch, allKeys(values, given),
+                               given.options.value(removeKeyOption)));
+    addEntered(values, given);
     if (values.all().empty())
         stop(u"Name the key to change with --key, --value-file, --value-stdin, --env-file, "
              "--generate, --ask, --ask-link or --remove."_s);
@@ -259,9 +311,11 @@ int submitPatch(Session &session, const Invocation &given)
 
 int submitRead(Session &session, const Invocation &given)
 {
-    return submitEach(session, given, draftFrom(session, given), [&](const RequestDraft &each) {
-        return sendRead(session, each, given.options.value(keyOption));
-    });
+    const auto draft = draftFrom(session, given);
+    const QStringList keys = given.options.value(keyOption);
+    confirmKeys(session, given, previewDraftOf(draft, api::RequestType::Read, keys));
+    return submitEach(session, given, draft,
+                      [&](const RequestDraft &each) { return sendRead(session, each, keys); });
 }
 
 /// Returns what `earlier` asks for, changed by the options.
@@ -305,6 +359,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
         stop(forOption + u" is for reads, and this request changes values."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
+    addEntered(values, given);
     for (const QString &key : staying) {
         const QJsonValue random = draft.generatedValues.value(key);
         if (values.has(key))
@@ -324,9 +379,9 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
 ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
                                      const RequestDraft &draft)
 {
-    for (const QString &option :
-         {valueFile, valueStdin, envFile, wholeValueFlag, generateOption, removeKeyOption,
-          askOption, askLinkOption, askNoteOption, lengthOption, alphabetOption, notBeforeOption}) {
+    for (const QString &option : {valueFile, valueStdin, envFile, wholeValueFlag, generateOption,
+                                  removeKeyOption, askOption, askLinkOption, askNoteOption,
+                                  lengthOption, alphabetOption, notBeforeOption, dueOption}) {
         if (given.has(option))
             stop(option + u" is for changes, and this request reads values."_s);
     }
@@ -424,6 +479,8 @@ Command correctCommand(std::vector<Option> options)
         if (option.name == keyOption)
             option.help =
                 u"Key to add or change, whose value sbctl asks for. In a read: key to add"_s;
+        if (option.name == dueOption)
+            option.help += u", or none"_s;
         if (option.name == wholeValueFlag)
             option.help += u". To turn it off, withdraw the request and create a new one"_s;
     }
@@ -497,10 +554,18 @@ std::vector<Command> submitCommands()
     patchOptions.push_back(
         {notBeforeOption, u"TIME"_s,
          u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
+    patchOptions.push_back(
+        {dueOption, u"DATE"_s,
+         u"When the secret is due after this change, such as 2027-11-30 or 90d from now"_s});
+    const Command correction = correctCommand(patchOptions);
+    const Option withoutDoubts{
+        withoutQuestionOption().name, {}, u"Do not ask about keys that look misspelt"_s};
+    patchOptions.push_back(withoutDoubts);
     std::vector<Option> readOptions = targetOptions();
     readOptions.push_back({keyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
     readOptions.push_back({forOption, u"DURATION"_s,
                            u"Ask for access for this time after the first reveal, such as 4h"_s});
+    readOptions.push_back(withoutDoubts);
     return {
         {.words = {u"request"_s, u"patch"_s},
          .positionals = {u"provider"_s, u"secret"_s},
@@ -524,7 +589,7 @@ std::vector<Command> submitCommands()
                       u"sbctl request read vault shop/db --for 4h --justification \"migration\""_s,
                       u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
          .run = submitRead},
-        correctCommand(patchOptions),
+        correction,
         undoCommand(patchOptions)};
 }
 

@@ -29,7 +29,7 @@ int listWanted(Session &session, const Invocation &)
     return session.showList(wanted.value, {{u"REQUEST"_s, u"request_id"_s},
                                            {u"KEY"_s, u"key_name"_s},
                                            {u"SECRET"_s, u"effective_ref"_s},
-                                           {u"CLUSTER"_s, u"cluster_name"_s, Shown::AtWideTerminal},
+                                           {u"STORE"_s, u"cluster_name"_s, Shown::AtWideTerminal},
                                            {u"MOUNT"_s, u"kv_mount"_s, Shown::AtWideTerminal},
                                            {u"PROJECT"_s, u"project_name"_s},
                                            {u"ENVIRONMENT"_s, u"environment"_s},

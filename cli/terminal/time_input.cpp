@@ -1,6 +1,9 @@
 #include "cli/terminal/time_input.h"
 
 #include "cli/terminal/output.h"
+#include "cli/terminal/stop.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/clock.h"
 #include "shared/core/duration_text.h"
 #include "shared/core/timestamp_text.h"
 
@@ -32,23 +35,39 @@ std::optional<seconds> durationOfOption(const QString &option, const QString &te
     return durationFromInput(text);
 }
 
-std::optional<core::Timestamp> timeFromInput(const QString &text, core::Timestamp now)
+std::optional<core::Timestamp> timeFromInput(const QString &text, core::Timestamp now, Tense tense)
 {
     constexpr qint64 microsecondsPerMillisecond = 1000;
     if (const auto time = core::timestampFromText(text))
         return time;
     // A number alone could be a year.
-    const auto before =
+    const auto distance =
         text.endsWith(u's') || text.endsWith(u'm') || text.endsWith(u'h') || text.endsWith(u'd')
             ? durationFromInput(text)
             : std::nullopt;
-    if (before)
-        return now.plusSeconds(-before->count());
+    if (distance)
+        return now.plusSeconds(tense == Tense::Past ? -distance->count() : distance->count());
     // Also with a T or a time zone.
     const QDateTime time = QDateTime::fromString(text, Qt::ISODate);
     if (!time.isValid())
         return std::nullopt;
     return core::Timestamp{time.toMSecsSinceEpoch() * microsecondsPerMillisecond};
+}
+
+core::Timestamp timeOfOption(const QString &text, Tense tense)
+{
+    const auto time = timeFromInput(text, core::SystemClock().now(), tense);
+    if (!time)
+        stop(u"“%1” is not a time. Use %2."_s.arg(
+            harmless(text), tense == Tense::Past
+                                ? u"2h, 7d, 2026-03-31 or \"2026-03-31 08:00\""_s
+                                : u"a duration such as 30d, or a date such as 2029-05-01"_s));
+    return *time;
+}
+
+QString timeTextOfOption(const QString &text, Tense tense)
+{
+    return QString::fromLatin1(core::toTextTn(timeOfOption(text, tense)));
 }
 
 } // namespace sb::cli

@@ -18,8 +18,16 @@ namespace sb::cli {
 [[nodiscard]] std::optional<std::chrono::seconds> durationOfOption(const QString &option,
                                                                    const QString &text);
 
-/// Accepts a duration before `now`, a local date, a local date and time as in tables, and RFC 3339.
-[[nodiscard]] std::optional<core::Timestamp> timeFromInput(const QString &text,
-                                                           core::Timestamp now);
+/// Where a duration leads from now.
+enum class Tense { Past, Future };
+
+/// Accepts a duration from `now`, a local date, a local date and time as in tables, and RFC 3339.
+[[nodiscard]] std::optional<core::Timestamp> timeFromInput(const QString &text, core::Timestamp now,
+                                                           Tense tense = Tense::Past);
+
+/// The same for the value of an option. Ends the command if it is no time.
+[[nodiscard]] core::Timestamp timeOfOption(const QString &text, Tense tense);
+/// Returns that time as the server takes it.
+[[nodiscard]] QString timeTextOfOption(const QString &text, Tense tense);
 
 } // namespace sb::cli

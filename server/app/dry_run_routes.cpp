@@ -43,6 +43,7 @@ bool allowsDryRun(const http::Route &route)
         paths::environmentTargets,
         paths::environmentType,
         paths::environmentWatch,
+        paths::storeDiscovery,
         paths::gitopsAppMappings,
         paths::gitopsAppMapping,
     };

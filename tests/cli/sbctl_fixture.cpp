@@ -1,5 +1,7 @@
 #include "tests/cli/sbctl_fixture.h"
 
+#include "tests/support/programs/terminal.h"
+
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
@@ -13,6 +15,11 @@ QJsonValue SbctlRun::json() const
 {
     const QJsonDocument document = QJsonDocument::fromJson(out);
     return document.isArray() ? QJsonValue(document.array()) : QJsonValue(document.object());
+}
+
+QString SbctlRun::ending() const
+{
+    return QString::number(exitCode) + u' ' + QString::fromUtf8(error);
 }
 
 SbctlFixture::SbctlFixture()
@@ -62,6 +69,21 @@ SbctlRun SbctlFixture::run(const QString &person, const QStringList &arguments,
     return {.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             .out = process.readAllStandardOutput(),
             .error = process.readAllStandardError()};
+}
+
+SbctlRun SbctlFixture::runLine(const QString &person, const QString &line, const QByteArray &input)
+{
+    return run(person, QProcess::splitCommand(line), input);
+}
+
+QString SbctlFixture::shownBy(const QString &person, const QString &line) const
+{
+    constexpr unsigned short columns = 100;
+    Terminal terminal(programPath(u"sbctl"_s), QProcess::splitCommand(line), environmentOf(person),
+                      columns);
+    if (terminal.exitCode() != 0)
+        qFatal("%s: %s", qPrintable(line), terminal.shown());
+    return terminal.lines().join(u'\n');
 }
 
 QString SbctlFixture::passwordOf(const QString &role) const

@@ -15,6 +15,8 @@ struct SbctlRun
     QByteArray error = {};
 
     [[nodiscard]] QJsonValue json() const;
+    /// Returns the exit code, a space, and standard error.
+    [[nodiscard]] QString ending() const;
 };
 
 class SbctlFixture
@@ -27,6 +29,10 @@ public:
     /// Runs sbctl as that user with `input` on standard input. The user's directory stays for later
     /// runs.
     SbctlRun run(const QString &person, const QStringList &arguments, const QByteArray &input = {});
+    /// The same for a command line, in which double quotes keep words together.
+    SbctlRun runLine(const QString &person, const QString &line, const QByteArray &input = {});
+    /// Runs a command line at a terminal. Returns what it has shown. Aborts the test if it fails.
+    QString shownBy(const QString &person, const QString &line) const;
     /// Signs in a seeded user. Aborts the test on failure.
     void login(const QString &role);
     [[nodiscard]] QString passwordOf(const QString &role) const;

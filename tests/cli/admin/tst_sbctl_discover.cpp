@@ -1,5 +1,7 @@
 // `sbctl job discover` tells the result, or how to see it.
 #include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/fakes/kv2_server.h"
 #include "tests/support/programs/agent_process.h"
 #include "tests/support/programs/terminal.h"
 
@@ -55,7 +57,7 @@ private Q_SLOTS:
                           m_fixture->environmentOf(u"admin"_s));
         QVERIFY2(terminal.has("The discovery waits"), terminal.shown());
         m_fixture->programs.startAgent();
-        QVERIFY2(terminal.has("0 secrets found."), terminal.shown());
+        QVERIFY2(terminal.has("Found 0 secrets."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
     }
 
@@ -65,14 +67,16 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
         file.close();
         const SbctlRun run = admin(discovery({u"--wait"_s}));
-        QVERIFY2(run.exitCode == 0 && run.error.contains("1 secret found."), run.error.constData());
+        QVERIFY2(run.exitCode == 0 && run.error.contains("Found 1 secret"), run.error.constData());
         QVERIFY2(isOnlyAnId(run.out), run.out.constData());
         QCOMPARE(admin(discovery({u"--wait"_s, u"-o"_s, u"json"_s})).json()[u"status"].toString(),
                  u"succeeded"_s);
     }
 
-    void aFailureIsTold()
+    void aStoreNeedsNoNameAndAFailureIsTold()
     {
+        Kv2Server vault;
+        vault.put("kv/data/a", R"({"K":"v"})");
         const QTemporaryDir directory;
         const QString identity = directory.filePath(u"identity"_s);
         QCOMPARE(admin({u"agent"_s, u"create"_s, u"nameless"_s, u"--identity-file"_s, identity})
@@ -81,14 +85,17 @@ private Q_SLOTS:
         const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_fixture->server},
                                   {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
                                   {u"SB_IDENTITY_FILE"_s, identity},
-                                  {u"SB_FILE_ROOT"_s, directory.path()},
+                                  {u"SB_VAULT_ADDR"_s, vault.url().toString()},
+                                  {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(vault.token())},
                                   {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s}});
-        const SbctlRun run = admin(
-            {u"job"_s, u"discover"_s, u"file"_s, u"--agent-id"_s, u"nameless"_s, u"--wait"_s});
-        QVERIFY2(run.error.contains(
-                     "The discovery has failed. This agent needs the setting SB_CLUSTER_NAME"),
-                 run.error.constData());
-        QCOMPARE(run.exitCode, 1);
+        const QStringList words{u"job"_s, u"discover"_s, u"vault"_s, u"--wait"_s};
+        VERIFY_MATCH(admin(words).ending(), u"^0 .*Found 1 secret"_s);
+        vault.intercept([](const ScriptedRequest &asked) -> std::optional<ScriptedResponse> {
+            if (!asked.target.contains("/metadata"))
+                return std::nullopt;
+            return ScriptedResponse{.status = 403, .body = R"({"errors":["permission denied"]})"};
+        });
+        VERIFY_MATCH(admin(words).ending(), u"^1 .*The discovery has failed. .*403"_s);
     }
 
     void waitingNeedsTheRightToSeeJobs()

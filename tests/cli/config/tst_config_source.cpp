@@ -169,7 +169,7 @@ grants:
                               u"b:2: “min_approvers” must be a whole number."_s,
                               u"c:2:3: illegal map value"_s,
                               u"d: The file must have sections. Use roles, workflows, policies, "
-                              "projects, gitops_mappings, grants or group_roles."_s}));
+                              "projects, gitops_mappings, grants, group_roles or stores."_s}));
     }
 
 private:

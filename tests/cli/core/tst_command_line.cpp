@@ -85,7 +85,10 @@ void TestCommandLine::theTableIsComplete()
         for (const cli::Option &option : command.options) {
             QVERIFY2(option.help.front().isUpper() && !option.help.endsWith(u'.'),
                      (name + ' ' + option.name.toUtf8()).constData());
-            // The parser knows whether a value follows before it knows the command.
+            // An option may stand before its command, where the parser must guess whether a value
+            // follows. Only this one must follow its command.
+            if (option.name == "--on"_L1)
+                continue;
             const bool hasValue = !option.valueName.isEmpty();
             const auto [known, isNew] = takesValue.emplace(option.name, hasValue);
             QVERIFY2(isNew || known->second == hasValue, option.name.toUtf8().constData());

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(!piped(u"approver"_s, show).contains("last approval"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
-        QVERIFY(piped(u"approver"_s, show).endsWith(link + '\n'));
+        QVERIFY(piped(u"approver"_s, show).contains(link + '\n'));
         carryOut(id);
 
         QVERIFY(piped(u"developer"_s, show).contains("version after"));
@@ -382,7 +382,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                                R"({"value":"v","token":")" + link.last(43) + "\"}")
                          .status,
                      204);
-            const QByteArray warned = seen(approver, words + change);
+            const QByteArray warned = seen(approver, words + change + u" --yes"_s);
             QVERIFY2(warned.contains("OLD (remove)") &&
                          warned.contains("A value came through a link"),
                      warned.constData());

@@ -212,6 +212,36 @@ private Q_SLOTS:
                 }) <= 1);
     }
 
+    void anOlderServerLacksStoresAndDueDates()
+    {
+        const ScriptedHttpServer server(refusingNewer);
+        for (const char *command :
+             {"store list", "export --stores", "secret history ID", "secret set-due ID --never",
+              "secret set-watch ID --off", "environment set-watch ID --off",
+              "request patch file a --generate K --due 30d"}) {
+            const Run refused = run(server, wordsOf(command));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains("Upgrade it to version 0.4.0"),
+                     (command + refused.error).constData());
+        }
+        const QString file = writeFile(
+            m_dir.path(), u"watch.yaml"_s,
+            "projects: [{name: a, environments: [{name: b, watch: {outside_changes: true}}]}]");
+        QVERIFY(run(server, {u"diff"_s, u"-f"_s, file}).error.contains("too old for due dates"));
+    }
+
+    void anOlderServerStillShowsASecret()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            return asked.target.endsWith(workflowId)
+                       ? ScriptedResponse{.body = R"({"secret_ref":"a/b"})"}
+                       : oldResponse(asked);
+        });
+        const Run shown = run(server, wordsOf("secret show ID"));
+        QCOMPARE(shown.exitCode, 0);
+        QVERIFY2(shown.out.contains("a/b") && shown.error.contains("too old for the keys"),
+                 (shown.out + shown.error).constData());
+    }
+
     void theVersionDecidesWhatARefusalMeans_data()
     {
         QTest::addColumn<QByteArray>("description");

@@ -336,12 +336,14 @@ void TestSbctlTables::theInboxShowsTheReason()
 
 void TestSbctlTables::eventsAreReadable()
 {
-    const QByteArray trail =
-        admin({u"audit"_s, u"export"_s, u"--action"_s, u"request.submit"_s}).out;
-    const QString position = QJsonDocument::fromJson(trail.first(trail.indexOf('\n')))
-                                 .object()
-                                 .value("position"_L1)
-                                 .toString();
+    // That of the event before the first submission.
+    QString position;
+    for (const QByteArray &line : admin({u"audit"_s, u"export"_s}).out.split('\n')) {
+        const QJsonDocument entry = QJsonDocument::fromJson(line);
+        if (entry[u"action"] == "request.submit"_L1)
+            break;
+        position = entry[u"position"].toString();
+    }
     const QStringList lines =
         linesAtTerminal({u"events"_s, u"--last-id"_s, position, u"--count"_s, u"1"_s});
     static const QRegularExpression event(

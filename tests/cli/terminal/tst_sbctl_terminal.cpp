@@ -353,7 +353,7 @@ private Q_SLOTS:
                            {"Secret:", "new/one"},
                            {"Another secret: new/one", "\n"},
                            {"Type of the secret store:", "fil\n"},
-                           {"Cluster", "\n"},
+                           {"Name of the store", "\n"},
                            {"Key (", "A\n"},
                            {"Another key", "B\n"},
                            {"Another key", "\n"},

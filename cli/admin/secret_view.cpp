@@ -1,0 +1,201 @@
+#include "cli/admin/secret_view.h"
+
+#include "cli/core/named_objects.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/parsed_object.h"
+#include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+#include "shared/api/discovered_secret.h"
+#include "shared/api/request_text.h"
+#include "shared/api/secret_details.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+#include <QDeadlineTimer>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+namespace names = contract::query_names;
+
+namespace {
+
+/// Returns the members that earlier versions have shown. Empty if only a request has named the
+/// secret.
+QJsonObject discoveredMembers(Session &session, const QString &id)
+{
+    auto found = session.tryGet(contract::pathOf(routes::secret, {id}));
+    if (!found && found.error().status == 404)
+        return {};
+    return session.orStop(std::move(found)).value.toObject();
+}
+
+std::vector<Column> secretColumns(bool isDiscovered)
+{
+    const Column keys{u"keys"_s, u"key_names"_s, Shown::InPipes};
+    const Column change{u"a change needs"_s, u"change_approval_text"_s};
+    const Column read{u"a read needs"_s, u"read_approval_text"_s};
+    if (isDiscovered && !terminalWidth()) {
+        std::vector<Column> released = columnsOf<api::DiscoveredSecret>();
+        released.insert(released.end(), {keys, change, read, {u"link"_s, u"url"_s}});
+        return released;
+    }
+    return {{u"id"_s, u"id"_s},
+            {u"secret"_s, u"location/effective_ref"_s},
+            {u"provider"_s, u"location/provider_type"_s},
+            {u"cluster"_s, u"location/cluster_name"_s},
+            {u"mount"_s, u"location/kv_mount"_s},
+            {u"project"_s, u"project_name"_s},
+            {u"environment"_s, u"environment"_s},
+            {u"status"_s, u"state_text|state"_s},
+            {u"labels"_s, u"labels"_s},
+            {u"version"_s, u"version"_s},
+            {u"last seen"_s, u"last_seen_at"_s},
+            {u"changed"_s, u"changed_at"_s},
+            {u"due"_s, u"due_text"_s},
+            {u"changed outside"_s, u"changed_outside_at"_s},
+            {u"outside changes"_s, u"watch_text"_s},
+            change,
+            read};
+}
+
+QJsonObject secretForPeople(QJsonObject told, const api::SecretDetails &secret)
+{
+    told[u"due_text"] = api::withLocalTimes(secret.dueText);
+    told[u"change_approval_text"] = api::withLocalTimes(secret.changeApprovalText);
+    told[u"read_approval_text"] = api::withLocalTimes(secret.readApprovalText);
+    if (secret.state == api::SecretState::Unknown)
+        told[u"state_text"] = u"unknown: only a request has named it"_s;
+    if (!secret.outsideChanges)
+        told[u"watch_text"] = u"ignored for this secret"_s;
+    QJsonArray keys;
+    for (const api::SecretKey &key : secret.keys)
+        keys.append(key.name);
+    told[u"key_names"] = keys;
+    return told;
+}
+
+void saySecretKeys(const api::SecretDetails &secret)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    std::vector<QStringList> rows;
+    rows.reserve(secret.keys.size());
+    for (const api::SecretKey &key : secret.keys)
+        rows.push_back({key.name, key.lastSetAt ? u"last set by a request: "_s +
+                                                      relativeTime(*key.lastSetAt, now)
+                                                : QString()});
+    print(u"\nKeys"_s);
+    sayIndented(alignedLines(rows) << harmless(api::withLocalTimes(secret.keysText)));
+}
+
+/// Shows those of the open requests that are, or are not, running accesses.
+void sayOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
+{
+    QJsonArray rows;
+    for (const QJsonValue &row : open) {
+        const auto request = parsed<api::AccessRequest>(row.toObject());
+        if ((request.status == api::RequestStatus::Executed) == isRunning)
+            rows.append(terminalWidth() ? requestForPeople(request) : request.source);
+    }
+    if (rows.isEmpty())
+        return;
+    std::vector<Column> columns = requestListColumns();
+    // They would repeat the place of the secret.
+    std::erase_if(columns, [](const Column &column) {
+        return column.member.contains(u'/') || column.member == "production_text"_L1;
+    });
+    print(isRunning ? u"\nRunning accesses"_s : u"\nOpen requests"_s);
+    (void)session.showList(rows, columns);
+}
+
+QStringList historyLines(const api::SecretHistoryEntry &entry)
+{
+    QStringList lines{entry.text};
+    if (entry.requestId)
+        lines.append(u"Request %1. %2"_s.arg(shortenedId(core::toText(*entry.requestId)),
+                                             entry.approvalText));
+    if (!entry.justification.isEmpty())
+        lines.append(u"Reason: "_s + entry.justification.simplified());
+    if (entry.undo)
+        lines.append(u"Undone %1."_s.arg(undoneText(*entry.undo)));
+    return lines;
+}
+
+} // namespace
+
+int showHistory(Session &session, const QJsonValue &entries)
+{
+    if (isForPrograms(session) || entries.toArray().isEmpty())
+        return session.showList(entries, {{u"AT"_s, u"at"_s},
+                                          {u"KIND"_s, u"kind"_s},
+                                          {u"WHO"_s, u"requester_email"_s},
+                                          {u"KEYS"_s, u"keys"_s},
+                                          {u"REQUEST"_s, u"request_id"_s},
+                                          {u"UNDONE"_s, u"undo/at"_s},
+                                          {u"APPROVAL"_s, u"approval_text"_s},
+                                          {u"JUSTIFICATION"_s, u"justification"_s}});
+    constexpr int minTextWidth = 20;
+    for (const QJsonValue &each : entries.toArray()) {
+        const auto entry = parsed<api::SecretHistoryEntry>(each.toObject());
+        const QString time = u"  %1  "_s.arg(localTime(entry.at));
+        const int room = terminalWidth().value_or(0) - static_cast<int>(time.size());
+        QStringList lines;
+        for (const QString &line : historyLines(entry))
+            lines += wrapped(harmless(line), std::max(room, minTextWidth));
+        print(time + lines.join(u'\n' + QString(time.size(), u' ')));
+    }
+    return exit_codes::done;
+}
+
+int showSecret(Session &session, const QString &id)
+{
+    auto answer = session.tryPost(contract::pathOf(routes::secretRefresh, {id}));
+    if (!answer && client::isMissingFeature(answer.error())) {
+        const QJsonValue discovered = session.get(contract::pathOf(routes::secret, {id})).value;
+        printNote(answer.error().error.message);
+        return session.showObject(discovered, columnsOf<api::DiscoveredSecret>());
+    }
+    QJsonValue details = session.orStop(std::move(answer)).value;
+    const QDeadlineTimer end(maxWaitForKeys);
+    while (details[u"is_refreshing"].toBool() && pausesForKeys(end))
+        details = session.get(contract::pathOf(routes::secretDetails, {id})).value;
+    const auto secret = parsed<api::SecretDetails>(details.toObject());
+    const QString ownId = core::toText(secret.id);
+    const QJsonArray open = fetchAll(session, contract::pathOf(routes::requests),
+                                     {{names::secretId, ownId}, {names::open, u"true"_s}});
+    const auto history =
+        session.get(contract::pathOf(routes::secretHistory, {ownId}), {{names::limit, u"10"_s}});
+    const QJsonObject discovered = discoveredMembers(session, ownId);
+    QJsonObject all = secret.source;
+    for (auto member = discovered.begin(); member != discovered.end(); ++member)
+        all.insert(member.key(), member.value());
+    all[u"open_requests"] = open;
+    all[u"history"] = history.value;
+    if (session.form() == OutputForm::Json)
+        return session.showObject(all, {});
+
+    const int shown =
+        session.showObject(secretForPeople(all, secret), secretColumns(!discovered.isEmpty()));
+    // The link is not wrapped, so that a terminal can open it.
+    if (terminalWidth() && !secret.url.isEmpty())
+        print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(harmless(secret.url)));
+    if (terminalWidth())
+        saySecretKeys(secret);
+    sayOpenRequests(session, open, false);
+    sayOpenRequests(session, open, true);
+    if (history.value.toArray().isEmpty())
+        return shown;
+    print(u"\nHistory"_s);
+    (void)showHistory(session, history.value);
+    if (!history.nextCursor.isEmpty())
+        printNote(u"There are older entries: sbctl secret history "_s + ownId);
+    return shown;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,14 @@
+// Output of one secret: its place, its keys, its requests and its history. Never a value.
+#pragma once
+
+#include "cli/core/session.h"
+
+namespace sb::cli {
+
+/// Asks for the keys anew, and waits a moment for the agent's answer. Returns the exit code.
+[[nodiscard]] int showSecret(Session &session, const QString &id);
+
+/// Shows a page of the history. Returns the exit code.
+[[nodiscard]] int showHistory(Session &session, const QJsonValue &entries);
+
+} // namespace sb::cli

@@ -1,0 +1,199 @@
+#include "cli/admin/stores.h"
+#include "cli/core/command_groups.h"
+#include "cli/core/named_objects.h"
+#include "cli/core/report.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString storeWord = u"store"_s;
+
+/// Finds the store by its type and name, by its type alone, or by the beginning of its ID.
+api::Store namedStore(Session &session, const Invocation &given)
+{
+    constexpr qsizetype minStoreIdLength = 4;
+    session.requireLogin();
+    const QString type = given.argument(u"provider"_s);
+    const QString name = given.argument(storeWord);
+    const bool hasName = given.positionals.contains(storeWord);
+    std::vector<api::Store> found;
+    QStringList others;
+    for (const api::Store &store : fetchStores(session)) {
+        const bool hasId = !hasName && type.size() >= minStoreIdLength &&
+                           core::toText(store.id).startsWith(type, Qt::CaseInsensitive);
+        if (hasId || (store.providerType == type && (!hasName || store.name == name)))
+            found.push_back(store);
+        else if (store.providerType == type)
+            others.append(store.name);
+    }
+    if (found.size() == 1)
+        return found.front();
+    if (found.empty())
+        stop(harmless(u"There is no store %1.%2 “sbctl store list” shows all stores."_s.arg(
+                 hasName ? storeTitle(type, name) : core::quoted(type), didYouMean(name, others))),
+             exit_codes::notFound);
+    printError(harmless(u"%1 stores match %2. Use the ID, or add the name (\"\" for none):"_s.arg(
+        QString::number(found.size()), core::quoted(type))));
+    for (const api::Store &store : found)
+        printError(harmless(u"  %1  %2"_s.arg(core::toText(store.id), storeTitle(store))));
+    throw Stop{exit_codes::usage};
+}
+
+int listStores(Session &session, const Invocation &)
+{
+    session.requireLogin();
+    const bool isForPeople = session.form() == OutputForm::Table && terminalWidth();
+    QJsonArray rows;
+    QStringList notes;
+    for (const api::Store &store : fetchStores(session)) {
+        QJsonObject row = store.source;
+        if (isForPeople && store.name.isEmpty())
+            row[u"name"] = u"(no name)"_s;
+        rows.append(row);
+        for (const QString &note : {store.trouble, mountAdvice(store), store.discoveryNote}) {
+            if (!note.isEmpty())
+                notes.append(harmless(u"%1: %2"_s.arg(storeTitle(store), note)));
+        }
+    }
+    const int shown = session.showList(
+        rows, {{u"ID"_s, u"id"_s, Shown::InPipes},
+               {u"PROVIDER"_s, u"provider_type"_s},
+               {u"NAME"_s, u"name"_s},
+               {u"AGENTS"_s, u"agent_count"_s},
+               {u"SECRETS"_s, u"secret_count"_s},
+               {u"MOUNT"_s, u"default_mount"_s, Shown::InPipes},
+               {u"MOUNT"_s, u"default_mount"_s, Shown::AtTerminal},
+               {u"HOURLY"_s, u"auto_discover"_s},
+               {u"DISCOVERED"_s, u"last_discovery_at"_s},
+               {u"PROBLEM"_s, u"trouble|mount_note|discovery_note"_s, Shown::InPipes}});
+    // A column would cut them.
+    if (isForPeople && !notes.isEmpty())
+        print(u'\n' + notes.join(u'\n'));
+    return shown;
+}
+
+int showStore(Session &session, const Invocation &given)
+{
+    const api::Store store = namedStore(session, given);
+    if (session.form() == OutputForm::Json)
+        return session.showObject(store.source, {});
+    QJsonObject told = store.source;
+    told[u"mount_note"] = mountAdvice(store);
+    const int shown = session.showObject(told, {{u"id"_s, u"id"_s},
+                                                {u"provider"_s, u"provider_type"_s},
+                                                {u"name"_s, u"name"_s},
+                                                {u"problem"_s, u"trouble"_s},
+                                                {u"secrets"_s, u"secret_count"_s},
+                                                {u"default mount"_s, u"default_mount"_s},
+                                                {u"reported mount"_s, u"reported_mount"_s},
+                                                {u"mount note"_s, u"mount_note"_s},
+                                                {u"hourly discovery"_s, u"auto_discover"_s},
+                                                {u"last discovery"_s, u"last_discovery_at"_s},
+                                                {u"discovery note"_s, u"discovery_note"_s},
+                                                {u"agents"_s, u"agent_count"_s},
+                                                {u"created"_s, u"created_at"_s}});
+    if (store.agents.empty())
+        return shown;
+    print({});
+    return session.showList(told.value(u"agents"),
+                            {{u"AGENT"_s, u"name"_s},
+                             {u"STATUS"_s, u"status"_s},
+                             {u"MOUNT"_s, u"default_mount"_s, Shown::AtTerminal},
+                             {u"PROBLEM"_s, u"trouble"_s, Shown::AtTerminal}});
+}
+
+int setStoreDiscovery(Session &session, const Invocation &given)
+{
+    const bool isOn = given.has(u"--on"_s);
+    if (isOn == given.has(u"--off"_s))
+        stop(u"Use either --on or --off."_s);
+    const api::Store store = namedStore(session, given);
+    replaceObject(session, contract::pathOf(contract::routes::storeDiscovery, store.id),
+                  {{u"auto_discover"_s, isOn}}, {});
+    return reportChange(session,
+                        u"The hourly discovery of store %1 is %2."_s.arg(storeTitle(store),
+                                                                         isOn ? u"on"_s : u"off"_s),
+                        core::toText(store.id), u"updated"_s);
+}
+
+int confirmStoreMount(Session &session, const Invocation &given)
+{
+    // The agents may report another mount by now than the one that the user has seen.
+    const QString mount = given.value(u"--mount"_s);
+    if (mount.isEmpty())
+        stop(u"Name the new default mount with --mount. “sbctl store show” has the one that the "
+             u"agents report."_s);
+    const api::Store store = namedStore(session, given);
+    replaceObject(session, contract::pathOf(contract::routes::storeDefaultMount, store.id),
+                  {{u"default_mount"_s, mount}}, {});
+    return reportChange(
+        session,
+        u"The default mount of store %1 is %2. Requests without a mount go there, "
+        u"and grants without a mount cover it."_s.arg(storeTitle(store), core::quoted(mount)),
+        core::toText(store.id), u"confirmed"_s);
+}
+
+int forgetStore(Session &session, const Invocation &given)
+{
+    const api::Store store = namedStore(session, given);
+    session.send("DELETE", contract::pathOf(contract::routes::store, store.id));
+    return reportChange(
+        session,
+        u"Forgot store %1. Its secrets are no longer listed. Their requests stay."_s.arg(
+            storeTitle(store)),
+        core::toText(store.id), u"forgotten"_s);
+}
+
+/// Adds what all commands about one store have.
+Command aboutStore(Command command)
+{
+    command.positionals = {u"provider"_s};
+    command.optionalPositionals = {storeWord};
+    command.help += u"\n\nName the store by its type and name, or by its ID. The type is enough if "
+                    u"only one store has it. For a store without a name, the name is \"\"."_s;
+    return command;
+}
+
+} // namespace
+
+std::vector<Command> storeCommands()
+{
+    return {
+        {.words = {storeWord, u"list"_s},
+         .help = u"List stores, oldest first\n\nA store appears when an agent reports it. HOURLY "
+                 u"says whether its secrets are discovered every hour."_s,
+         .examples = {u"sbctl store list"_s},
+         .run = listStores},
+        aboutStore({.words = {storeWord, u"show"_s},
+                    .help = u"Show a store and its agents"_s,
+                    .examples = {u"sbctl store show vault eu-1"_s, u"sbctl store show file"_s},
+                    .run = showStore}),
+        aboutStore({.words = {storeWord, u"set-discovery"_s},
+                    .options = {{u"--on"_s, {}, u"Let an agent list its secrets every hour"_s},
+                                {u"--off"_s, {}, u"Start no more discoveries automatically"_s}},
+                    .help = u"Switch the hourly discovery of a store on or off"_s,
+                    .examples = {u"sbctl store set-discovery vault eu-1 --on"_s},
+                    .run = setStoreDiscovery}),
+        aboutStore({.words = {storeWord, u"confirm-mount"_s},
+                    .options = {{u"--mount"_s, u"MOUNT"_s,
+                                 u"Default mount that the agents now report (required)"_s}},
+                    .help = u"Confirm the new default mount of a store\n\nRequests without a mount "
+                            u"then go there. Grants without a mount cover it in place of the "
+                            u"former one."_s,
+                    .examples = {u"sbctl store confirm-mount vault eu-1 --mount secret"_s},
+                    .run = confirmStoreMount}),
+        aboutStore({.words = {storeWord, u"forget"_s},
+                    .help = u"Forget a store that has no agents\n\nIts secrets are no longer "
+                            u"listed. Their requests stay, and nothing changes in the store."_s,
+                    .examples = {u"sbctl store forget vault eu-1"_s},
+                    .run = forgetStore})};
+}
+
+} // namespace sb::cli

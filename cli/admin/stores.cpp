@@ -1,0 +1,36 @@
+#include "cli/admin/stores.h"
+
+#include "cli/core/named_objects.h"
+#include "cli/core/parsed_object.h"
+#include "cli/core/value_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+std::vector<api::Store> fetchStores(Session &session)
+{
+    std::vector<api::Store> stores;
+    for (const QJsonValue &store : fetchAll(session, contract::pathOf(contract::routes::stores)))
+        stores.push_back(parsed<api::Store>(store.toObject()));
+    return stores;
+}
+
+QString storeTitle(const QString &providerType, const QString &name)
+{
+    return providerType + u' ' + (name.isEmpty() ? u"(no name)"_s : core::quoted(name));
+}
+
+QString mountAdvice(const api::Store &store)
+{
+    if (store.reportedMount.isEmpty())
+        return store.mountNote;
+    // Agents choose the names of stores and mounts, so neither goes into a command that people
+    // copy.
+    return store.mountNote + u" To confirm it: sbctl store confirm-mount %1 --mount MOUNT"_s.arg(
+                                 shortenedId(core::toText(store.id)));
+}
+
+} // namespace sb::cli

@@ -1,0 +1,90 @@
+#include "cli/requests/key_view.h"
+
+#include "cli/core/own_permissions.h"
+#include "cli/terminal/table.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/request_text.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+bool pausesForKeys(const QDeadlineTimer &end)
+{
+    constexpr std::chrono::milliseconds keysInterval(200);
+    return !end.hasExpired() && client::pauseFor(keysInterval, {});
+}
+
+QStringList alignedLines(const std::vector<QStringList> &rows)
+{
+    if (rows.empty())
+        return {};
+    QStringList lines =
+        tableText(rows.front(), {rows.begin() + 1, rows.end()}).split(u'\n', Qt::SkipEmptyParts);
+    for (QString &line : lines) {
+        while (line.endsWith(u' '))
+            line.chop(1);
+    }
+    return lines;
+}
+
+void sayIndented(const QStringList &lines)
+{
+    for (const QString &line : lines)
+        print(u"  "_s + line);
+}
+
+QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes)
+{
+    if (!changes || changes->summaryText.isEmpty())
+        return {};
+    std::vector<QStringList> rows;
+    rows.reserve(changes->keys.size());
+    for (const api::KeyChange &key : changes->keys)
+        rows.push_back({key.keyName, key.state.text(), key.note});
+    return alignedLines(rows) << harmless(api::withLocalTimes(changes->summaryText));
+}
+
+QStringList keyDoubts(const api::KeyChanges &changes)
+{
+    QStringList doubts;
+    for (const api::KeyChange &key : changes.keys) {
+        if (key.isSuspicious)
+            doubts.append(harmless(u"Warning: The secret has no key “%1”.%2"_s.arg(
+                key.keyName, key.note.isEmpty() ? QString() : u" It is %1."_s.arg(key.note))));
+    }
+    return doubts;
+}
+
+api::RequestDraft previewDraftOf(const client::RequestDraft &draft, api::RequestType type,
+                                 const QStringList &keys, const QStringList &removed)
+{
+    return {.type = type,
+            .targetProviderType = draft.targetProviderType,
+            .targetProviderConfig = draft.targetProviderConfig,
+            .targetSecretRef = draft.targetSecretRef,
+            .clusterName = draft.clusterName,
+            .targetKeys = keys,
+            .removedKeys = removed};
+}
+
+api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
+                                 const QDeadlineTimer &end)
+{
+    if (!mayList(contract::routes::secrets,
+                 [&] { return session.get(contract::pathOf(contract::routes::me)).value; }))
+        return {};
+    for (;;) {
+        const auto preview = session.tryCall(session.requests().preview, draft);
+        // If the draft is at fault, its submission says so.
+        if (!preview)
+            return {};
+        const api::KeyChanges &changes = preview->keyChanges;
+        const bool isSettled = changes.knownAt && keyDoubts(changes).isEmpty();
+        if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
+            return *preview;
+    }
+}
+
+} // namespace sb::cli

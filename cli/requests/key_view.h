@@ -1,0 +1,42 @@
+// What a request does to the keys of its secret: before it is sent, while it waits, and afterwards.
+#pragma once
+
+#include "cli/core/session.h"
+#include "shared/api/secret_details.h"
+
+#include <chrono>
+#include <optional>
+#include <vector>
+
+#include <QDeadlineTimer>
+
+namespace sb::cli {
+
+/// An agent that is online and has no other work tells the keys of a secret sooner.
+inline constexpr std::chrono::seconds maxWaitForKeys{3};
+
+/// Pauses before the next look whether an agent has answered. Returns false at once after `end`.
+[[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
+
+/// Returns harmless lines with aligned columns. Nothing is cut, because one letter of a key counts.
+[[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);
+/// Prints harmless lines below a heading. No key can then pass for another line of the output.
+void sayIndented(const QStringList &lines);
+
+/// Returns a harmless line for each key, and one about the others.
+[[nodiscard]] QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes);
+
+/// Returns a harmless sentence for each key that is probably not the one that the requester means.
+[[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);
+
+/// Returns the part of `draft` that a preview needs.
+[[nodiscard]] api::RequestDraft previewDraftOf(const client::RequestDraft &draft,
+                                               api::RequestType type, const QStringList &keys,
+                                               const QStringList &removed = {});
+
+/// Returns an empty preview if the caller may not list the secret, or if the server has none: a
+/// request needs no preview. Waits for an agent until `end` if its answer could add or end a doubt.
+[[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
+                                               const QDeadlineTimer &end);
+
+} // namespace sb::cli

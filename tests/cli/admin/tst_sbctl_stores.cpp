@@ -1,0 +1,166 @@
+// `sbctl store`, and stores in `doctor`, in discoveries and in configuration files. The test plays
+// the agents.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlStores : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SbctlFixture> m_fixture;
+    std::map<QString, QJsonObject> m_agents;
+
+    SbctlRun admin(const QString &line, const QByteArray &input = {})
+    {
+        return m_fixture->runLine(u"admin"_s, line, input);
+    }
+
+    QString shown(const QString &line) { return m_fixture->shownBy(u"admin"_s, line); }
+
+    QJsonValue store(const QString &name) { return admin(u"store show -o json "_s + name).json(); }
+
+    /// Creates the agent at its first report.
+    void report(const QString &name, const QByteArray &store)
+    {
+        if (!m_agents.contains(name))
+            m_agents[name] = admin(u"agent create -o json "_s + name).json().toObject();
+        const QJsonObject &agent = m_agents.at(name);
+        const Reply reply =
+            HttpCaller(m_fixture->programs.url())
+                .send(
+                    {.method = "POST",
+                     .path = u"/api/v1/agents/%1/heartbeat"_s.arg(agent[u"agent_id"].toString()),
+                     .body = R"({"stores":[)" + store + "]}",
+                     .headers = {{"X-Agent-Secret", agent[u"agent_secret"].toString().toUtf8()}}});
+        if (reply.status >= 300)
+            qFatal("heartbeat: %s", reply.body.constData());
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<SbctlFixture>();
+        for (const QString &role : {u"admin"_s, u"developer"_s})
+            m_fixture->login(role);
+        report(u"edge"_s, R"({"provider_type":"vault","cluster_name":"eu","default_mount":"kv"})");
+        report(u"plain"_s,
+               R"({"provider_type":"vault","default_mount":"kv","trouble":"Vault is sealed."})");
+        report(u"local"_s, R"({"provider_type":"file","cluster_name":"here"})");
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void theListHasEachStoreAndItsProblem()
+    {
+        const QString list = shown(u"store list"_s);
+        VERIFY_MATCH(list, uR"(vault +eu +\d +0 +kv +yes)"_s);
+        VERIFY_MATCH(list, uR"(\nvault \(no name\): .*Vault is sealed)"_s);
+        QCOMPARE(admin(u"store list -o json"_s).json()[1][u"name"], u""_s);
+        VERIFY_MATCH(shown(u"store show vault eu"_s),
+                     uR"(default mount: +kv\n(.*\n)+edge +active +kv)"_s);
+    }
+
+    void aStoreIsNamedAsPeopleTypeIt()
+    {
+        QCOMPARE(store(u"file"_s)[u"name"], u"here"_s);
+        QCOMPARE(store(store(u"vault eu"_s)[u"id"].toString().first(8))[u"name"], u"eu"_s);
+        const QStringList unnamed{u"store"_s, u"show"_s, u"-ojson"_s, u"vault"_s, u""_s};
+        QCOMPARE(m_fixture->run(u"admin"_s, unnamed).json()[u"name"], u""_s);
+        VERIFY_MATCH(admin(u"store forget vault"_s).ending(),
+                     uR"(^2 sbctl: 2 stores match.*\n.*vault “eu”\n.*vault \(no name\))"_s);
+        VERIFY_MATCH(admin(u"store show file hree"_s).ending(), u"^5 .*Did you mean “here”"_s);
+        // An empty variable of a script does not name the only store of the type.
+        QCOMPARE(m_fixture->run(u"admin"_s, {u"store"_s, u"forget"_s, u"file"_s, u""_s}).exitCode,
+                 5);
+        QCOMPARE(admin(u"__complete store show vault e"_s).out, "eu\n"_ba);
+    }
+
+    void theDiscoveryIsSwitched()
+    {
+        VERIFY_MATCH(shown(u"store set-discovery vault eu --off"_s), u"vault “eu” is off"_s);
+        QCOMPARE(store(u"vault eu"_s)[u"auto_discover"], false);
+        QCOMPARE(admin(u"store set-discovery vault eu"_s).exitCode, 2);
+        QCOMPARE(
+            m_fixture->runLine(u"developer"_s, u"store set-discovery vault eu --on"_s).exitCode, 4);
+        QCOMPARE(admin(u"store set-discovery --on vault eu"_s).out, "updated\n"_ba);
+        QCOMPARE(store(u"vault eu"_s)[u"auto_discover"], true);
+    }
+
+    void aFileSwitchesTheDiscovery()
+    {
+        const QByteArray off = "stores: [{provider_type: vault, auto_discover: false}]";
+        const SbctlRun planned = admin(u"diff -f -"_s, off);
+        // The server has tried the change, or there would be a remark.
+        QCOMPARE(planned.ending(), u"1 "_s);
+        QCOMPARE(QString::fromUtf8(planned.out),
+                 u"~ store vault (no name)\n    auto_discover: true → false\n"_s);
+        QCOMPARE(m_fixture->runLine(u"developer"_s, u"apply --yes -f -"_s, off).exitCode, 4);
+        QCOMPARE(admin(u"apply --yes --prune -f -"_s, off).ending(), u"0 "_s);
+        const QJsonArray stores = admin(u"store list -o json"_s).json().toArray();
+        QCOMPARE(stores.size(), 3);
+        QCOMPARE(stores[0][u"auto_discover"], true);
+        QCOMPARE(stores[1][u"auto_discover"], false);
+
+        const QByteArray exported = admin(u"export --stores"_s).out;
+        QVERIFY2(exported.contains("auto_discover: false"), exported.constData());
+        QCOMPARE(admin(u"diff -f -"_s, exported).ending(), u"0 "_s);
+        const QByteArray without = admin(u"export"_s).out;
+        QVERIFY(!without.contains("stores:"));
+        QCOMPARE(admin(u"diff --prune -f -"_s, without).ending(), u"0 "_s);
+        VERIFY_MATCH(admin(u"diff -f -"_s,
+                           "stores:\n- {provider_type: vault, name: us, auto_discover: true}")
+                         .ending(),
+                     u"^2 .*:2: store “vault us”: No agent has reported"_s);
+        VERIFY_MATCH(admin(u"diff -f -"_s, "stores: [{provider_type: vault}]").ending(),
+                     u"^2 .*“auto_discover” is missing"_s);
+    }
+
+    void aDiscoveryWithoutANameGoesToTheStoreWithoutOne()
+    {
+        report(u"plain"_s, R"({"provider_type":"vault","default_mount":"kv"})");
+        const auto agentOf = [&](const QString &store) {
+            const QString job = admin(u"job discover -o json "_s + store).json()[u"id"].toString();
+            return admin(u"job show -o json "_s + job).json()[u"agent_scope"][u"agent_id"];
+        };
+        QCOMPARE(agentOf(u"vault"_s), m_agents.at(u"plain"_s).value(u"agent_id"));
+        QVERIFY(agentOf(u"vault --cluster eu"_s).isUndefined());
+        QVERIFY(agentOf(u"file"_s).isUndefined());
+    }
+
+    void aNewDefaultMountIsToldAndConfirmed()
+    {
+        QCOMPARE(admin(u"agent revoke plain"_s).exitCode, 0);
+        QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
+        report(u"edge"_s,
+               R"({"provider_type":"vault","cluster_name":"eu","default_mount":"secret"})");
+        const QString id = store(u"vault eu"_s)[u"id"].toString().first(8);
+        VERIFY_MATCH(shown(u"doctor"_s),
+                     u"warn +stores: +vault “eu”: .*default mount “secret”.*confirm-mount "_s + id);
+        QCOMPARE(admin(u"store confirm-mount vault eu"_s).exitCode, 2);
+        VERIFY_MATCH(admin(u"store confirm-mount vault eu --mount other"_s).ending(),
+                     u"^6 .*“secret”, not “other”"_s);
+        QCOMPARE(store(id)[u"default_mount"], u"kv"_s);
+        VERIFY_MATCH(shown(u"store confirm-mount %1 --mount secret"_s.arg(id)),
+                     u"“eu” is “secret”"_s);
+        QCOMPARE(store(id)[u"default_mount"], u"secret"_s);
+        QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
+    }
+
+    void onlyAStoreWithoutAgentsIsForgotten()
+    {
+        VERIFY_MATCH(admin(u"store forget file"_s).ending(), u"^6 .*“local” still serves"_s);
+        QCOMPARE(admin(u"agent revoke local"_s).exitCode, 0);
+        VERIFY_MATCH(shown(u"store forget file"_s), u"Forgot store file “here”"_s);
+        QCOMPARE(admin(u"store show file"_s).exitCode, 5);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlStores)
+#include "tst_sbctl_stores.moc"
