@@ -1,6 +1,7 @@
 // Invariant S4: values, passwords, tokens, agent secrets and data keys pass through all flows. The
 // test then searches tables, write-ahead log, dumps, logs, metrics, audit rows and error answers
 // for them. Planted values prove that the search works.
+#include "shared/crypto/sha256.h"
 #include "tests/e2e/canary_search.h"
 #include "tests/support/programs/program_fixture.h"
 #include "tests/support/services/postgres_fixture.h"
@@ -97,6 +98,7 @@ private Q_SLOTS:
     void initTestCase();
     void flows();
     void askedValues();
+    void reportsOfSecrets();
     void refusals();
     void answersAndMetrics();
     void tablesAndDump();
@@ -271,6 +273,57 @@ void TestCanary::askedValues()
     QCOMPARE(values.value("B"_L1).toString().toUtf8(), canary("colleague"));
 }
 
+/// An inspection, and the secret before and after a patch: the server learns names, and nothing of
+/// the values.
+void TestCanary::reportsOfSecrets()
+{
+    const auto watchDigest = [&](const QByteArray &bytes) {
+        m_search.watch(u"digest of a value or file"_s, crypto::sha256(bytes));
+    };
+    const QByteArray content = R"({"KEPT":)" + jsonText(canary("kept")) + R"(,"OLD":)" +
+                               jsonText(canary("replaced")) + R"(,"DEEP":{)" +
+                               jsonText(canary("inner name")) + ":1}}";
+    for (const char *kind : {"kept", "replaced", "inner name", "plain"}) {
+        m_search.watch(u"value of an inspected secret"_s, canary(kind));
+        watchDigest(canary(kind));
+    }
+    watchDigest(content);
+    const auto inspected = [&](const QByteArray &ref, const QByteArray &stored) {
+        QFile file(m_fixture->filePath(QString::fromLatin1(ref)));
+        if (!file.open(QIODevice::WriteOnly) || file.write(stored) != stored.size())
+            qFatal("cannot write %s", ref.constData());
+        file.close();
+        const Reply made = m_fixture->call("POST", requests + u"/read"_s, u"developer"_s,
+                                           target(ref, R"(,"target_keys":["KEPT"])"));
+        return u"/api/v1/secrets/%1/details"_s.arg(made.object().value("secret_id"_L1).toString());
+    };
+    QByteArray answers;
+    const auto detailsAt = [&](const QString &path) {
+        const Reply reply = m_fixture->call("GET", path, u"developer"_s);
+        answers += reply.body;
+        return reply.object();
+    };
+    const QString plain = inspected("c/plain", canary("plain"));
+    QTRY_COMPARE_WITH_TIMEOUT(detailsAt(plain).value("state"_L1).toString(), u"present"_s, 30'000);
+    const QString keyed = inspected("c/inspected", content);
+    QTRY_COMPARE_WITH_TIMEOUT(detailsAt(keyed).value("keys"_L1).toArray().size(), 3, 30'000);
+
+    m_search.watch(u"value of an added key"_s, canary("added"));
+    const QString id =
+        carryOut({},
+                 target("c/inspected", R"(,"key_values":{"OLD":"x","ADDED":)" +
+                                           jsonText(canary("added")) + R"(,"Z":"1"})"),
+                 u"executed"_s);
+    const QJsonObject done = detailsAt(requests + u'/' + id).value("key_changes"_L1).toObject();
+    QVERIFY(done.value("is_result"_L1).toBool());
+    QCOMPARE(done.value("other_key_count"_L1).toInt(), 2);
+    QCOMPARE(detailsAt(keyed).value("keys"_L1).toArray().size(), 5);
+    QFile written(m_fixture->filePath(u"c/inspected"_s));
+    QVERIFY(written.open(QIODevice::ReadOnly));
+    watchDigest(written.readAll());
+    QCOMPARE(m_search.in(u"details of secrets"_s, answers), QStringList());
+}
+
 void TestCanary::refuse(const QByteArray &method, const QString &path, const QString &role,
                         const QByteArray &body, client::HttpHeaders headers)
 {
@@ -346,7 +399,8 @@ void TestCanary::answersAndMetrics()
     QVERIFY(metrics.body.contains("http"));
     QCOMPARE(m_search.in(u"metrics"_s, metrics.body), QStringList());
     for (const QString &path : {u"/api/v1/audit-events?limit=1000"_s, u"/api/v1/jobs?limit=1000"_s,
-                                u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s}) {
+                                u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s,
+                                u"/api/v1/secrets?limit=1000"_s, u"/api/v1/stores"_s}) {
         const Reply reply = m_fixture->call("GET", path, u"admin"_s);
         QCOMPARE(reply.status, 200);
         QVERIFY(reply.body.size() > 200);
