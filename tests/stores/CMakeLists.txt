@@ -9,4 +9,12 @@ foreach(test test_aws test_kubernetes test_manifests test_openbao)
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 LABELS all-only SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};LC_ALL=C.UTF-8")
 endforeach()
+# The same tests for each kind of store. Files need no package.
+foreach(store Files BusyFiles OpenBao Aws Kubernetes)
+    string(TOLOWER test_life_in_${store} test)
+    add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_life.py In${store})
+    set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 SKIP_RETURN_CODE 77 ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};LC_ALL=C.UTF-8")
+endforeach()
+set_tests_properties(test_life_in_busyfiles PROPERTIES LABELS long)
+set_tests_properties(test_life_in_openbao test_life_in_aws test_life_in_kubernetes PROPERTIES LABELS all-only)
 sb_apply_labels()

@@ -18,14 +18,14 @@ def free_port():
         return probe.getsockname()[1]
 
 
-def until(is_so, what, seconds=60):
+def until(is_so, what, seconds=60, pause=0.1):
     """Waits until `is_so` returns a true value and returns it."""
     end = time.monotonic() + seconds
     while time.monotonic() < end:
         answer = is_so()
         if answer:
             return answer
-        time.sleep(0.1)
+        time.sleep(pause)
     raise AssertionError(f"{what}: not within {seconds} s")
 
 
@@ -55,6 +55,8 @@ class Broker:
             known = json.load(file)
         self.url = known["url"]
         self.database = known["database_url"]
+        self.users = {user["role"]: user for user in known["users"]}
+        self.tokens = {}
         for user in known["users"]:
             os.makedirs(f"{directory}/{user['role']}", mode=0o700, exist_ok=True)
             self.sbctl(user["role"], "login", user["email"], "--password-stdin", given=user["password"])
@@ -80,6 +82,23 @@ class Broker:
         if done.returncode != code:
             raise AssertionError(f"sbctl {' '.join(arguments)}: {done.returncode} {done.stdout} {done.stderr}")
         return done.stdout
+
+    def call(self, role, route, body=None, status=None):
+        """Calls a route such as `GET /stores` and returns the answer. It must have this status, or else one of success."""
+        if role and role not in self.tokens:
+            self.tokens[role] = self.call(None, "POST /auth/login", {part: self.users[role][part] for part in ("email", "password")})["token"]
+        method, path = route.split()
+        headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {self.tokens[role]}"} if role else {})}
+        request = urllib.request.Request(f"{self.url}/api/v1{path}", None if body is None else json.dumps(body).encode(), headers, method=method)
+        try:
+            answer = urllib.request.urlopen(request, timeout=60)
+        except urllib.error.HTTPError as refusal:
+            answer = refusal
+        with answer:
+            text = answer.read().decode()
+        if answer.status not in ([status] if status else range(200, 300)):
+            raise AssertionError(f"{route}: {answer.status} {text}")
+        return json.loads(text) if text else None
 
     def agent(self, name, **settings):
         """Starts an agent. Returns its process and a function that reads its health probes."""
