@@ -73,6 +73,17 @@ std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document
     return types;
 }
 
+bool watchesAnEnvironment(const ConfigDocument &document)
+{
+    for (const QJsonValue &project : document.projects.value_or(QJsonArray())) {
+        for (const QJsonValue &one : project["environments"_L1].toArray()) {
+            if (withoutDefaults(StepObject::Environment, one.toObject()).contains("watch"_L1))
+                return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
 QString ConfigState::idOf(StepObject object, const QString &name) const
@@ -165,12 +176,8 @@ void ConfigState::requireFeatures(const Session &session, const ConfigDocument &
                 session.requireFeature(u"/%1/%2"_s.arg(rules, key));
         }
     }
-    for (const QJsonValue &project : wanted.projects.value_or(QJsonArray())) {
-        for (const QJsonValue &one : project["environments"_L1].toArray()) {
-            if (withoutDefaults(StepObject::Environment, one.toObject()).contains("watch"_L1))
-                session.requireFeature(QString::fromLatin1(routes::environmentWatch));
-        }
-    }
+    if (watchesAnEnvironment(wanted))
+        session.requireFeature(QString::fromLatin1(routes::environmentWatch));
     const auto types = environmentTypesIn(m_document);
     for (const auto &[names, type] : environmentTypesIn(wanted)) {
         if (const auto now = types.find(names); now != types.end() && now->second != type)

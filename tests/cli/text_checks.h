@@ -7,6 +7,6 @@
 /// Verifies that a part of the QString matches the regular expression.
 #define VERIFY_MATCH(text, pattern)                                                                \
     do {                                                                                           \
-        const QString checkedText = (text);                                                        \
+        const QString &checkedText = (text);                                                       \
         QVERIFY2(checkedText.contains(QRegularExpression(pattern)), qUtf8Printable(checkedText));  \
     } while (false)
