@@ -93,9 +93,9 @@ class BehindNginx(programs.ProgramTest):
                               text=True).stdout.strip()
 
     def ended_job(self, kind):
-        """Returns the status and the error of the only job of this type."""
-        return wait_for(lambda: self.sql(f"SELECT status, error FROM sync_jobs WHERE job_type = '{kind}' AND status IN ('succeeded', 'failed')"),
-                        f"the {kind} job ends")
+        """Returns the status and the error of the only job of this type that a user has caused."""
+        ended = f"SELECT status, error FROM sync_jobs WHERE job_type = '{kind}' AND NOT is_automatic AND status IN ('succeeded', 'failed')"
+        return wait_for(lambda: self.sql(ended), f"the {kind} job ends")
 
     def check_discovery(self):
         for number in range(SECRETS):
@@ -154,11 +154,12 @@ class BehindNginx(programs.ProgramTest):
         self.start_with("proxy_set_header X-Forwarded-For $remote_addr; proxy_read_timeout 15s;")
         self.start_agent()
 
-        def first_claim():
+        def idle_claim():
+            """An earlier one gets the discovery of the new store."""
             with open(f"{self.folder}/access.log", encoding="utf-8") as log:
-                return re.search(r'/jobs/claim HTTP/1.1" (\d+)', log.read())
+                return re.search(r'/jobs/claim HTTP/1.1" (?!200)(\d+)', log.read())
         with self.subTest("idle claim"):
-            self.assertEqual(wait_for(first_claim, "a claim ends")[1], "204")
+            self.assertEqual(wait_for(idle_claim, "a claim ends")[1], "204")
         self.check_exports()
 
     def test_with_the_example(self):
