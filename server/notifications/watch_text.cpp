@@ -97,6 +97,7 @@ std::vector<WatchEntry> watchEntries(const Notification &notification, const Own
 {
     const WatchReport &report = notification.report.value();
     std::vector<WatchEntry> entries;
+    entries.reserve(report.secrets.size());
     for (const WatchedSecret &secret : report.secrets)
         entries.push_back({.place = domain::watchedPlaceText(secret.providerType, secret.secretRef,
                                                              secret.clusterName, secret.kvMount),
