@@ -1,4 +1,5 @@
 // One secret: where it is, its keys, what is going on with it, and its history.
+#include "console/agents/secret_page_columns.h"
 #include "console/pages/records.h"
 #include "console/requests/requests_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
@@ -102,6 +103,8 @@ QString historyIcon(const SecretHistoryEntry &entry)
     return entry.kind == HistoryKind::Undone ? u"undo"_s : u"warning"_s;
 }
 
+} // namespace
+
 std::vector<Column<SecretHistoryEntry>> historyColumns()
 {
     using Entry = SecretHistoryEntry;
@@ -137,6 +140,8 @@ std::vector<Column<SecretKey>> secretKeyColumns()
     return {name, timeColumn(u"set"_s, tr("Last set by a request"), 176, &SecretKey::lastSetAt,
                              tr("not known"))};
 }
+
+namespace {
 
 /// The history is the list of the page. The rest stands above it.
 class SecretPage final : public TablePage

@@ -1,5 +1,6 @@
 // The secret stores that agents have reported.
 #include "console/agents/discovery_watch.h"
+#include "console/agents/secret_page_columns.h"
 #include "console/pages/records.h"
 #include "console/requests/request_columns.h"
 #include "console/tables/columns.h"
@@ -74,6 +75,8 @@ std::vector<Fact> storeFacts(const Store &store)
             {tr("First reported"), exactText(store.createdAt)}};
 }
 
+} // namespace
+
 std::vector<Column<Store>> storeColumns()
 {
     const auto count = [](const QString &id, const QString &title,
@@ -115,6 +118,8 @@ std::vector<Column<Store>> storeColumns()
          .width = 240,
          .rank = 3}};
 }
+
+namespace {
 
 RecordAction<Store> discoverySwitch(Session &session, bool isOn)
 {

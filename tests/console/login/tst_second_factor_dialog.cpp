@@ -288,7 +288,7 @@ private Q_SLOTS:
         ConsoleFixture::click(go);
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
-        QVERIFY(fixture.window().page(u"requests"_s)->isVisible());
+        QVERIFY(fixture.window().page(u"secrets"_s)->isVisible());
     }
 
     void whoDoesNotSetItUpIsSignedOut()

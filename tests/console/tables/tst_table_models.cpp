@@ -1,4 +1,5 @@
 // Table models with filtering, sorting and export.
+#include "console/agents/secret_page_columns.h"
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
 #include "console/dashboard/dashboard_stats.h"
@@ -179,6 +180,18 @@ void liveOfAdministrators()
                       {{.code = api::LintCode::Shadowed, .detail = u"never reached"_s}}}});
 }
 
+void liveOfSecrets()
+{
+    const QUuid one = QUuid::createUuid();
+    const QUuid two = QUuid::createUuid();
+    live<api::Store>(storeColumns(), {{.id = one, .providerType = u"vault"_s, .name = u"eu"_s},
+                                      {.id = two, .providerType = u"file"_s}});
+    live<api::SecretHistoryEntry>(historyColumns(),
+                                  {{.id = one, .text = u"Bo read all keys."_s},
+                                   {.id = two, .kind = api::HistoryKind::ChangedOutside}});
+    live<api::SecretKey>(secretKeyColumns(), {{.name = u"A"_s}, {.name = u"B"_s}});
+}
+
 void liveOfIntegrations()
 {
     const QUuid one = QUuid::createUuid();
@@ -214,6 +227,7 @@ private Q_SLOTS:
     {
         liveOfRequests();
         liveOfAdministrators();
+        liveOfSecrets();
         liveOfIntegrations();
         QStringList existing;
         static const QRegularExpression columns(

@@ -104,6 +104,8 @@ void TestArchive::makeOld()
 {
     // Three batches of audit events, and a job without a request in each state.
     runSql(m_owner, R"(
+        UPDATE stores SET auto_discover = false;
+        DELETE FROM sync_jobs WHERE is_automatic;
         INSERT INTO audit_events (actor, action, resource, status, correlation_id)
         SELECT 'system', 'test', 'test:' || n, 'success', gen_random_uuid() FROM generate_series(1, 1200) n;
         INSERT INTO sync_jobs (job_type, status, scope_provider, correlation_id, finished_at)
