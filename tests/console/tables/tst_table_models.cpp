@@ -70,9 +70,10 @@ QStringList lived;
 
 /// Applies every kind of change to a model while QAbstractItemModelTester checks it.
 template <typename Row>
-void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows)
+void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows,
+          QString (*idOf)(const Row &) = rowIdOf<Row>)
 {
-    RowTableModel<Row> model(columns);
+    RowTableModel<Row> model(columns, idOf, nullptr);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
     TableFilterModel filter(model);
@@ -189,7 +190,8 @@ void liveOfSecrets()
     live<api::SecretHistoryEntry>(historyColumns(),
                                   {{.id = one, .text = u"Bo read all keys."_s},
                                    {.id = two, .kind = api::HistoryKind::ChangedOutside}});
-    live<api::SecretKey>(secretKeyColumns(), {{.name = u"A"_s}, {.name = u"B"_s}});
+    live<api::SecretKey>(secretKeyColumns(), {{.name = u"A"_s}, {.name = u"B"_s}},
+                         [](const api::SecretKey &key) { return key.name; });
 }
 
 void liveOfIntegrations()
