@@ -135,6 +135,7 @@ void TestStoreRoutes::aStoreWithoutAgentsCanBeForgotten()
     QCOMPARE(test::eachOf(fixture.read(u"/stores"_s), u"name"_s), QStringList{u"europe"_s});
     QCOMPARE(fixture.listed(), QStringList{u"app/db"_s});
     QCOMPARE(fixture.statusOf(request), u"pending"_s);
+    QCOMPARE(fixture.send("PUT", path + u"/discovery"_s, {{u"auto_discover"_s, true}}).status, 404);
     QCOMPARE(
         fixture.send("PUT", path + u"/default-mount"_s, {{u"default_mount"_s, u"hr"_s}}).status,
         404);
