@@ -147,8 +147,8 @@ class ConsoleKeys(programs.ProgramTest):
 
     def see_who_may_approve_for_production(self):
         keys = self.keys
-        with keys.task("Who may approve for production", "ctrl+8"):
-            keys.press("ctrl+8")
+        with keys.task("Who may approve for production", "ctrl+9"):
+            keys.press("ctrl+9")
             keys.wait_at("Policies")
             keys.type("prod")
             # Only for production, Zoe is one of them.
