@@ -6,6 +6,7 @@
 #include "shared/api/key_changes.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
+#include "shared/api/request_summary.h"
 
 #include <algorithm>
 
@@ -48,6 +49,8 @@ struct Approval
     QString comment = {};
     /// False if the voter was disabled or lost the right to vote before the request was decided.
     bool counts = true;
+    /// The role of the group for which the vote counts. Only if the request has several groups.
+    QString groupName = {};
     core::Timestamp createdAt = {};
 
     bool operator==(const Approval &) const = default;
@@ -65,6 +68,7 @@ struct Approval
             field("decision", &Approval::decision).readable(),
             field("comment", &Approval::comment).readableIfSet(),
             field("counts", &Approval::counts).readable().computed(),
+            field("group_name", &Approval::groupName).readableIfSet().computed(),
             field("created_at", &Approval::createdAt).readable()};
     }
 };
@@ -270,6 +274,16 @@ struct AccessRequest
     /// While the request is open: for its voters, and for callers who may list the secret. After it
     /// is executed: for all, if the agent has reported the keys. Not set in lists.
     std::optional<KeyChanges> keyChanges = {};
+    /// What the workflow's pattern has found in the justification.
+    QString ticket = {};
+    /// If a pipeline has asked: what its token says about the run, such as repository and ref.
+    QJsonObject pipelineRun = {};
+    /// The same as a sentence.
+    QString pipelineText = {};
+    /// Servers up to version 0.3.0 send none.
+    std::optional<RequestSummary> summary = {};
+    /// Only for the requester of a pending request. Not set in lists.
+    std::optional<Reminders> reminders = {};
     /// Codes for the voters. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
     QStringList warningTexts = {};
@@ -393,6 +407,11 @@ struct AccessRequest
             field("may_undo", &R::mayUndo).readableIfSet().computed(),
             field("may_see_secret", &R::maySeeSecret).readableIfSet().computed(),
             field("key_changes", &R::keyChanges).readableIfSet().computed(),
+            field("ticket", &R::ticket).readableIfSet(),
+            field("pipeline_run", &R::pipelineRun).readableIfSet(),
+            field("pipeline_text", &R::pipelineText).readableIfSet().computed(),
+            field("summary", &R::summary).readableIfSet().computed(),
+            field("reminders", &R::reminders).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),
             field("warning_texts", &R::warningTexts).readableIfSet().computed(),
             field("progress_text", &R::progressText).readableIfSet().computed(),
@@ -419,6 +438,11 @@ struct TimelineEvent
     /// `success`, `failure` or `denied`.
     QString status = {};
     QJsonObject data = {};
+    /// The event as a line of the request's thread, such as `Jonas approved for “security”.` Empty
+    /// for technical steps, which belong to the details.
+    QString text = {};
+    /// What the actor has written with it: a comment or a reason.
+    QString quote = {};
 
     bool operator==(const TimelineEvent &) const = default;
 
@@ -432,7 +456,9 @@ struct TimelineEvent
                          field("actor_display", &E::actorDisplay).readableIfSet(),
                          field("resource", &E::resource).readable(),
                          field("status", &E::status).readable(),
-                         field("data", &E::data).readable()};
+                         field("data", &E::data).readable(),
+                         field("text", &E::text).readableIfSet(),
+                         field("quote", &E::quote).readableIfSet()};
     }
 };
 

@@ -91,6 +91,8 @@ struct AppliedWorkflow
     QString emergencyRoleName = {};
     bool allowSelfApproval = false;
     bool requireJustification = false;
+    QString justificationPattern = {};
+    QString justificationHint = {};
     /// Time in which the requester can reveal the values of a read.
     std::int64_t revealTtlSeconds = 0;
     std::int64_t maxAccessSeconds = 0;
@@ -110,6 +112,8 @@ struct AppliedWorkflow
                          field("emergency_role_name", &W::emergencyRoleName).readableIfSet(),
                          field("allow_self_approval", &W::allowSelfApproval).readable(),
                          field("require_justification", &W::requireJustification).readable(),
+                         field("justification_pattern", &W::justificationPattern).readableIfSet(),
+                         field("justification_hint", &W::justificationHint).readableIfSet(),
                          field("max_access_seconds", &W::maxAccessSeconds).readable(),
                          field("reveal_ttl_seconds", &W::revealTtlSeconds).readable()};
     }

@@ -15,11 +15,37 @@ const QStringList &providerTypeNames()
     return names;
 }
 
-std::span<const ProviderOption> providerOptions(QStringView type)
+const ProviderType *findProviderType(QStringView type)
 {
     const auto *row = std::find_if(providerTypes.begin(), providerTypes.end(),
                                    [&](const ProviderType &known) { return known.name == type; });
-    return row == providerTypes.end() ? std::span<const ProviderOption>() : row->options;
+    return row == providerTypes.end() ? nullptr : row;
+}
+
+bool isValueKey(QStringView type, QStringView key)
+{
+    const ProviderType *row = findProviderType(type);
+    return row && row->hasValueKey && key == valueKey;
+}
+
+QString foldedName(QStringView type, const QString &name)
+{
+    const ProviderType *row = findProviderType(type);
+    if (!row || !row->ignoresCase)
+        return name;
+    // Only ASCII: toLower() would turn the Kelvin sign into a `k`, and PostgreSQL might not.
+    QString folded = name;
+    for (QChar &letter : folded) {
+        if (letter >= u'A' && letter <= u'Z')
+            letter = letter.toLower();
+    }
+    return folded;
+}
+
+std::span<const ProviderOption> providerOptions(QStringView type)
+{
+    const ProviderType *row = findProviderType(type);
+    return row ? row->options : std::span<const ProviderOption>();
 }
 
 const ProviderOption *findProviderOption(QStringView type, QStringView name)

@@ -39,6 +39,10 @@ struct ProviderType
     /// The setting of an agent that enables such a store, with an example.
     QStringView agentSetting;
     std::span<const ProviderOption> options = {};
+    /// Names that differ only by case are one secret.
+    bool ignoresCase = false;
+    /// The key `value` means the whole content of a secret, even if that is a JSON object.
+    bool hasValueKey = false;
 };
 
 inline constexpr std::array vaultOptions{
@@ -66,10 +70,31 @@ inline constexpr std::array providerTypes{
     ProviderType{.name = u"kubernetes",
                  .label = u"kubernetes",
                  .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster"},
-    ProviderType{.name = u"file", .label = u"file", .agentSetting = u"SB_FILE_ROOT=/srv/secrets"}};
+    ProviderType{.name = u"file", .label = u"file", .agentSetting = u"SB_FILE_ROOT=/srv/secrets"},
+    ProviderType{.name = u"azure-kv",
+                 .label = u"azure-kv",
+                 .agentSetting = u"SB_AZURE_VAULT_URL=https://shop.vault.azure.net",
+                 .ignoresCase = true,
+                 .hasValueKey = true},
+    ProviderType{.name = u"gcp-sm",
+                 .label = u"gcp-sm",
+                 .agentSetting = u"SB_GCP_PROJECT=shop-prod",
+                 .hasValueKey = true}};
+
+/// The key of `ProviderType::hasValueKey`.
+inline constexpr QStringView valueKey = u"value";
 
 /// Returns the names in the table's order.
 [[nodiscard]] const QStringList &providerTypeNames();
+
+/// Returns null for an unknown type.
+[[nodiscard]] const ProviderType *findProviderType(QStringView type);
+
+/// Returns whether `key` means the whole content of a secret in stores of this type.
+[[nodiscard]] bool isValueKey(QStringView type, QStringView key);
+
+/// Returns a secret's name, or a prefix of names, as the server compares it in stores of this type.
+[[nodiscard]] QString foldedName(QStringView type, const QString &name);
 
 /// Returns no options for an unknown type.
 [[nodiscard]] std::span<const ProviderOption> providerOptions(QStringView type);

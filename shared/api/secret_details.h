@@ -215,25 +215,37 @@ struct RequestDraft
 /// What a requester should know before they send a draft.
 struct RequestPreview
 {
-    /// Unset if no discovery or request has named the secret.
-    std::optional<QUuid> secretId = {};
     /// All keys of the secret, if they are known.
     QStringList secretKeys = {};
+    /// Unset if no discovery or request has named the secret.
+    std::optional<QUuid> secretId = {};
     KeyChanges keyChanges = {};
     /// As in a request, but only those about the secret and its keys.
     QStringList warnings = {};
     QStringList warningTexts = {};
+    /// Where the request goes, and who must approve it. Empty if no workflow applies.
+    QString approvalText = {};
+    bool isProduction = false;
+    /// The next three are those of the workflow.
+    std::int64_t maxAccessSeconds = 0;
+    bool requireJustification = false;
+    QString justificationHint = {};
 
     bool operator==(const RequestPreview &) const = default;
 
     static constexpr auto fields()
     {
         using P = RequestPreview;
-        return FieldList{field("secret_id", &P::secretId).readableIfSet(),
-                         field("secret_keys", &P::secretKeys).readable(),
+        return FieldList{field("secret_keys", &P::secretKeys).readable(),
+                         field("secret_id", &P::secretId).readableIfSet(),
                          field("key_changes", &P::keyChanges).readable(),
                          field("warnings", &P::warnings).readable(),
-                         field("warning_texts", &P::warningTexts).readable()};
+                         field("warning_texts", &P::warningTexts).readable(),
+                         field("approval_text", &P::approvalText).readableIfSet(),
+                         field("is_production", &P::isProduction).readable(),
+                         field("max_access_seconds", &P::maxAccessSeconds).readable(),
+                         field("require_justification", &P::requireJustification).readable(),
+                         field("justification_hint", &P::justificationHint).readableIfSet()};
     }
 };
 

@@ -43,6 +43,10 @@ struct Workflow
     std::optional<std::int64_t> revealTtlSeconds = {};
     std::int64_t requestTtlSeconds = 1'209'600;
     bool requireJustification = true;
+    /// A regular expression that must occur in each justification. Empty: any text is enough.
+    QString justificationPattern = {};
+    /// Tells requesters what the pattern asks for.
+    QString justificationHint = {};
     bool allowSelfApproval = false;
     /// Voters, and the requester who reveals a value, must have proven their identity within this
     /// time. 0: every login is enough.
@@ -62,6 +66,7 @@ struct Workflow
 
     bool operator==(const Workflow &) const = default;
 
+    // NOLINTNEXTLINE(readability-function-size): a table with one line for each member
     static constexpr auto fields()
     {
         const auto ttl = [](const char *name, std::int64_t Workflow::*member) {
@@ -70,6 +75,13 @@ struct Workflow
                 .creatable()
                 .changeable()
                 .between(1, maxTtlSeconds);
+        };
+        const auto text = [](const char *name, QString Workflow::*member) {
+            return field(name, member)
+                .readableIfSet()
+                .creatable()
+                .optionalToChange()
+                .ofLength(0, 200);
         };
         return FieldList{
             field("id", &Workflow::id).readable(),
@@ -115,6 +127,8 @@ struct Workflow
                 .readable()
                 .creatable()
                 .changeable(),
+            text("justification_pattern", &Workflow::justificationPattern),
+            text("justification_hint", &Workflow::justificationHint),
             field("allow_self_approval", &Workflow::allowSelfApproval)
                 .readable()
                 .creatable()

@@ -30,6 +30,9 @@ Query queryOf(const RequestFilter &filter)
                     {names::toReview, filter.toReview ? u"true"_s : QString()},
                     {names::secretId, filter.secretId},
                     {names::open, filter.isOpen ? u"true"_s : QString()},
+                    {names::decidedByMe, filter.decidedByMe ? u"true"_s : QString()},
+                    {names::mayUseEmergency, filter.mayUseEmergency ? u"true"_s : QString()},
+                    {names::search, filter.search},
                     {names::since, textOf(filter.since)},
                     {names::until, textOf(filter.until)}});
 }
@@ -85,6 +88,13 @@ ApiCall entryCall(const QUuid &id, const QString &keyName, const core::SecretByt
     return creation(contract::pathOf(routes::requestValues, id), key, json.take());
 }
 
+auto postWithoutBody(const char *route)
+{
+    return [route](const QUuid &id, const KeyText &key) {
+        return creation(contract::pathOf(route, id), key, {});
+    };
+}
+
 /// It needs no Idempotency-Key: a repeated call replaces the link that was lost.
 ApiCall linkCall(const QUuid &id, const QString &keyName)
 {
@@ -102,18 +112,6 @@ core::Result<NewLink> newLinkFrom(const codec::JsonNode &node)
     if (!url)
         return core::failure(url);
     return NewLink{.link = std::move(*link), .url = std::move(url.value())};
-}
-
-/// `objectFrom` would require `secret_id`, which the preview of a new secret lacks.
-core::Result<api::RequestPreview> previewFrom(const codec::JsonNode &node)
-{
-    codec::ObjectReader reader(node, codec::Strictness::Lenient);
-    api::RequestPreview preview;
-    api::readParts(reader, preview, api::fieldsOf<api::RequestPreview>);
-    reader.require(u"key_changes");
-    if (const auto read = reader.finish(); !read)
-        return core::failure(read);
-    return preview;
 }
 
 void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
@@ -201,14 +199,12 @@ RequestApi::RequestApi(const PeopleApi &people)
           }),
       get(people, callAt(routes::request)), explain(people, callAt(routes::requestExplain)),
       wraps(people, callAt(routes::requestWraps)),
-      preview(
-          people,
-          [](const api::RequestDraft &draft) {
-              return ApiCall{.method = "POST",
-                             .path = contract::pathOf(routes::requestsPreview),
-                             .body = api::creationBody(draft)};
-          },
-          previewFrom),
+      preview(people,
+              [](const api::RequestDraft &draft) {
+                  return ApiCall{.method = "POST",
+                                 .path = contract::pathOf(routes::requestsPreview),
+                                 .body = api::creationBody(draft)};
+              }),
       submitPatch(people, patchCall), submitRead(people, readCall),
       reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
@@ -222,10 +218,7 @@ RequestApi::RequestApi(const PeopleApi &people)
                       return creation(contract::pathOf(routes::requestRevealAgain, id), key,
                                       json.take());
                   }),
-      endAccess(people,
-                [](const QUuid &id, const KeyText &key) {
-                    return creation(contract::pathOf(routes::requestEndAccess, id), key, {});
-                }),
+      endAccess(people, postWithoutBody(routes::requestEndAccess)),
       comments(people, callAt(routes::requestComments)),
       comment(people,
               [](const QUuid &id, const QString &text, const KeyText &key) {
@@ -235,6 +228,8 @@ RequestApi::RequestApi(const PeopleApi &people)
       previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall),
       approveInEmergency(people, callWithText(routes::requestEmergency, u"reason")),
       closeReview(people, callWithText(routes::requestReview, u"comment")),
+      remind(people, postWithoutBody(routes::requestRemind)),
+      callEmergency(people, postWithoutBody(routes::requestCallEmergency)),
       wantedValues(people, callAt(routes::wantedValues)), enterValue(people, entryCall),
       decline(people, callWithText(routes::requestDecline, u"reason")),
       createLink(people, linkCall, newLinkFrom), m_people(people)

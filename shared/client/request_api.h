@@ -29,6 +29,12 @@ struct RequestFilter
     QString secretId = {};
     /// Only pending and approved requests, and accesses that run.
     bool isOpen = false;
+    /// Only requests on which the caller has voted.
+    bool decidedByMe = false;
+    /// Only requests that the caller can approve in an emergency.
+    bool mayUseEmergency = false;
+    /// Text in the secret's name, a key, the justification or the requester's name.
+    QString search = {};
 };
 
 struct ApprovalVote
@@ -96,6 +102,9 @@ public:
     const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
     /// The text is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
+    /// For the requester: tells the approvers again, or those who can approve in an emergency.
+    const Method<api::AccessRequest, QUuid, KeyText> remind;
+    const Method<api::AccessRequest, QUuid, KeyText> callEmergency;
     /// What others ask of the caller, oldest first.
     const Method<Page<api::WantedValue>> wantedValues;
     /// The text is the name of the key.

@@ -1,0 +1,77 @@
+// A request in the few words of an inbox. The server writes them, so that all faces agree.
+#pragma once
+
+#include "shared/api/value_kinds.h"
+
+namespace sb::api {
+
+/// Something unusual about a request, in one to three words.
+struct RequestTag
+{
+    QString text = {};
+    /// `info`, `warning` or `danger`. Clients show other words as `info`.
+    QString level = {};
+
+    bool operator==(const RequestTag &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("text", &RequestTag::text).readable(),
+                         field("level", &RequestTag::level).readable()};
+    }
+};
+
+struct RequestSummary
+{
+    /// Such as `change 2 keys` or `read all keys`.
+    QString action = {};
+    /// The secret with its mount and prefix, and with its store if that has a name.
+    QString place = {};
+    /// Such as `Marta asks to change 2 keys of shop/prod/database.`
+    QString sentence = {};
+    std::vector<RequestTag> tags = {};
+    /// An inbox shows higher numbers first, and the oldest request first among equal ones.
+    int urgency = 0;
+    /// A write without a removal or a warning. Only such requests share a row of an inbox.
+    bool isRoutine = false;
+
+    bool operator==(const RequestSummary &) const = default;
+
+    static constexpr auto fields()
+    {
+        using S = RequestSummary;
+        return FieldList{field("action", &S::action).readable(),
+                         field("place", &S::place).readable(),
+                         field("sentence", &S::sentence).readable(),
+                         field("tags", &S::tags).readable(),
+                         field("urgency", &S::urgency).readable(),
+                         field("is_routine", &S::isRoutine).readable()};
+    }
+};
+
+/// How the requester of a pending request can reach those who may approve it.
+struct Reminders
+{
+    /// The next two are false within an hour of the last such message, or if nobody would get one.
+    bool mayRemind = false;
+    bool mayCallEmergency = false;
+    /// Says when the approvers were reminded, or why they cannot be. It may have times, see
+    /// `withLocalTimes`.
+    QString remindText = {};
+    /// Names those who can approve in an emergency, and says when they were called. Empty if the
+    /// workflow has no emergency role.
+    QString emergencyText = {};
+
+    bool operator==(const Reminders &) const = default;
+
+    static constexpr auto fields()
+    {
+        using R = Reminders;
+        return FieldList{field("may_remind", &R::mayRemind).readable(),
+                         field("may_call_emergency", &R::mayCallEmergency).readable(),
+                         field("remind_text", &R::remindText).readableIfSet(),
+                         field("emergency_text", &R::emergencyText).readableIfSet()};
+    }
+};
+
+} // namespace sb::api
