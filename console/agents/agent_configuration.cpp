@@ -36,6 +36,10 @@ QStringList storeLines(const NewAgent &agent)
     }
     if (agent.providers.contains(u"vault"_s))
         lines.append(settingLine(u"SB_VAULT_TOKEN_FILE"_s, agent.vaultTokenFile));
+    if (agent.providers.contains(u"azure-kv"_s))
+        lines.append(u"SB_AZURE_MANAGED_IDENTITY=true"_s);
+    if (agent.providers.contains(u"gcp-sm"_s))
+        lines.append(u"SB_GCP_METADATA=true"_s);
     if (lines.isEmpty())
         lines.append(u"# Add your secret store: %1."_s.arg(core::alternatives(names)));
     return lines;
@@ -77,6 +81,8 @@ QString preparationsFor(const NewAgent &agent, bool hasOwnAuthority)
         steps.append(tr("The agent needs the server's CA certificate in %1.").arg(authorityFile));
     if (agent.providers.contains(u"vault"_s))
         steps.append(tr("The agent needs a Vault token in %1.").arg(oneLine(agent.vaultTokenFile)));
+    if (agent.providers.contains(u"azure-kv"_s) || agent.providers.contains(u"gcp-sm"_s))
+        steps.append(tr("The agent signs in to the cloud with the identity of its machine."));
     if (agent.providers.contains(u"file"_s))
         steps.append(tr("Under systemd, allow writing to the directory with ReadWritePaths=."));
     return steps.join(u' ');

@@ -43,6 +43,10 @@ StoreField storeFieldOf(const api::ProviderType &type)
     if (type.name == u"kubernetes")
         return {tr("&Kubeconfig"),
                 tr("Its path, or in-cluster for the account of the agent's pod")};
+    if (type.name == u"azure-kv")
+        return {tr("Key Va&ult"), tr("Its address, as the Azure portal shows it"), u"https://"_s};
+    if (type.name == u"gcp-sm")
+        return {tr("&Google project"), tr("The ID of the project that has the secrets")};
     if (type.name == u"file")
         return {tr("&Directory"), tr("Has the JSON files, on the agent's machine"), u"/"_s};
     return {type.agentSetting.toString().section(u'=', 0, 0), tr("Setting of the agent")};

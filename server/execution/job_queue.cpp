@@ -11,6 +11,7 @@
 #include "server/requests/request_transitions.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
+#include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 
 namespace sb::services {
@@ -81,14 +82,18 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const JobOutcom
     const auto &before = isPatch ? outcome.secretBefore : outcome.secret;
     if (!before || !outcome.secret || !outcome.secret->keys || (before->exists && !before->keys))
         return std::nullopt;
+    const api::AccessRequest asked{
+        .targetProviderType = job.payload.value("target_provider_type"_L1).toString(),
+        .targetProviderConfig = job.payload.value("target_provider_config"_L1).toObject(),
+        .targetKeys = job.payload.value("target_keys"_L1).toVariant().toStringList()};
     // Such a patch sets one value, even if a read finds other keys before or after it.
-    if (isPatch && (api::isWholeValue(job.payload.value("target_provider_config"_L1).toObject()) ||
-                    before->form == "text"_L1 || before->form == "binary"_L1)) {
+    if (api::isOfWholeSecret(asked) ||
+        (isPatch && (before->form == "text"_L1 || before->form == "binary"_L1))) {
         const QStringList only{api::keyOfPlainSecret.toString()};
-        return domain::doneChanges(only, before->exists ? only : QStringList(), only);
+        return domain::doneChanges(only, before->exists ? only : QStringList(),
+                                   isPatch ? std::optional(only) : std::nullopt);
     }
-    return domain::doneChanges(job.payload.value("target_keys"_L1).toVariant().toStringList(),
-                               before->keys.value_or(QStringList()),
+    return domain::doneChanges(asked.targetKeys, before->keys.value_or(QStringList()),
                                isPatch ? outcome.secret->keys : std::nullopt);
 }
 

@@ -43,12 +43,12 @@ std::vector<api::GitopsAppMapping> app_mappings::listCandidates(Transaction &tx,
     static const QString listMappingCandidates = u"SELECT "_s + mappingColumns + uR"(
         FROM gitops_app_mappings m JOIN argocd_endpoints e ON e.id = m.argocd_endpoint_id
         WHERE m.deleted_at IS NULL AND m.enabled AND e.deleted_at IS NULL
-          AND (m.provider_type IS NULL OR m.provider_type = ?)
-          AND (m.secret_ref_prefix IS NULL OR starts_with(?, m.secret_ref_prefix))
+          AND (m.provider_type IS NULL OR m.provider_type = :provider)
+          AND (m.secret_ref_prefix IS NULL OR starts_with(?, sb_folded_name(:provider, m.secret_ref_prefix)))
         ORDER BY m.application_name, m.id)"_s;
 
     return objectsFrom<api::GitopsAppMapping>(
-        tx.query(listMappingCandidates, {providerType, effectiveRef}));
+        tx.query(listMappingCandidates, {{"provider", providerType}, effectiveRef}));
 }
 
 std::optional<api::GitopsAppMapping> app_mappings::remove(Transaction &tx, const QUuid &id)

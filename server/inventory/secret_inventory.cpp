@@ -1,6 +1,7 @@
 #include "server/inventory/secret_inventory.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/platform/common/scope_match.h"
 #include "server/projects/environment_repository.h"
 #include "shared/model/permission.h"
 
@@ -35,12 +36,11 @@ storage::SecretViewer secretViewerOf(const domain::Caller &identity)
     for (const domain::Grant &grant : identity.grants) {
         if (!grant.permissions.contains(secretList) || !canCover(grant.scope))
             continue;
-        QJsonObject scope;
-        for (const auto &[key, value] : grant.scope)
-            scope.insert(key, value);
-        // Several roles are often granted with the same scope.
-        if (!viewer.scopes.contains(scope))
-            viewer.scopes.append(scope);
+        for (const QJsonValue scope : domain::scopesForQuery(grant.scope)) {
+            // Several roles are often granted with the same scope.
+            if (!viewer.scopes.contains(scope))
+                viewer.scopes.append(scope);
+        }
     }
     return viewer;
 }

@@ -7,6 +7,7 @@
 #include "server/inventory/secret_identity_repository.h"
 #include "server/inventory/secret_state_repository.h"
 #include "server/platform/common/sentence_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -96,6 +97,14 @@ void setMount(domain::DiscoveryReport &report, const api::Store &store,
         report.providerConfig.insert("kvMount"_L1, store.defaultMount);
 }
 
+void foldNames(domain::DiscoveryReport &report)
+{
+    for (domain::SecretSighting &item : report.items)
+        item.secretRef = api::foldedName(report.providerType, item.secretRef);
+    for (QString &name : report.notListed)
+        name = api::foldedName(report.providerType, name);
+}
+
 std::optional<QString> mountOf(const domain::DiscoveryReport &report)
 {
     const QString mount = report.providerConfig.value("kvMount"_L1).toString();
@@ -148,6 +157,7 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
                            u"/cluster_name"_s);
         report.clusterName = *name;
     }
+    foldNames(report);
     AuditEvents events{listingEvent(report)};
     if (storage::stores::addDiscovered(tx, report.providerType, report.clusterName))
         append(events, acceptFirstMounts(tx));

@@ -70,7 +70,8 @@ const QString matchesFilter = uR"(
           AND (?::uuid IS NULL OR s.id BETWEEN ?::uuid AND ?::uuid)
           AND (?::text IS NULL OR s.cluster_name = ?)
           AND (?::text IS NULL OR s.provider_type = ?)
-          AND (?::text IS NULL OR starts_with(s.secret_ref, ?))
+          AND (?::text IS NULL OR starts_with(s.secret_ref, ?)
+               OR (?::text <> lower(?::text) AND starts_with(s.secret_ref, sb_folded_name(s.provider_type, ?))))
           AND (?::text IS NULL OR s.status = ?)
           AND (?::jsonb IS NULL OR s.labels @> ?::jsonb)
           AND (?::bigint IS NULL OR s.id IN (SELECT secret_id FROM due_secrets WHERE due_at < sb_ts(?)))
@@ -113,6 +114,9 @@ std::vector<SqlValue> valuesOf(const SecretFilter &filter)
             filter.clusterName,
             filter.providerType,
             filter.providerType,
+            filter.refPrefix,
+            filter.refPrefix,
+            filter.refPrefix,
             filter.refPrefix,
             filter.refPrefix,
             filter.status,

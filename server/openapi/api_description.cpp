@@ -108,7 +108,7 @@ QJsonValue resolved(const QJsonValue &value)
             {u"$providerOptions"_s,
              QString(
                  options.join(u", "_s) +
-                 u". A patch for aws-sm can also have `wholeValue`: if true, the value of its only key `value` replaces the whole secret, also a JSON object with all its members."_s)}};
+                 u". A patch for aws-sm can also have `wholeValue`: if true, the value of its only key `value` replaces the whole secret, also a JSON object with all its members. In azure-kv and gcp-sm, that key always means the whole secret."_s)}};
     }();
     return named.contains(value.toString()) ? named.value(value.toString()) : value;
 }

@@ -5,6 +5,7 @@
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/policy_resolution.h"
 #include "server/projects/environment_match.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -36,6 +37,14 @@ const QString *providerOf(const Selector &selector)
     if (selector.contains(mountKey) && !selector.contains(providerKey))
         return &vault;
     return ruleOf(selector, providerKey);
+}
+
+/// Returns whether `text` begins with `prefix` in the stores of this type, which may be null.
+bool beginsWith(const QString &text, const QString &prefix, const QString *providerType)
+{
+    if (!providerType)
+        return text.startsWith(prefix);
+    return api::foldedName(*providerType, text).startsWith(api::foldedName(*providerType, prefix));
 }
 
 /// The rules of a selector, looked up once for a search through all environments.
@@ -70,7 +79,7 @@ public:
     /// type, project and environment.
     [[nodiscard]] bool areClaimedBy(const EnvironmentTarget &target) const
     {
-        return prefix().startsWith(target.secretRefPrefix) &&
+        return beginsWith(prefix(), target.secretRefPrefix, &target.providerType) &&
                (!target.clusterName || (m_cluster && *target.clusterName == *m_cluster)) &&
                (!target.kvMount || (m_mount && *target.kvMount == *m_mount));
     }
@@ -78,8 +87,8 @@ public:
     /// Returns whether the target matches something that the selector matches.
     [[nodiscard]] bool meet(const EnvironmentTarget &target) const
     {
-        return (prefix().startsWith(target.secretRefPrefix) ||
-                target.secretRefPrefix.startsWith(prefix())) &&
+        return (beginsWith(prefix(), target.secretRefPrefix, &target.providerType) ||
+                beginsWith(target.secretRefPrefix, prefix(), &target.providerType)) &&
                (!target.clusterName || !m_cluster || *target.clusterName == *m_cluster) &&
                (!target.kvMount || !m_mount || *target.kvMount == *m_mount);
     }
@@ -87,10 +96,7 @@ public:
     [[nodiscard]] bool nameProject() const { return m_project.has_value(); }
 
 private:
-    [[nodiscard]] QStringView prefix() const
-    {
-        return m_prefix ? QStringView(*m_prefix) : QStringView();
-    }
+    [[nodiscard]] QString prefix() const { return m_prefix ? *m_prefix : QString(); }
 
     const QString *m_environment;
     const QString *m_type;
@@ -220,7 +226,7 @@ bool covers(const Selector &whole, const Selector &part)
         const QString *own = key == providerKey ? providerOf(part) : ruleOf(part, key);
         if (!own || value.isEmpty())
             return false;
-        return key == refPrefixKey ? own->startsWith(value) : *own == value;
+        return key == refPrefixKey ? beginsWith(*own, value, providerOf(part)) : *own == value;
     });
 }
 
@@ -231,9 +237,10 @@ bool mayOverlap(const Selector &one, const Selector &other)
         const QString *own = key == providerKey ? providerOf(other) : ruleOf(other, key);
         if (!own)
             return !value.isEmpty();
-        if (key == refPrefixKey)
-            return own->startsWith(value) || value.startsWith(*own);
-        return *own == value;
+        if (key != refPrefixKey)
+            return *own == value;
+        const QString *provider = providerOf(one) ? providerOf(one) : providerOf(other);
+        return beginsWith(*own, value, provider) || beginsWith(value, *own, provider);
     });
 }
 

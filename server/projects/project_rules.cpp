@@ -105,6 +105,11 @@ QString validatePrefix(const EnvironmentTarget &target)
         return target.clusterName || target.kvMount
                    ? QString()
                    : u"must not be empty unless cluster_name or kv_mount is set"_s;
+    // Two environments could otherwise claim the same secrets by two spellings.
+    if (const QString folded = api::foldedName(target.providerType, target.secretRefPrefix);
+        folded != target.secretRefPrefix)
+        return u"must be in lower case, because this store ignores case. Use %1"_s.arg(
+            core::quoted(folded));
     return validateRefPrefix(target.secretRefPrefix, target.providerType);
 }
 

@@ -1,6 +1,7 @@
 #include "server/requests/request_visibility.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/platform/common/scope_match.h"
 #include "server/requests/request_permissions.h"
 #include "shared/model/permission.h"
 
@@ -20,10 +21,8 @@ storage::RequestViewer viewerOf(const domain::Caller &identity)
     for (const domain::Grant &grant : identity.grants) {
         if (!grant.permissions.contains(secretApprove))
             continue;
-        QJsonObject scope;
-        for (const auto &[key, value] : grant.scope)
-            scope.insert(key, value);
-        viewer.approveScopes.append(scope);
+        for (const QJsonValue scope : domain::scopesForQuery(grant.scope))
+            viewer.approveScopes.append(scope);
     }
     return viewer;
 }

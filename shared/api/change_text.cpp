@@ -1,5 +1,6 @@
 #include "shared/api/change_text.h"
 
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 
 #include <array>
@@ -8,6 +9,13 @@ namespace sb::api {
 
 using namespace Qt::StringLiterals;
 
+bool isOfWholeSecret(const AccessRequest &request)
+{
+    return isWholeValue(request.targetProviderConfig) ||
+           (request.targetKeys.size() == 1 &&
+            isValueKey(request.targetProviderType, request.targetKeys.front()));
+}
+
 QString changeText(const AccessRequest &request, Tense tense)
 {
     const auto part = [tense](const std::array<QStringView, 3> &verb, qsizetype count,
@@ -15,7 +23,7 @@ QString changeText(const AccessRequest &request, Tense tense)
         return u"%1 %2 %3%4"_s.arg(verb.at(static_cast<std::size_t>(tense)), QString::number(count),
                                    what, count == 1 ? u""_s : u"s"_s);
     };
-    if (isWholeValue(request.targetProviderConfig) && !request.undoesId) {
+    if (request.isPatch() && isOfWholeSecret(request) && !request.undoesId) {
         constexpr std::array<QStringView, 3> replace{u"Replace", u"replaces", u"replaced"};
         return u"%1 the whole content"_s.arg(replace.at(static_cast<std::size_t>(tense)));
     }
@@ -48,7 +56,7 @@ QStringList markedKeys(const QStringList &keys, const QStringList &removed)
 
 QStringList markedKeys(const AccessRequest &request)
 {
-    if (isWholeValue(request.targetProviderConfig))
+    if (isOfWholeSecret(request))
         return {u"%1 (whole secret)"_s.arg(keyOfPlainSecret)};
     return markedKeys(request.targetKeys, request.removedKeys);
 }

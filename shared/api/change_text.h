@@ -15,6 +15,9 @@ enum class Tense {
     Perfect,
 };
 
+/// Returns whether the only key of the request stands for the whole content of the secret.
+[[nodiscard]] bool isOfWholeSecret(const AccessRequest &request);
+
 /// Returns what the request does. Empty if it only writes or reads values.
 [[nodiscard]] QString changeText(const AccessRequest &request, Tense tense);
 

@@ -1,5 +1,6 @@
 #include "shared/api/store_rules.h"
 
+#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -50,6 +51,16 @@ QString validateStoreName(QStringView providerType, const QString &name)
         if (!form.match(name).hasMatch())
             return u"AWS does not accept this name. Use up to 512 letters without accents, digits "
                    "and /_+=.@-"_s;
+    } else if (providerType == u"azure-kv") {
+        static const QRegularExpression form(u"\\A[A-Za-z0-9-]{1,127}\\z"_s);
+        if (!form.match(name).hasMatch())
+            return u"Azure does not accept this name. Use up to 127 letters without accents, "
+                   "digits and “-”."_s;
+    } else if (providerType == u"gcp-sm") {
+        static const QRegularExpression form(u"\\A[A-Za-z0-9_-]{1,255}\\z"_s);
+        if (!form.match(name).hasMatch())
+            return u"Google does not accept this name. Use up to 255 letters without accents, "
+                   "digits, “-” and “_”."_s;
     } else if (providerType == u"file") {
         const QStringList parts = name.split(u'/');
         if (std::any_of(parts.begin(), parts.end() - 1, isKeptForFiles))
@@ -83,23 +94,32 @@ QString validateJsonValue(const QString &key, const core::SecretBytes &value)
 QString validateStoreValue(QStringView providerType, const QString &key,
                            const core::SecretBytes &value, qsizetype keyCount)
 {
-    const bool mayBeBytes = providerType == u"kubernetes" ||
-                            (providerType == u"aws-sm" && key == keyOfPlainSecret && keyCount == 1);
-    return mayBeBytes ? QString() : validateJsonValue(key, value);
+    const bool isWhole = key == keyOfPlainSecret && keyCount == 1;
+    if (providerType == u"kubernetes" ||
+        (isWhole && (providerType == u"aws-sm" || providerType == u"gcp-sm")))
+        return {};
+    const QString fault = validateJsonValue(key, value);
+    if (!fault.isEmpty() && isValueKey(providerType, key))
+        return u"The value must be UTF-8 text, because Azure stores no bytes. Encode a binary file "
+               "in base64."_s;
+    return fault;
 }
 
 std::optional<std::size_t> maxBytesOfSecret(QStringView providerType)
 {
     if (providerType == u"kubernetes")
         return std::size_t{1024} * 1024;
-    if (providerType == u"aws-sm")
+    if (providerType == u"aws-sm" || providerType == u"gcp-sm")
         return std::size_t{64} * 1024;
+    if (providerType == u"azure-kv")
+        return std::size_t{25} * 1024;
     return std::nullopt;
 }
 
 bool keepsVersions(QStringView providerType)
 {
-    return providerType == u"vault" || providerType == u"aws-sm";
+    return providerType == u"vault" || providerType == u"aws-sm" || providerType == u"azure-kv" ||
+           providerType == u"gcp-sm";
 }
 
 } // namespace sb::api

@@ -89,8 +89,10 @@ QString validateUnknownOption(const QString &providerType, const QString &key)
 
 QString validateOption(const QString &providerType, const QString &key, const QJsonValue &value)
 {
+    if (key == api::wholeValueOption && api::isValueKey(providerType, api::valueKey))
+        return u"In this store, the key “value” is the whole secret. It needs no option."_s;
     if (key == api::wholeValueOption && providerType != api::typeWithWholeValues)
-        return u"Only in AWS can one value be the whole secret. Name the keys to change."_s;
+        return u"In this store, one value cannot be the whole secret. Name the keys to change."_s;
     if (key == api::wholeValueOption)
         return value.toBool() ? QString() : u"must be true, or be left out"_s;
     const api::ProviderOption *option = api::findProviderOption(providerType, key);
@@ -179,7 +181,7 @@ core::Result<Location> locationOf(const Target &target)
 
     Location location{.providerType = target.providerType,
                       .clusterName = target.clusterName,
-                      .effectiveRef = target.secretRef};
+                      .effectiveRef = api::foldedName(target.providerType, target.secretRef)};
     for (const api::ProviderOption &option : api::providerOptions(target.providerType)) {
         const QJsonValue value = target.providerConfig.value(option.name);
         if (option.form == api::OptionForm::Mount && value.isString())

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/visible_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/word_list.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
@@ -72,7 +73,9 @@ bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &ru
     const std::optional<QString> value = placeValue(place, key);
     if (!value || rule.isEmpty())
         return false;
-    return key == refPrefixKey ? value->startsWith(rule) : *value == rule;
+    if (key == refPrefixKey)
+        return value->startsWith(api::foldedName(place.location.providerType, rule));
+    return *value == rule;
 }
 
 bool namesOwner(const Scope &scope)
@@ -148,6 +151,25 @@ std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Sc
             faults.push_back({core::jsonPointer(pointer, key), fault});
     }
     return faults;
+}
+
+QJsonArray scopesForQuery(const Scope &scope)
+{
+    QJsonObject stored;
+    for (const auto &[key, value] : scope)
+        stored.insert(key, value);
+    QJsonArray scopes{stored};
+    const QString prefix = stored.value(refPrefixKey).toString();
+    for (const QString &type : api::providerTypeNames()) {
+        const QString folded = api::foldedName(type, prefix);
+        if (folded == prefix || stored.value(providerKey).toString(type) != type)
+            continue;
+        QJsonObject twin = stored;
+        twin.insert(providerKey, type);
+        twin.insert(refPrefixKey, folded);
+        scopes.append(twin);
+    }
+    return scopes;
 }
 
 Scope scopeFromStored(const QJsonObject &scope)

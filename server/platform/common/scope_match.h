@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include <QJsonArray>
 #include <QJsonObject>
 #include <QString>
 #include <QStringList>
@@ -42,8 +43,12 @@ const QStringList &scopeKeys();
 std::optional<QString> placeValue(const ScopeTarget &place, const QString &key);
 
 /// Returns whether the place matches one rule: equal, or for secret_ref_prefix a prefix. An unset
-/// value, an unknown key and an empty rule never match.
+/// value, an unknown key and an empty rule never match. A prefix ignores case if the store does.
 bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &rule);
+
+/// Returns scopes that cover the same as `scope` in SQL that compares prefixes exactly: the scope,
+/// and a copy in lower case for stores that ignore case. Such SQL can use an index.
+QJsonArray scopesForQuery(const Scope &scope);
 
 /// Returns whether the scope names a project, an environment or a type of environments.
 bool namesOwner(const Scope &scope);

@@ -4,6 +4,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/emergency_rules.h"
+#include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -130,6 +131,31 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
     return u"The secret does not exist, so this change creates it. "_s;
 }
 
+/// For a request whose only key is `value`, in a store where that is the whole secret.
+KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFacts &facts)
+{
+    const QString meaning = u"The key “value” is the whole secret. "_s;
+    if (!facts.knownAt)
+        return {.isRefreshing = facts.isRefreshing,
+                .summaryText = meaning + unknownKeysText(facts)};
+    KeyChange change{.keyName = request.targetKeys.front()};
+    const bool hasKeys = !facts.isAbsent && !facts.isOneValue;
+    if (request.isPatch()) {
+        change.state = facts.isAbsent ? KeyState::New : KeyState::Replaced;
+        change.isSuspicious = hasKeys;
+    } else {
+        change.state = facts.isAbsent ? KeyState::Absent : KeyState::Present;
+        change.isSuspicious = facts.isAbsent;
+    }
+    if (hasKeys)
+        change.note = u"a JSON object with all its keys"_s;
+    return {.keys = {change},
+            .knownAt = facts.knownAt,
+            .isRefreshing = facts.isRefreshing,
+            .summaryText = (facts.isAbsent ? absenceText(request, facts) : meaning) +
+                           u"As of %1."_s.arg(timePlaceholder(*facts.knownAt))};
+}
+
 } // namespace
 
 bool mayListSecret(const Caller &caller, ScopeTarget place)
@@ -155,6 +181,8 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
     if (sight == KeySight::Result || request.undoesId ||
         api::isWholeValue(request.targetProviderConfig))
         return std::nullopt;
+    if (api::isOfWholeSecret(request))
+        return changeOfWholeSecret(request, facts);
     if (!facts.knownAt)
         return KeyChanges{.isRefreshing = facts.isRefreshing,
                           .summaryText = unknownKeysText(facts)};
@@ -198,6 +226,8 @@ QStringList keyWarnings(const KeyChanges &changes)
         codes.append(u"similar_key"_s);
     if (has(KeyState::Absent))
         codes.append(u"absent_key"_s);
+    if (has(KeyState::Replaced))
+        codes.append(u"replaces_whole_secret"_s);
     return codes;
 }
 
@@ -218,7 +248,7 @@ KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
 KeyChanges shownResult(KeyChanges done, const AccessRequest &request, KeySight sight)
 {
     // A whole value has left none of the other keys.
-    if (sight != KeySight::AllKeys || api::isWholeValue(request.targetProviderConfig))
+    if (sight != KeySight::AllKeys || api::isOfWholeSecret(request))
         done.otherKeyCount.reset();
     for (KeyChange &change : done.keys)
         describeSimilar(change, sight);

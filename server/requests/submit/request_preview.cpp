@@ -22,6 +22,7 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Secr
 {
     const core::Timestamp now = core::SystemClock().now();
     api::AccessRequest request{.type = draft.type,
+                               .targetProviderType = draft.targetProviderType,
                                .targetProviderConfig = draft.targetProviderConfig,
                                .targetKeys = draft.targetKeys,
                                .removedKeys = draft.removedKeys,

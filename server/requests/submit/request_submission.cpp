@@ -11,6 +11,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_values.h"
 #include "server/requests/values/asked_value_rules.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/json_pointer.h"
@@ -164,6 +165,27 @@ Result<void> checkWholeValue(const Submission &submission)
                    u"/key_values"_s);
 }
 
+Result<void> checkValueKey(const Submission &submission)
+{
+    const bool isRead = submission.type == RequestType::Read;
+    const QStringList keys = isRead ? submission.targetKeys : keyNames(submission);
+    if (!api::isValueKey(submission.targetProviderType, api::valueKey) ||
+        !keys.contains(api::valueKey))
+        return {};
+    const QString pointer = isRead ? u"/target_keys"_s : u"/key_values"_s;
+    if (keys.size() > 1)
+        return failure(ErrorCode::InvalidValue,
+                       u"In this store, the key “value” is the whole secret. Name no other key "
+                       "beside it."_s,
+                       pointer);
+    if (!removedKeysOf(submission).isEmpty())
+        return failure(ErrorCode::InvalidValue,
+                       u"In this store, the key “value” is the whole secret, so it cannot be "
+                       "removed. Delete the secret in the store."_s,
+                       pointer);
+    return {};
+}
+
 Result<void> checkShape(const Submission &submission, const domain::Location &location)
 {
     const QString &store = submission.targetProviderType;
@@ -180,6 +202,8 @@ Result<void> checkShape(const Submission &submission, const domain::Location &lo
         return due;
     if (auto whole = checkWholeValue(submission); !whole)
         return whole;
+    if (auto alone = checkValueKey(submission); !alone)
+        return alone;
     if (submission.type == RequestType::Read)
         return checkKeysToRead(submission);
     if (submission.undoesId)
@@ -314,6 +338,7 @@ AccessRequest requestAt(const domain::ScopeTarget &place, const Submission &subm
 {
     AccessRequest request{submission};
     request.requesterId = requesterId;
+    request.targetSecretRef = api::foldedName(request.targetProviderType, request.targetSecretRef);
     request.effectiveRef = place.location.effectiveRef;
     request.kvMount = place.location.kvMount;
     request.clusterName = place.location.clusterName;

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/scope_match.h"
+#include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/model/permission.h"
@@ -19,18 +20,17 @@ QString whyNoUndo(const AccessRequest &request)
     if (request.status != RequestStatus::Executed)
         return u"Only an executed change can be undone."_s;
     if (!api::keepsVersions(request.targetProviderType))
-        return u"A store of the type “%1” keeps no earlier versions, so only changes in Vault and "
-               "AWS can be undone. Request the previous values instead."_s.arg(
-                   request.targetProviderType);
-    // In AWS, no version says that there was no secret. Vault has the version 0 for that.
+        return u"A store of the type “%1” keeps no earlier versions, so the change cannot be "
+               "undone. Request the previous values instead."_s.arg(request.targetProviderType);
+    // In the clouds, no version says that there was no secret. Vault has the version 0 for that.
     if (request.versionAfter.isEmpty() ||
         (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
         return u"The agent has recorded no version for this change, so it cannot be undone. "
                u"Request "
                "the previous values instead."_s;
-    if (request.versionBefore.isEmpty() && api::isWholeValue(request.targetProviderConfig))
+    if (request.versionBefore.isEmpty() && api::isOfWholeSecret(request))
         return u"This request has created the secret, so there is no previous value. Request "
-               "another value, or delete the secret in AWS."_s;
+               "another value, or delete the secret in its store."_s;
     if (request.versionBefore == request.versionAfter)
         return u"This request has changed nothing, so there is nothing to undo."_s;
     return {};

@@ -139,7 +139,7 @@ private Q_SLOTS:
              {std::pair("aws-sm a --whole-value --generate K", "the key “value”"),
               std::pair("aws-sm a --whole-value --remove value", "the key “value”"),
               std::pair("aws-sm a --whole-value --generate value --generate K", "no other key"),
-              std::pair("vault a --whole-value --generate value", "Only in AWS"),
+              std::pair("vault a --whole-value --generate value", "cannot be the whole secret"),
               std::pair("aws-sm a --value-stdin value --generate K", "base64"),
               std::pair("vault a --value-stdin K", "base64"),
               std::pair("file a.json/b --generate K", "end with .json")}) {
