@@ -3,6 +3,8 @@
 #include "server/platform/database/object_rows.h"
 #include "shared/api/provider_types.h"
 
+#include <algorithm>
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -162,7 +164,8 @@ domain::Page<StoreRow> stores::list(Transaction &tx, const domain::PageRequest &
 
 std::vector<DueStore> stores::listDue(Transaction &tx, std::chrono::milliseconds interval)
 {
-    // A job that has expired in the queue does not count: no agent has looked.
+    // A job that has expired in the queue does not count: no agent has looked. An agent lists one
+    // store at a time, so that it has room for requests.
     static const QString listStores = uR"(
         WITH due AS MATERIALIZED (
             SELECT * FROM stores s
@@ -176,11 +179,16 @@ std::vector<DueStore> stores::listDue(Transaction &tx, std::chrono::milliseconds
         FROM due s JOIN store_agents sa ON sa.store_id = s.id JOIN agents a ON a.id = sa.agent_id
         WHERE EXISTS (SELECT FROM due) AND a.last_seen_at > now() - interval '5 minutes' AND NOT jsonb_exists(sa.report, 'trouble')
           AND (s.name <> '' OR jsonb_exists(a.abilities, 'discover_unnamed'))
+          AND NOT EXISTS (SELECT FROM store_agents own JOIN sync_jobs j ON j.discover_target = 'store:' || own.store_id
+                          WHERE own.agent_id = a.id AND j.status IN ('queued', 'claimed'))
         ORDER BY s.id, a.last_seen_at DESC)"_s;
 
     std::vector<DueStore> due;
-    for (const Row &row : tx.query(listStores, {interval.count()}))
-        due.push_back({.store = objectFrom<api::Store>(row), .agentId = row.uuid("agent_id"_L1)});
+    for (const Row &row : tx.query(listStores, {interval.count()})) {
+        const QUuid agentId = row.uuid("agent_id"_L1);
+        if (std::ranges::find(due, agentId, &DueStore::agentId) == due.end())
+            due.push_back({.store = objectFrom<api::Store>(row), .agentId = agentId});
+    }
     return due;
 }
 

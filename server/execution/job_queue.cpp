@@ -50,12 +50,16 @@ core::Failure refused(const api::Job &job, const QString &action, core::Error er
     return auditedRefusal(std::move(error), action, jobResource(job.id), correlationOf(job));
 }
 
+bool isOfVault(const api::Job &job)
+{
+    return job.payload.value("target_provider_type"_L1).toString() == "vault"_L1;
+}
+
 /// Agents of version 0.2.0 do not say whether the secret exists. Those for Vault also have versions
 /// of deleted secrets.
 storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
 {
-    const bool isOfVault = job.payload.value("target_provider_type"_L1).toString() == "vault"_L1;
-    if (!record.exists && (record.version.isEmpty() || !isOfVault))
+    if (!record.exists && (record.version.isEmpty() || !isOfVault(job)))
         record.exists = !record.version.isEmpty();
     return record;
 }
@@ -69,8 +73,10 @@ JobReport reportOf(const api::Job &job, const JobOutcome &outcome)
                      .after = outcome.secret};
     if (job.type != api::JobType::Patch || !outcome.succeeded)
         return report;
-    if (!report.before && !outcome.versionBefore.isEmpty() && outcome.versionBefore != "0"_L1)
+    if (!report.before && !outcome.versionBefore.isEmpty() && outcome.versionBefore != "0"_L1) {
         report.before = domain::SecretState{.version = outcome.versionBefore};
+        report.mayHaveBeenDeleted = isOfVault(job);
+    }
     if (!report.after || !report.after->exists)
         report.after = domain::SecretState{.version = outcome.versionAfter};
     return report;

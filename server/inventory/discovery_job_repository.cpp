@@ -6,9 +6,9 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::optional<RunningDiscovery> discovery_jobs::lockRunning(Transaction &tx, const QUuid &agentId,
-                                                            const std::optional<QUuid> &claimId,
-                                                            const domain::DiscoveryReport &report)
+std::vector<RunningDiscovery> discovery_jobs::lockRunning(Transaction &tx, const QUuid &agentId,
+                                                          const std::optional<QUuid> &claimId,
+                                                          const domain::DiscoveryReport &report)
 {
     static const QString lockJobs = uR"(
         SELECT id, payload, claimed_at,
@@ -23,12 +23,14 @@ std::optional<RunningDiscovery> discovery_jobs::lockRunning(Transaction &tx, con
 
     const auto rows =
         tx.query(lockJobs, {agentId, report.providerType, {"claim", claimId}, report.clusterName});
-    if (rows.size() != 1)
-        return std::nullopt;
-    return RunningDiscovery{.id = rows.front().uuid("id"_L1),
-                            .payload = rows.front().jsonObject("payload"_L1),
-                            .claimedAt = rows.front().time("claimed_at"_L1),
-                            .tellsFolders = rows.front().flag("tells_folders"_L1)};
+    std::vector<RunningDiscovery> running;
+    running.reserve(rows.size());
+    for (const Row &row : rows)
+        running.push_back({.id = row.uuid("id"_L1),
+                           .payload = row.jsonObject("payload"_L1),
+                           .claimedAt = row.time("claimed_at"_L1),
+                           .tellsFolders = row.flag("tells_folders"_L1)});
+    return running;
 }
 
 void discovery_jobs::addListing(Transaction &tx, const QUuid &jobId, const Listing &listing)

@@ -42,11 +42,11 @@ struct Inspection
 
 namespace discovery_jobs {
 
-/// Returns the discovery that the agent holds and that the report belongs to, and locks it.
-/// Without `claimId`, it must be the only one that fits.
-[[nodiscard]] std::optional<RunningDiscovery> lockRunning(Transaction &tx, const QUuid &agentId,
-                                                          const std::optional<QUuid> &claimId,
-                                                          const domain::DiscoveryReport &report);
+/// Returns the discoveries that the agent holds and that the report may belong to, and locks them.
+/// Only without `claimId` can there be several.
+[[nodiscard]] std::vector<RunningDiscovery> lockRunning(Transaction &tx, const QUuid &agentId,
+                                                        const std::optional<QUuid> &claimId,
+                                                        const domain::DiscoveryReport &report);
 void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
 /// Returns nullopt if the last claim has posted no report.
 [[nodiscard]] std::optional<Listing> findListing(Transaction &tx, const QUuid &jobId);

@@ -42,7 +42,7 @@ int secret_identity::completePlaces(Transaction &tx, const std::optional<QString
     static const QString lockAny = lockStatement.arg(u"?::text IS NULL"_s);
     // Of the rows of one place, the one with the newest knowledge stays, or else the oldest. The
     // others leave the unique index first.
-    static const QString placesOfRows = uR"(
+    static const QString rankedRows = uR"(
         WITH placed AS (
             SELECT s.*, coalesce(c.cluster_name, s.cluster_name) AS whole_name, coalesce(c.kv_mount, s.kv_mount) AS whole_mount
             FROM secrets s JOIN secrets main ON main.id = coalesce(s.merged_into, s.id)
@@ -51,7 +51,21 @@ int secret_identity::completePlaces(Transaction &tx, const std::optional<QString
         ranked AS (
             SELECT *, first_value(id) OVER (PARTITION BY provider_type, secret_ref, whole_name, whole_mount
                                             ORDER BY merged_into IS NOT NULL, status = 'unknown', known_until DESC, first_seen_at, id) AS main_id
-            FROM placed)
+            FROM placed))"_s;
+    // What people have set, and what a discovery has told, outlives its row.
+    static const QString keepSettings = rankedRows + uR"(
+        UPDATE secrets s
+        SET own_due_at = CASE WHEN NOT s.never_due THEN coalesce(s.own_due_at, lost.own_due_at) END,
+            never_due = s.never_due OR (lost.never_due AND coalesce(s.own_due_at, lost.own_due_at) IS NULL),
+            outside_changes = s.outside_changes AND lost.outside_changes, changed_at = coalesce(s.changed_at, lost.changed_at),
+            is_discovered = s.is_discovered OR lost.is_discovered,
+            labels = CASE WHEN s.is_discovered THEN s.labels ELSE coalesce(lost.labels[1], s.labels) END
+        FROM (SELECT main_id, min(own_due_at) AS own_due_at, bool_or(never_due) AS never_due, bool_and(outside_changes) AS outside_changes,
+                     max(changed_at) AS changed_at, bool_or(is_discovered) AS is_discovered,
+                     array_agg(labels) FILTER (WHERE is_discovered) AS labels
+              FROM ranked WHERE id <> main_id AND merged_into IS NULL GROUP BY main_id) AS lost
+        WHERE s.id = lost.main_id)"_s;
+    static const QString placesOfRows = rankedRows + uR"(
         UPDATE secrets s
         SET cluster_name = r.whole_name,
             provider_config = s.provider_config || jsonb_strip_nulls(jsonb_build_object('kvMount', r.whole_mount)) )"_s;
@@ -67,6 +81,7 @@ int secret_identity::completePlaces(Transaction &tx, const std::optional<QString
         ids.append(row.text("id"_L1));
     if (ids.isEmpty())
         return 0;
+    tx.execute(keepSettings, {jsonText(ids)});
     const int merged = tx.execute(mergeRows, {jsonText(ids)});
     return merged + tx.execute(placeRows, {jsonText(ids)});
 }

@@ -84,17 +84,21 @@ AuditEvents noticeOutsideChange(Transaction &tx, const domain::EarlierState &ear
 }
 
 /// A listing of the default mount belongs to the same secrets as a request without a mount. So it
-/// has the store's default, and none while that is not known.
-void setMount(domain::DiscoveryReport &report, const api::Store &store,
+/// has the store's default, and none while that is not known. An agent with another default has
+/// listed that one.
+void setMount(domain::DiscoveryReport &report, const api::Store &store, const QUuid &agentId,
               const std::optional<storage::RunningDiscovery> &job)
 {
     const bool isOfDefault =
         !report.providerConfig.contains("kvMount"_L1) ||
         (job && !job->payload["target_provider_config"_L1]["kvMount"_L1].isString());
+    const auto agent = std::ranges::find(store.agents, agentId, &api::StoreAgent::id);
+    const bool hasOwn = agent != store.agents.end() && !agent->defaultMount.isEmpty();
     if (isOfDefault && store.defaultMount.isEmpty())
         report.providerConfig.remove("kvMount"_L1);
     else if (!report.providerConfig.contains("kvMount"_L1))
-        report.providerConfig.insert("kvMount"_L1, store.defaultMount);
+        report.providerConfig.insert("kvMount"_L1,
+                                     hasOwn ? agent->defaultMount : store.defaultMount);
 }
 
 void foldNames(domain::DiscoveryReport &report)
@@ -143,12 +147,24 @@ std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::Finished
     return gone;
 }
 
+/// Returns the earliest time at which the agent may have begun to list. Unset: now.
+std::optional<core::Timestamp> startOf(const std::vector<storage::RunningDiscovery> &running,
+                                       const std::optional<QUuid> &claimId)
+{
+    if (!running.empty())
+        return std::ranges::min(running, std::less(), &storage::RunningDiscovery::claimedAt)
+            .claimedAt;
+    // A claim that has ended has begun at an unknown time. Its listing only adds secrets.
+    return claimId ? std::optional(core::Timestamp{}) : std::nullopt;
+}
+
 Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
                                                        const domain::CallContext &call,
                                                        domain::DiscoveryReport &report,
                                                        const std::optional<QUuid> &claimId)
 {
-    const auto job = storage::discovery_jobs::lockRunning(tx, call.actor.id, claimId, report);
+    const auto running = storage::discovery_jobs::lockRunning(tx, call.actor.id, claimId, report);
+    const auto job = running.size() == 1 ? std::optional(running.front()) : std::nullopt;
     if (report.clusterName.isEmpty()) {
         const auto name = storage::stores::nameOfUnnamed(tx, call.actor.id, report.providerType);
         if (!name)
@@ -164,18 +180,16 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
     const auto store = storage::stores::lock(tx, report.providerType, report.clusterName);
     if (!store)
         return failure(ErrorCode::Unavailable, u"The store was just forgotten. Try again."_s);
-    setMount(report, *store, job);
+    setMount(report, *store, call.actor.id, job);
     storage::secret_identity::completePlaces(tx, std::nullopt, placesBeforeListing);
 
-    // A claim that has ended has begun at an unknown time. Its listing only adds secrets.
-    const auto startedAt = job       ? std::optional(job->claimedAt)
-                           : claimId ? std::optional(core::Timestamp{})
-                                     : std::nullopt;
     const auto sightings = domain::foldedByRef(report.items);
-    auto taken = storage::secret_states::takeListing(tx, report, sightings, startedAt);
+    auto taken =
+        storage::secret_states::takeListing(tx, report, sightings, startOf(running, claimId));
     storage::secret_states::excuse(tx, report);
+    if (!running.empty())
+        append(events, noticeOutsideChanges(tx, taken.differences, running.front().id));
     if (job) {
-        append(events, noticeOutsideChanges(tx, taken.differences, job->id));
         storage::discovery_jobs::addListing(
             tx, job->id,
             {.storeId = store->id,
@@ -186,7 +200,7 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
                  std::ranges::count(taken.differences, u"appeared"_s, &SecretDifference::kind)),
              .notListed = report.notListed,
              .listedOnly = foldersOf(report, job->tellsFolders)});
-    } else if (!claimId) {
+    } else if (!claimId && running.empty()) {
         const QJsonObject payload{{u"target_provider_config"_s, report.providerConfig}};
         finishDiscovery(
             tx, {.store = *store, .kvMount = mountOf(report), .notListed = report.notListed},
@@ -278,8 +292,9 @@ AuditEvents takeJobReport(Transaction &tx, const api::Job &job, const JobReport 
     if (job.type == api::JobType::Patch && report.hasSucceeded) {
         const auto earlier = storage::secret_states::takeWrite(
             tx, job.requestId.value(), report.after.value_or(domain::SecretState()));
-        return report.before ? noticeOutsideChange(tx, earlier, *report.before, job)
-                             : AuditEvents();
+        if (!report.before || (report.mayHaveBeenDeleted && !earlier.isPresent))
+            return {};
+        return noticeOutsideChange(tx, earlier, *report.before, job);
     }
     // A claim that has lapsed has begun at an unknown time.
     if (!report.after || !job.claimedAt)

@@ -21,6 +21,8 @@ struct JobReport
     /// For a patch: the secret before the write.
     std::optional<domain::SecretState> before = {};
     std::optional<domain::SecretState> after = {};
+    /// `before` follows from a version alone, which a deleted secret of Vault has, too.
+    bool mayHaveBeenDeleted = false;
 };
 
 /// Stores the listing of an agent in one transaction. Returns one ID per item, in the order of the

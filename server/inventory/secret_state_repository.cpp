@@ -91,6 +91,11 @@ const QString setState = uR"(
     last_seen_at = CASE WHEN seen.is_there THEN now() ELSE s.last_seen_at END,
     form = seen.form, key_names = seen.key_names, key_count = seen.key_count, keys_known_at = now(), known_until = clock_timestamp() )"_s;
 
+/// Whether a discovery would list row `s`. Agents up to version 0.3.0 skip hidden and deep files
+/// without saying so, although they write them.
+const QString isListable = uR"(
+    (s.is_discovered OR s.provider_type <> 'file' OR s.secret_ref !~ '(^|/)[.]|([^/]*/){33}') )"_s;
+
 EarlierState earlierFrom(const Row &row)
 {
     return {.secretId = row.uuid("id"_L1),
@@ -266,7 +271,8 @@ std::vector<SecretDifference> secret_states::markUnlisted(Transaction &tx,
     static const QString listUnlisted = uR"(
         SELECT s.id FROM secrets s
         WHERE s.cluster_name = ? AND s.provider_type = ? AND s.kv_mount IS NOT DISTINCT FROM ?::text AND s.status = 'present'
-          AND starts_with(s.secret_ref, ?) AND greatest(s.last_seen_at, s.excused_at) < sb_ts(?)
+          AND starts_with(s.secret_ref, ?) AND greatest(s.last_seen_at, s.excused_at) < sb_ts(?) AND )"_s +
+                                        isListable + uR"(
         ORDER BY s.secret_ref COLLATE "C")"_s;
 
     std::vector<SeenSecret> unlisted;
@@ -301,6 +307,8 @@ std::vector<GoneMissing> secret_states::markStale(Transaction &tx, std::int64_t 
             UPDATE secrets SET status = 'missing', key_names = NULL
             WHERE id IN (SELECT s.id FROM secrets s
                          WHERE s.status = 'present' AND greatest(s.last_seen_at, s.excused_at) < now() - ? * interval '1 second'
+                           AND )"_s + isListable +
+                                              uR"(
                            AND EXISTS (SELECT FROM stores st JOIN discoveries d ON d.store_id = st.id
                                        WHERE st.provider_type = s.provider_type AND st.name = s.cluster_name
                                          AND d.kv_mount IS NOT DISTINCT FROM s.kv_mount AND starts_with(s.secret_ref, d.prefix)
@@ -331,7 +339,7 @@ secret_states::recordOutsideChanges(Transaction &tx,
         WITH noticed AS (
             INSERT INTO outside_changes (secret_id, environment_id, kind, job_id)
             SELECT s.id, e.environment_id, d.kind, ?
-            FROM jsonb_to_recordset(:differences::jsonb) AS d (id uuid, kind text, known_since bigint, was_absent boolean)
+            FROM jsonb_to_recordset(:differences::jsonb) AS d (id uuid, kind text, version text, known_since bigint, was_absent boolean)
             JOIN secrets s ON s.id = d.id AND s.outside_changes
             JOIN secret_environments e ON e.secret_id = s.id
              AND e.secret_id = ANY (ARRAY(SELECT (jsonb_array_elements(:differences::jsonb) ->> 'id')::uuid))
@@ -342,7 +350,7 @@ secret_states::recordOutsideChanges(Transaction &tx,
                   SELECT FROM access_requests r
                   WHERE r.secret_id = ANY (sb_same_secrets(s.id, true)) AND r.type = 'patch' AND r.id IS DISTINCT FROM ?::uuid
                     AND (r.status = 'executed' OR r.outcome = 'unknown') AND r.finished_at > coalesce(sb_ts(d.known_since), '-infinity')
-                    AND (r.secret_id = ANY (sb_same_secrets(s.id)) OR coalesce(nullif(r.version_after, ''), s.version) = s.version)))
+                    AND (r.secret_id = ANY (sb_same_secrets(s.id)) OR coalesce(nullif(r.version_after, ''), d.version) = d.version)))
             RETURNING secret_id, kind)
         UPDATE secrets s SET changed_outside_at = now() FROM noticed WHERE s.id = noticed.secret_id
         RETURNING s.id, noticed.kind)"_s;
@@ -355,6 +363,7 @@ secret_states::recordOutsideChanges(Transaction &tx,
             json.beginObject()
                 .field(u"id", difference.earlier.secretId)
                 .field(u"kind", difference.kind)
+                .field(u"version", difference.version)
                 .field(u"was_absent", difference.earlier.isAbsent);
             writeMicros(json, u"known_since", difference.earlier.knownSince);
             json.endObject();
@@ -367,6 +376,22 @@ secret_states::recordOutsideChanges(Transaction &tx,
                 {.earlier = {.secretId = row.uuid("id"_L1)}, .kind = row.text("kind"_L1)});
     });
     return recorded;
+}
+
+qint64 secret_states::countOpenRequests(Transaction &tx, const api::Store &store)
+{
+    static const QString countRequests = uR"(
+        SELECT count(*) AS how_many
+        FROM (SELECT secret_id FROM access_requests WHERE status IN ('pending', 'approved')
+              UNION ALL
+              SELECT r.secret_id FROM request_accesses a JOIN access_requests r ON r.id = a.request_id
+              WHERE NOT a.is_stopped AND a.ends_at > now()) AS waiting
+        JOIN secrets s ON s.id = waiting.secret_id
+        WHERE s.provider_type = ? AND s.cluster_name = ?)"_s;
+
+    return tx.queryRow(countRequests, {store.providerType, store.name})
+        .value()
+        .integer("how_many"_L1);
 }
 
 void secret_states::forget(Transaction &tx, const api::Store &store)

@@ -75,6 +75,9 @@ void recordDiscovery(Transaction &tx, const FinishedDiscovery &finished);
 recordOutsideChanges(Transaction &tx, const std::vector<domain::SecretDifference> &differences,
                      const QUuid &jobId, const std::optional<QUuid> &ownRequestId);
 
+/// Counts the pending and approved requests for the secrets of the store, and running accesses.
+[[nodiscard]] qint64 countOpenRequests(Transaction &tx, const api::Store &store);
+
 /// Drops all that agents have told about the secrets of the store.
 void forget(Transaction &tx, const api::Store &store);
 

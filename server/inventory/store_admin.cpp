@@ -113,6 +113,11 @@ Result<bool> StoreAdmin::forget(const domain::CallContext &call, const QUuid &id
                 ErrorCode::Conflict,
                 u"The agent %1 still serves this store. Revoke the agent, or take the "
                 "store out of its settings."_s.arg(core::quoted(store->agents.front().name)));
+        // Its secrets count for those of the store that remains, which may be another one.
+        if (store->name.isEmpty() && storage::secret_states::countOpenRequests(tx, *store) > 0)
+            return failure(ErrorCode::Conflict,
+                           u"This store has no name, so its open requests and running accesses "
+                           "would reach another store. End them first."_s);
         storage::secret_states::forget(tx, *store);
         storage::stores::remove(tx, id);
         return Audited<bool>(

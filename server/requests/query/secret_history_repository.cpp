@@ -10,10 +10,12 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                             const HistoryFilter &filter,
                                             const domain::PageRequest &page)
 {
-    // Reads each row of the secret in the order of an index, and no more than a page of each.
+    // Reads each row of the secret in the order of an index, and no more than a page of each. The
+    // viewer may not list the other rows that a provisional secret may be, so their changes outside
+    // stay out.
     static const QString listItems = uR"(
         WITH wanted AS (SELECT coalesce(sb_ts(?), '-infinity') AS since, coalesce(sb_ts(?), 'infinity') AS after_time, ?::uuid AS after_id)
-        SELECT item.* FROM wanted w, unnest(sb_same_secrets(?)) AS same (id) CROSS JOIN LATERAL (
+        SELECT item.* FROM wanted w, unnest(sb_same_secrets(:secret)) AS same (id) CROSS JOIN LATERAL (
             (SELECT r.id, r.finished_at AS at, NULL AS outside_kind FROM access_requests r
              WHERE r.secret_id = same.id AND (r.status = 'executed' OR r.outcome = 'unknown') AND r.type = coalesce(:type, r.type)
                AND r.finished_at BETWEEN w.since AND w.after_time AND (r.finished_at < w.after_time OR r.id < w.after_id)
@@ -22,7 +24,7 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
              ORDER BY r.finished_at DESC, r.id DESC LIMIT :rows)
             UNION ALL
             (SELECT c.id, c.noticed_at, c.kind FROM outside_changes c
-             WHERE c.secret_id = same.id AND coalesce(:type, 'patch') = 'patch'
+             WHERE c.secret_id = same.id AND sb_secret_id(same.id) = sb_secret_id(:secret) AND coalesce(:type, 'patch') = 'patch'
                AND c.noticed_at BETWEEN w.since AND w.after_time AND (c.noticed_at < w.after_time OR c.id < w.after_id)
              ORDER BY c.noticed_at DESC, c.id DESC LIMIT :rows)) AS item
         ORDER BY item.at DESC, item.id DESC LIMIT :rows)"_s;
@@ -33,7 +35,7 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
     for (const Row &row : tx.query(listItems, {filter.since,
                                                afterTime,
                                                afterId,
-                                               filter.secretId,
+                                               {"secret", filter.secretId},
                                                {"type", filter.type},
                                                viewer.readAll,
                                                viewer.userId,

@@ -30,6 +30,10 @@ private Q_SLOTS:
     void aLateListingProvesNothing();
     void aListingAfterAnUnknownOutcomeProvesNothing();
     void aSecretCanBeSilenced();
+    void aListingOfAnotherDefaultMountProvesNothing();
+    void overlappingListingsWithoutAClaimAreNotNew();
+    void aPatchUnderAnotherNameOfTheStoreIsNone();
+    void recreatingADeletedSecretIsNone();
 
 private:
     /// Returns such as "changed shop/db, gone shop/web".
@@ -155,6 +159,50 @@ void TestOutsideChanges::aSecretCanBeSilenced()
     QCOMPARE(noticed(), QString());
     m_agent->discover({{u"shop/db"_s, 3}});
     QCOMPARE(noticed(), u"changed shop/db"_s);
+}
+
+void TestOutsideChanges::aListingOfAnotherDefaultMountProvesNothing()
+{
+    m_agent->serve(test::servedVault(u"eu"_s, u"hr"_s));
+    m_agent->discover({{u"shop/pay"_s, 1}}, {{u"provider_config"_s, QJsonObject()}});
+    QCOMPARE(noticed(), QString());
+    QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList());
+    QCOMPARE(m_fixture->value("SELECT kv_mount FROM secrets WHERE secret_ref = 'shop/pay'"),
+             u"hr"_s);
+}
+
+void TestOutsideChanges::overlappingListingsWithoutAClaimAreNotNew()
+{
+    const QJsonObject first = m_agent->beginDiscovery();
+    const QJsonObject second = m_agent->beginDiscovery();
+    m_fixture->change(*m_agent, patch(), secretWith(1, {u"K"_s}), secretWith(2, {u"K"_s}));
+    m_agent->list({}, {{u"shop/db"_s, 1}});
+    m_agent->complete(first);
+    m_agent->complete(second);
+    m_agent->discover({{u"shop/db"_s, 2}});
+    QCOMPARE(noticed(), QString());
+}
+
+void TestOutsideChanges::aPatchUnderAnotherNameOfTheStoreIsNone()
+{
+    const auto in = [](const QString &store) {
+        return SecretFixture::patchOf(u"shop/db"_s, {u"K"_s}, {{u"cluster_name"_s, store}});
+    };
+    m_agent->serveAll(
+        {test::servedVault(u"eu"_s, u"secret"_s), test::servedVault(u"europe"_s, u"secret"_s)});
+    m_fixture->change(*m_agent, in(u"europe"_s), secretWith(1, {u"K"_s}), secretWith(2, {u"K"_s}));
+    m_fixture->change(*m_agent, in(u"eu"_s), secretWith(2, {u"K"_s}), secretWith(3, {u"K"_s}));
+    QCOMPARE(noticed(), QString());
+}
+
+void TestOutsideChanges::recreatingADeletedSecretIsNone()
+{
+    m_agent->discover({});
+    m_fixture->submitApproved(patch());
+    const QJsonObject job = m_agent->claim(u"patch"_s);
+    QCOMPARE(m_agent->call(job, u"write"_s, {{u"version"_s, u"1"_s}}).status, 204);
+    m_agent->complete(job, {{u"version_before"_s, u"1"_s}, {u"version_after"_s, u"2"_s}});
+    QCOMPARE(noticed(), u"gone shop/db"_s);
 }
 
 QTEST_GUILESS_MAIN(TestOutsideChanges)

@@ -49,6 +49,9 @@ private Q_SLOTS:
     void aStoreWithoutANameNeedsTheAbility();
     void onlyAFinishedDiscoveryMakesSecretsMissing();
     void whatAnAgentMayNotListIsANote();
+    void anAgentListsOneStoreAtATime();
+    void anUnnamedStoreIsForgottenOnlyWithoutOpenRequests();
+    void filesThatOlderAgentsSkipAreNotMissing();
 };
 
 void TestStoreRoutes::aStoreShowsItsAgentsAndSecrets()
@@ -228,6 +231,63 @@ void TestStoreRoutes::whatAnAgentMayNotListIsANote()
              u"The agent may not list “hr/”."_s);
     const QJsonObject request = fixture.submit(SecretFixture::patchOf(u"hr/other"_s, {u"K"_s}));
     QVERIFY(!test::textsOf(request["warnings"_L1]).contains(u"unseen_secret"_s));
+}
+
+void TestStoreRoutes::anAgentListsOneStoreAtATime()
+{
+    SecretFixture fixture(withQuickDiscoveries);
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    agent.serveAll({servedVault(u"eu"_s, u"secret"_s), servedVault(u"us"_s, u"secret"_s)});
+    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
+    const QJsonObject first = agent.claim(u"discover"_s);
+    // The job for another agent shows that the sweeper has run since.
+    const PlayedAgent other(fixture, servedVault(u"asia"_s, u"secret"_s));
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'asia'"), 1);
+    QCOMPARE(fixture.count("sync_jobs"), 2);
+    agent.complete(first);
+    QTRY_COMPARE(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"), u"3"_s);
+}
+
+void TestStoreRoutes::anUnnamedStoreIsForgottenOnlyWithoutOpenRequests()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault({}, u"secret"_s));
+    agent.discover({{u"app/ca"_s, 1}});
+    const QString store = pathOfFirstStore(fixture);
+    const QString secret = u"/secrets/"_s + fixture.secretId(u"app/ca"_s);
+    const QJsonObject due{{u"due_at"_s, u"2049-05-01T00:00:00Z"_s}};
+    QCOMPARE(fixture.send("PUT", secret + u"/due"_s, due).status, 200);
+    QCOMPARE(fixture.send("PUT", secret + u"/watch"_s, {{u"outside_changes"_s, false}}).status,
+             200);
+    const QString request =
+        fixture.submit(SecretFixture::readOf(u"app/ca"_s, {}))["id"_L1].toString();
+
+    agent.serve(servedVault(u"eu"_s, u"secret"_s));
+    agent.discover({{u"app/ca"_s, 1}});
+    QCOMPARE(fixture.send("DELETE", store, {}).status, 409);
+    QCOMPARE(fixture.send("POST", u"/requests/%1/cancel"_s.arg(request), {}, u"developer"_s).status,
+             200);
+    QCOMPARE(fixture.send("DELETE", store, {}).status, 204);
+
+    // What people have set for the secret stays.
+    agent.discover({{u"app/ca"_s, 1}});
+    QCOMPARE(fixture.count("secrets WHERE merged_into IS NULL"), 1);
+    QCOMPARE(fixture.count("secrets WHERE merged_into IS NULL AND cluster_name = 'eu' AND NOT "
+                           "outside_changes AND own_due_at > '2049-01-01'"),
+             1);
+}
+
+void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, {{u"provider_type"_s, u"file"_s}, {u"cluster_name"_s, u"eu"_s}});
+    for (const QString &name : {u"app/.env"_s, u"app/db"_s}) {
+        QJsonObject body = SecretFixture::patchOf(name, {u"K"_s});
+        body.insert(u"target_provider_type"_s, u"file"_s);
+        fixture.change(agent, body, test::noSecret(), test::secretWith(1, {u"K"_s}));
+    }
+    agent.discover({});
+    QCOMPARE(fixture.listed(u"status=missing"_s), QStringList{u"app/db"_s});
 }
 
 QTEST_GUILESS_MAIN(TestStoreRoutes)

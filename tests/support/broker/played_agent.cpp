@@ -17,6 +17,8 @@ Reply orEnd(Reply reply)
 
 client::HttpHeaders claimHeader(const QJsonObject &job)
 {
+    if (job.isEmpty())
+        return {};
     return {{"X-Claim-Id", job["claim_id"_L1].toString().toLatin1()}};
 }
 
@@ -62,8 +64,13 @@ PlayedAgent::PlayedAgent(BrokerFixture &fixture, const QJsonObject &store,
 
 void PlayedAgent::serve(const QJsonObject &store)
 {
-    m_store = store;
-    m_report.insert(u"stores"_s, QJsonArray{store});
+    serveAll(QJsonArray{store});
+}
+
+void PlayedAgent::serveAll(const QJsonArray &stores)
+{
+    m_store = stores.first().toObject();
+    m_report.insert(u"stores"_s, stores);
     orEnd(m_fixture.asAgent(m_agent, "POST", u"/heartbeat"_s, jsonText(m_report)));
 }
 
@@ -141,7 +148,7 @@ void PlayedAgent::list(const QJsonObject &job, const Listing &secrets, const QJs
     report.insert(u"cluster_name"_s, m_store.value("cluster_name"_L1).toString());
     if (!report.contains("items"_L1))
         report.insert(u"items"_s, items);
-    if (m_store.contains("default_mount"_L1))
+    if (m_store.contains("default_mount"_L1) && !report.contains("provider_config"_L1))
         report.insert(u"provider_config"_s,
                       QJsonObject{{u"kvMount"_s, m_store.value("default_mount"_L1)}});
     orEnd(

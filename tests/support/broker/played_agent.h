@@ -27,6 +27,8 @@ public:
 
     /// Sends a heartbeat. Later claims report the same store.
     void serve(const QJsonObject &store);
+    /// The same with several stores. Discoveries are of the first.
+    void serveAll(const QJsonArray &stores);
     /// Returns an empty object if no job waits.
     QJsonObject claim();
     /// Claims a job of this type. Discoveries of one secret that wait before it end without a
@@ -42,7 +44,7 @@ public:
 
     /// Starts a discovery of the store as the administrator, and claims it.
     QJsonObject beginDiscovery();
-    /// `more` adds members to the report.
+    /// `more` adds members to the report. Without a job, it names no claim, as released agents do.
     void list(const QJsonObject &job, const Listing &secrets, const QJsonObject &more = {});
     /// Runs a whole discovery, and returns its job as the administrator sees it.
     QJsonObject discover(const Listing &secrets, const QJsonObject &more = {});

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void refusalsNameOnlyCoveredStoresAndMakeNoRow();
     void aProvisionalRowIsMergedAndBothIdsWork();
     void aProvisionalRowKeepsTheOrderOfWrites();
+    void aProvisionalRowShowsNoChangeOfAnotherMount();
 };
 
 void TestSecretIdentity::everySpellingGivesOneIdAndOneWorkflow()
@@ -231,6 +232,27 @@ void TestSecretIdentity::aProvisionalRowKeepsTheOrderOfWrites()
     two.discover({{u"shop/prod/db"_s, 1}});
     one.write(first, test::secretWith(1, {u"K"_s}), test::secretWith(2, {u"K"_s}));
     QCOMPARE(QJsonValue(two.claim(u"patch"_s))["payload"_L1]["request_id"_L1].toString(), second);
+}
+
+void TestSecretIdentity::aProvisionalRowShowsNoChangeOfAnotherMount()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, {}));
+    const QString other =
+        fixture
+            .submit(SecretFixture::patchOf(u"shop/db"_s, {u"K"_s}, SecretFixture::inMount(u"hr"_s)))
+            .value("secret_id"_L1)
+            .toString();
+    fixture.watchShop({{u"outside_changes"_s, true}});
+    fixture.sql("INSERT INTO outside_changes (secret_id, environment_id, kind, job_id) SELECT "
+                "s.id, e.id, 'changed', gen_random_uuid() FROM secrets s, environments e");
+    QCOMPARE(fixture.read(u"/secrets/%1/history"_s.arg(other)).toArray().size(), 1);
+
+    fixture.grant(fixture.addUser(u"dora"_s), u"developer"_s, R"({"secret_ref_prefix":"shop/"})");
+    const QString own = fixture.submit(SecretFixture::patchOf(u"shop/db"_s, {u"K"_s}), u"dora"_s)
+                            .value("secret_id"_L1)
+                            .toString();
+    QCOMPARE(fixture.read(u"/secrets/%1/history"_s.arg(own), u"dora"_s).toArray().size(), 0);
 }
 
 QTEST_GUILESS_MAIN(TestSecretIdentity)
