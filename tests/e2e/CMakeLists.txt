@@ -39,8 +39,11 @@ set_tests_properties(tst_moody_stores_300 PROPERTIES LABELS all-only TIMEOUT 180
 # The first command of the README. It builds a preset itself, so only the builds of these presets have the test.
 cmake_path(RELATIVE_PATH PROJECT_BINARY_DIR BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/build OUTPUT_VARIABLE preset)
 if(preset MATCHES "^(quick|release)$")
+    add_test(NAME test_demo COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_demo.py)
+    set_tests_properties(test_demo PROPERTIES LABELS long TIMEOUT 600
+        ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
     add_test(NAME demo_once COMMAND ${PROJECT_SOURCE_DIR}/scripts/demo --once)
-    set_tests_properties(demo_once PROPERTIES LABELS slow TIMEOUT 600
+    set_tests_properties(demo_once PROPERTIES LABELS all-only TIMEOUT 600
         ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_DEMO_DIR=${PROJECT_BINARY_DIR}/tests/demo;SB_DEMO_LISTEN=127.0.0.1:0")
 endif()
 

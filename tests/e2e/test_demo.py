@@ -1,0 +1,91 @@
+#!/usr/bin/python3
+"""Runs scripts/demo, and visits its company with nothing but what the script has printed."""
+
+import json
+import os
+import re
+import signal
+import socket
+import subprocess
+import sys
+import unittest
+import urllib.parse
+
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import programs  # noqa: E402  pylint: disable=wrong-import-position
+
+DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
+
+
+class Demo(programs.ProgramTest):
+    def start_demo(self):
+        """Returns the process, and what it prints until everything runs."""
+        environment = {name: value for name, value in os.environ.items() if name not in ("DISPLAY", "WAYLAND_DISPLAY")}
+        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": "127.0.0.1:0"}
+        # What an earlier run has left must not get in the way.
+        os.makedirs(f"{self.folder}/demo/company/secrets")
+        demo = subprocess.Popen([DEMO], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.addCleanup(demo.communicate)
+        self.addCleanup(demo.terminate)
+        said = ""
+        for line in demo.stdout:
+            said += line
+            if "Ctrl+C" in line:
+                return demo, said
+        return self.fail(f"the demo has ended:\n{said}")
+
+    def requests_of(self, person, *options):
+        return self.sbctl_json(person, "request", "list", *options)
+
+    def test_a_visitor_finds_a_company_at_work(self):
+        demo, said = self.start_demo()
+        self.url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", said).groups()
+        people = re.findall(r"(?m)^ +(\w+)@example\.org ", said)
+        for person in people:
+            self.sbctl(person, "login", f"{person}@example.org", "--password-stdin", typed=password)
+        users = self.sbctl_json("ada", "user", "list")
+        self.assertCountEqual([user["email"] for user in users], [f"{person}@example.org" for person in people])
+        for user in users:
+            self.assertRegex(user["display_name"], r"^[A-Z]\w+ [A-Z]\w+$")
+
+        places = {secret["secret_ref"].rpartition("/")[0] for secret in self.sbctl_json("dora", "secret", "list")}
+        self.assertEqual(places, {"shop/prod", "shop/staging", "billing/prod", "billing/staging"})
+        self.assertIn("shop/prod/search", self.sbctl("dora", "secret", "list", "--due-within", "30d"))
+        self.assertEqual({request["status"] for request in self.requests_of("grace")}, {"pending", "executed", "rejected"})
+        self.assertIn("Quarterly rotation", self.sbctl("dora", "secret", "history", "shop/prod/database"))
+        self.assertIn("Dora Novak", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
+        self.assertRegex(self.sbctl("dora", "reveal"), r"^PASSWORD=\w+$")
+        self.sbctl("ada", "policy", "lint")
+
+        inbox = self.requests_of("ben", "--inbox")
+        self.assertEqual(len(inbox), 6)
+        waiting = {request["target_secret_ref"]: request["id"] for request in inbox}
+        self.assertIn("one letter from", self.sbctl("ben", "request", "show", waiting["shop/staging/mail"]))
+
+        # Two team leads are not enough for production.
+        for person in ("ben", "carla"):
+            self.assertEqual(self.sbctl_json(person, "request", "approve", waiting["billing/prod/payments"])["status"], "pending")
+        self.sbctl("emil", "request", "emergency", waiting["billing/prod/payments"], "--reason", "Nobody from security answers")
+
+        linked = re.search(rf"{self.url}/requests/(\S+)", said).group(1)
+        before = self.secret("shop/prod/database")
+        self.sbctl("ben", "request", "approve", linked)
+        self.sbctl("dora", "request", "watch", linked)
+        self.assertNotEqual(self.secret("shop/prod/database")["PASSWORD"], before["PASSWORD"])
+
+        second = subprocess.run([DEMO], env=self.environment, capture_output=True, text=True, check=False, timeout=300)
+        self.assertIn("another demo runs", second.stderr)
+        self.assertEqual(self.secret("shop/prod/database")["USER"], "shop")
+
+        demo.send_signal(signal.SIGTERM)
+        self.assertEqual(demo.wait(60), 130)
+        with self.assertRaises(ConnectionRefusedError):
+            socket.create_connection(("127.0.0.1", urllib.parse.urlsplit(self.url).port)).close()
+
+    def secret(self, path):
+        with open(f"{self.folder}/demo/company/secrets/{path}.json", encoding="utf-8") as stored:
+            return json.load(stored)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
