@@ -86,7 +86,7 @@ void checkVaultToken(CheckReport &report, const config::KmsSettings &keys)
         report.bad(u"kms token"_s,
                    u"The token in SB_KMS_VAULT_TOKEN%1 has the policy “root”, so this machine can "
                    "read all of Vault. Replace it with one that may only use the transit key. See "
-                   "“Production” in docs/install.md."_s.arg(
+                   "“The key service” in docs/tutorial.md."_s.arg(
                        keys.vault.login.tokenFile.isEmpty() ? QString() : u"_FILE"_s));
 }
 

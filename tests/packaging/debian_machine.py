@@ -179,7 +179,8 @@ class DebianMachine:
     def run_at_terminal(self, script, answers):
         """Runs a script that asks questions at its terminal.
 
-        `answers` holds pairs of a question and the text to type, in order. Returns the output.
+        `answers` holds pairs of a question and the text to type, in order. In place of the text, a function can get the output so far.
+        If it returns None, nothing is typed. Returns the output.
         """
         ours, theirs = pty.openpty()
         process = subprocess.Popen(
@@ -196,7 +197,10 @@ class DebianMachine:
                     break
                 if open_answers and open_answers[0][0] in said[heard:]:
                     heard = len(said)
-                    terminal.write(f"{open_answers.pop(0)[1]}\n".encode())
+                    answer = open_answers.pop(0)[1]
+                    typed = answer(said) if callable(answer) else answer
+                    if typed is not None:
+                        terminal.write(f"{typed}\n".encode())
         if process.wait() != 0 or open_answers:
             raise AssertionError(f"exit {process.returncode} of {script}, {len(open_answers)} questions did not come:\n{said}")
         return said

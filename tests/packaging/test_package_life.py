@@ -226,29 +226,31 @@ class PackageLife(unittest.TestCase):
         self.machine.fails("SB_SERVER=https://localhost:8443 SB_CA_FILE=/root/first/server.crt XDG_RUNTIME_DIR=/run/people/ada sbctl whoami")
 
     def production(self):
-        """Follows the production section of the page on a machine that has run a trial before.
+        """Follows the tutorial's steps for the server on a machine that has run a trial before.
 
         It covers init, doctor and a second approver. Only init changes Debian's PostgreSQL.
         """
         self.machine.run("systemctl stop sb-agent; systemd-run --unit transit python3 /root/transit_server.py s.token secret-broker")
         trial, reset_agent = commands_of("install", "Ending the trial")
-        token, issuer, init, start, people = commands_of("install", "Production")
+        (token,) = commands_of("tutorial", "2. The key service")
+        init, login = commands_of("tutorial", "3. The server")
+        init = init.replace("https://vault.example.org:8200", "http://127.0.0.1:8200")
         # The key service accepts only the token that `vault` creates, not that of its administrator.
         said = self.machine.run(
-            "export VAULT_TOKEN=s.administrator VAULT_ADDR=http://127.0.0.1:8200; vault() { printf s.token; }; cd /root\n"
-            f"for at in $(seq 60); do (exec 3<>/dev/tcp/127.0.0.1/8200) 2>/dev/null && break; sleep 0.5; done\n{token}{issuer}{trial}{init}")
+            "export VAULT_TOKEN=s.administrator VAULT_ADDR=http://127.0.0.1:8200; vault() { printf s.token; }; cd /root/second\n"
+            f"for at in $(seq 60); do (exec 3<>/dev/tcp/127.0.0.1/8200) 2>/dev/null && break; sleep 0.5; done\n{token}{trial}{init}")
         once = re.search(r"at the first login: (\S+)", said).group(1)
         self.assertEqual(self.machine.run("stat -c %a:%U /etc/secret-broker/server.env").strip(), "600:root")
-        said = self.machine.run(start)
+        said = self.machine.run("sb-server doctor")
         for check in ("settings", "configuration", "certificate", "database", "clock", "schema", "sweepers", "agents", "kms", "disk"):
             self.assertRegex(said, rf"(ok|warn) +{check}")
         self.assertNotIn("SB_ENV", self.machine.run("cat /etc/secret-broker/server.env"))
-        self.machine.run("for at in $(seq 60); do systemctl is-active --quiet sb-server && break; sleep 0.5; done")
-        # One administrator at a terminal, with only the commands of the page.
         self.machine.run("echo 127.0.0.1 broker.example.org >>/etc/hosts; cp /etc/ssl/broker.crt /root/company-ca.crt")
-        self.server = ""
+        self.server = "SB_CA_FILE=/root/company-ca.crt"
+        people = "".join(f"sbctl user add {PEOPLE[role]}@example.org; sbctl grant add {PEOPLE[role]}@example.org {role}\n"
+                         for role in ("approver", "developer"))
         said = self.machine.run_at_terminal(
-            self.script_of("admin", f"cd /root; {people}sbctl user add dora@example.org; sbctl grant add dora@example.org developer"),
+            self.script_of("admin", login + people),
             (("Password of ada@example.org: ", once), ("Current password: ", once), ("New password: ", PASSWORD),
              ("New password again: ", PASSWORD), ("Password of ada@example.org: ", PASSWORD)))
         self.server = "SB_SERVER=https://broker.example.org:8443 SB_CA_FILE=/etc/ssl/broker.crt"

@@ -16,7 +16,7 @@ def text_of(path):
 def recipes():
     """Returns the texts that create an agent, by their heading."""
     found = {"Compose": text_of("packaging/compose/compose.yaml")}
-    for page in ("agents", "containers", "install"):
+    for page in ("agents", "containers", "install", "tutorial"):
         for section in re.split(r"(?m)^## ", text_of(f"docs/{page}.md")):
             found[f"{page}: {section.splitlines()[0]}"] = section
     found["agents: Kubernetes"] += text_of("packaging/kubernetes/agent.yaml")
@@ -41,7 +41,7 @@ class Recipes(unittest.TestCase):
                     self.assertNotRegex(text, r"(?m)^ *SB_INSECURE_TRANSPORT")
 
     def test_no_recipe_stores_the_token_of_whoever_types_it(self):
-        for page in ("agents", "containers", "install"):
+        for page in ("agents", "containers", "install", "tutorial"):
             self.assertNotRegex(text_of(f"docs/{page}.md"), r"\$\{?VAULT_TOKEN")
 
 

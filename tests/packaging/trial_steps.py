@@ -13,14 +13,16 @@ ADA = ("Password of ada@example.org: ", PASSWORD)
 BEN = ("Password of ben@example.org: ", PASSWORD)
 
 
-def clean_machine(suite, packages):
-    """Returns a booted machine with the packages in /root/packages."""
+def clean_machine(suite, packages, *installed):
+    """Returns a booted machine with the packages in /root/packages. `installed` names packages of Debian that it has already."""
     machine = DebianMachine(suite)
     try:
         for path in packages:
             machine.put(path, f"/root/packages/{os.path.basename(path)}")
         # The machine has no network, and only what the packages need is fetched for it.
         in_tree(machine.tree, "apt-get purge --yes 'postgresql*' && echo 'APT::Install-Recommends false;' >/etc/apt/apt.conf.d/only-needed")
+        if installed:
+            in_tree(machine.tree, f"apt-get update && apt-get install --yes {' '.join(installed)}")
         machine.fetch("/root/packages/*.deb", "postgresql")
         machine.boot()
     except BaseException:

@@ -84,6 +84,10 @@ class Glewlwyd:
         self.admin = Browser()
         until(self.answers, "glewlwyd answers")
         self.must("POST", "auth/", {"username": "admin", "password": "password"})
+        people = json.loads(self.must("GET", "mod/user/database"))
+        people["parameters"]["data-format"]["groups"] = {"multiple": True, "read": True, "write": True, "profile-read": True}
+        self.must("PUT", "mod/user/database", people)
+        self.must("PUT", "mod/user/database/reset")
         kinds = {"RS256": "rsa2048", "PS256": "rsa2048", "ES256": "ec256", "EdDSA": "ed25519"}
         wanted = [word for name, kind in kinds.items() for word in ("-g", kind, "-k", name, "-a", name)]
         keys = subprocess.run([f"{place}/usr/bin/rnbyc", "-j", *wanted, "-p", "/dev/null"], check=True, capture_output=True, text=True,
@@ -121,9 +125,9 @@ class Glewlwyd:
         self.must("PUT", "mod/plugin/main", {"module": "oidc", "name": "main", "enabled": True, "parameters": self.settings})
         self.must("PUT", "mod/plugin/main/reset")
 
-    def add_person(self, name, email, password):
+    def add_person(self, name, email, password, groups=()):
         self.must("POST", "user/", {"username": name, "name": name.title(), "email": email, "password": password, "enabled": True,
-                                    "scope": ["openid", "g_profile"]})
+                                    "scope": ["openid", "g_profile"], "groups": list(groups)})
 
     def browser_of(self, name, password):
         """Returns a browser in which the person has logged in and allowed the client."""

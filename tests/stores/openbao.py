@@ -29,14 +29,14 @@ def program(directory):
 class OpenBao:
     """A server with integrated storage, initialised and unsealed as in OpenBao's guides."""
 
-    def __init__(self, bao, directory):
+    def __init__(self, bao, directory, *more_listeners):
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
+        plain = {"address": f"127.0.0.1:{port}", "cluster_address": f"127.0.0.1:{free_port()}", "tls_disable": True}
         os.makedirs(f"{directory}/raft")
         with open(f"{directory}/bao.json", "w", encoding="utf-8") as settings:
             json.dump({"storage": {"raft": {"path": f"{directory}/raft", "node_id": "one"}},
-                       "listener": {"tcp": {"address": f"127.0.0.1:{port}", "cluster_address": f"127.0.0.1:{free_port()}",
-                                            "tls_disable": True}},
+                       "listener": [{"tcp": listener} for listener in (plain, *more_listeners)],
                        "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{free_port()}"}, settings)
         with open(f"{directory}/bao.log", "w", encoding="utf-8") as log:
             self.process = subprocess.Popen([bao, "server", "-config", f"{directory}/bao.json"], stdout=log, stderr=log)
