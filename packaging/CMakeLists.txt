@@ -100,6 +100,11 @@ sb_generate(changelog.gz DEPENDS ${changelog} COMMAND gzip -9nc ${changelog})
 # goes into the console's package.
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
 list(REMOVE_ITEM pages ${PROJECT_SOURCE_DIR}/docs/console.md)
+foreach(page README.md SECURITY.md)
+    sb_generate(${page} DEPENDS ${PROJECT_SOURCE_DIR}/${page} ${generate}/packed_page.py
+        COMMAND ${Python3_EXECUTABLE} ${generate}/packed_page.py ${PROJECT_SOURCE_DIR}/${page})
+    list(APPEND pages ${CMAKE_CURRENT_BINARY_DIR}/${page})
+endforeach()
 foreach(component IN LISTS SB_PROGRAMS)
     if(NOT component STREQUAL "console")
         install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})

@@ -71,6 +71,8 @@ class Packages(unittest.TestCase):
             folder = f"{self.trees[name]}/usr/share/doc/secret-broker-{name}"
             pages = glob.glob(f"{folder}/**/*.md", recursive=True)
             self.assertTrue(pages, name)
+            if name != "console":
+                self.assertLessEqual({f"{folder}/README.md", f"{folder}/SECURITY.md"}, set(pages))
             for path in pages:
                 with open(path, encoding="utf-8") as page:
                     links = set(re.findall(r"\]\((?!https?:)([^)#\s]+)", page.read()))
