@@ -39,7 +39,7 @@ QString jobIcon(const Job &job)
 QString wordOfJobType(const api::Word<JobType> &type)
 {
     if (type == JobType::Patch)
-        return tr("write");
+        return tr("change");
     if (type == JobType::Read)
         return tr("read");
     return type == JobType::Discover ? tr("discover secrets") : type.text();

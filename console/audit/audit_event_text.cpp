@@ -122,7 +122,7 @@ QString wordIn(const QString &member, const QString &text, const NameOf &nameOf)
     if (member == "error_kind"_L1)
         return QString(text).replace(u'_', u' ');
     if (member.endsWith("type"_L1) && text == "patch"_L1)
-        return tr("write");
+        return tr("change");
     if (member.endsWith("_at"_L1)) {
         const auto time = core::timestampFromText(text);
         return time ? exactText(*time) : text;

@@ -30,10 +30,10 @@ QString withoutBound(const QString &key)
     if (key == "environment"_L1)
         return tr("Any environment");
     if (key == "environment_type"_L1)
-        return tr("Any stage");
+        return tr("Any type");
     if (key == "provider_type"_L1)
         return tr("Any provider");
-    return key == "type"_L1 ? tr("Write and read") : tr("Any");
+    return key == "type"_L1 ? tr("Change and read") : tr("Any");
 }
 
 QString exampleOf(const QString &key)
@@ -97,7 +97,7 @@ ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent)
         providers.emplace_back(type.label.toString(), type.name.toString());
     setChoices(u"provider_type"_s, providers);
     setChoices(u"environment_type"_s, stages());
-    setChoices(u"type"_s, {{tr("Write"), u"patch"_s}, {tr("Read"), u"read"_s}});
+    setChoices(u"type"_s, {{tr("Change"), u"patch"_s}, {tr("Read"), u"read"_s}});
     m_isOfGrant = keys == scopeKeys();
     connect(this, &ScopeEditor::edited, this, &ScopeEditor::explainMount);
     if (!m_lines.empty())
@@ -161,7 +161,7 @@ void ScopeEditor::explainMount()
                     : bounds.contains(u"environment"_s) ? tr("KV mounts of this environment")
                     : bounds.contains(u"project_id"_s)  ? tr("KV mounts of this project")
                     : bounds.contains(u"environment_type"_s)
-                        ? tr("KV mounts of this stage")
+                        ? tr("KV mounts of this type")
                         : tr("Only requests that name no KV mount"));
 }
 

@@ -264,7 +264,7 @@ QDialog *showKnownValues(const PageContext &context, const api::User &user, QWid
             },
         .actions = {{.name = u"requestNewValues"_s,
                      .text = tr("&Request new values…"),
-                     .what = tr("Opens a request to write these keys (Enter)"),
+                     .what = tr("Opens a request to change these keys (Enter)"),
                      .dialog = std::bind_front(requestNewValues, context, user.name()),
                      .notice =
                          [](const KnownSecret &known) {

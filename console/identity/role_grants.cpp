@@ -181,7 +181,7 @@ QString scopeText(const api::Scope &scope, const NameOf &nameOf)
 PageEntry assignmentsPage()
 {
     return pageOf({.id = u"assignments"_s,
-                   .title = tr("Assignments"),
+                   .title = tr("Grants"),
                    .icon = u"assignment"_s,
                    .permission = model::permissions::userRoleEdit,
                    .group = tr("People")},
@@ -202,9 +202,9 @@ Record<UserRole> userRoles(Session &session, NameDirectory &names)
 {
     const NameOf nameOf = std::cref(names);
     return {
-        .one = tr("assignment"),
-        .many = tr("assignments"),
-        .empty = {.title = tr("No role assignments"),
+        .one = tr("grant"),
+        .many = tr("grants"),
+        .empty = {.title = tr("No grants"),
                   .detail = tr("Users without a role can sign in, but do nothing else.")},
         .columns = userRoleColumns(nameOf),
         .title =

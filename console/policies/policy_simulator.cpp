@@ -44,7 +44,7 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     m_action->setObjectName(u"action"_s);
     m_action->setAccessibleName(tr("Action"));
     m_action->setToolTip(tr("What the request asks for"));
-    m_action->addItem(tr("Write"), u"patch"_s);
+    m_action->addItem(tr("Change"), u"patch"_s);
     m_action->addItem(tr("Read"), u"read"_s);
     m_provider->setObjectName(u"provider"_s);
     m_provider->setAccessibleName(tr("Provider"));

@@ -92,7 +92,7 @@ std::vector<Column<Environment>> environmentColumns()
 {
     return {nameColumn(u"name"_s, tr("Environment"), 160, &Environment::name),
             {.id = u"type"_s,
-             .title = tr("Stage"),
+             .title = tr("Type"),
              .text = stageOf,
              .width = 104,
              .tone =
@@ -249,13 +249,13 @@ Record<Environment> environments(Session &session, const Project &project)
             .many = tr("environments"),
             .empty = {.icon = u"environment"_s,
                       .title = tr("No environments"),
-                      .detail = tr("Create one for each stage, such as dev and prod."),
+                      .detail = tr("Create some, such as dev and prod."),
                       .action = tr("Create environment…")},
             .columns = environmentColumns(),
             .list = list,
             .creation = {.name = u"newEnvironment"_s,
                          .text = tr("Create e&nvironment…"),
-                         .what = tr("A stage of this project, such as dev or prod"),
+                         .what = tr("A part of this project, such as dev or prod"),
                          .icon = u"add"_s,
                          .dialog =
                              [&](const Environment &, QWidget *parent) {
@@ -274,13 +274,13 @@ Record<Environment> environments(Session &session, const Project &project)
                      },
                  .notice = always(tr("Paths saved. They apply to new requests."))},
                 {.name = u"editStage"_s,
-                 .text = tr("Edit sta&ge…"),
+                 .text = tr("Edit t&ype…"),
                  .what = tr("Whether this environment is production, for example"),
                  .dialog =
                      [&](const Environment &environment, QWidget *parent) {
                          return editStage(session, project, environment, parent);
                      },
-                 .notice = always(tr("Stage saved. It applies to new requests."))},
+                 .notice = always(tr("Type saved. It applies to new requests."))},
                 {.name = u"editWatch"_s,
                  .text = tr("Edit &watch…"),
                  .what = tr(
@@ -324,8 +324,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
                                   .placeholder = tr("For example dev"),
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
-        form->choice(u"type"_s, tr("&Stage"), &Environment::type, always(environmentStages()),
-                     {.hint = tr("Policies and roles can be for all environments of a stage.")});
+        form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
+                     {.hint = tr("Policies and roles can be for all environments of a type.")});
     // Policies depend on the stage, so a forgotten field should be right.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
@@ -347,16 +347,16 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
 {
     auto *form = new RecordForm<Environment>(
         u"editStageDialog"_s,
-        tr("Edit stage of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
+        tr("Edit type of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
         tr("&Save"), environment, parent);
-    form->choice(u"type"_s, tr("S&tage"), &Environment::type, always(environmentStages()),
-                 {.tip = tr("Requests for the stage Production are marked")});
+    form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
+                 {.tip = tr("Requests for the type Production are marked")});
     form->tellEffect([before = environment.type](const Environment &changed) -> RuleEffect {
         if (before == api::EnvironmentType::Prod && changed.type != before)
             return {tr("Policies and roles for production no longer apply to new requests. You "
                        "need the permission policy.edit for this."),
                     Tone::Warning};
-        return {tr("Policies and roles for the stage “%1” apply to new requests.")
+        return {tr("Policies and roles for the type “%1” apply to new requests.")
                     .arg(stageOf(changed))};
     });
     const auto replace = [&session](const Environment &changed, const QByteArray &tag,

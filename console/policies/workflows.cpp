@@ -236,7 +236,7 @@ void addTimeLimits(RecordForm<Workflow> &form)
                   {.tip = tr("The time that approvers have for a decision")});
     form.duration(u"wrap_ttl_created_seconds"_s, tr("Delete &values after"),
                   &Workflow::wrapTtlCreatedSeconds,
-                  {.hint = tr("Undecided requests to write expire then, too.")});
+                  {.hint = tr("Undecided changes expire then, too.")});
     form.duration(u"wrap_ttl_approved_seconds"_s, tr("&Approval valid for"),
                   &Workflow::wrapTtlApprovedSeconds,
                   {.tip = tr("An agent must start within this time")});

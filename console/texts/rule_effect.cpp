@@ -37,7 +37,7 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
     if (key == "cluster_name"_L1)
         return tr("in the store “%1”").arg(oneLine(value));
     if (key == "environment_type"_L1)
-        return tr("in the stage “%1”").arg(oneLine(wordOfStage(value)));
+        return tr("in environments of the type “%1”").arg(oneLine(wordOfStage(value)));
     if (key == "environment"_L1)
         return tr("in the environment “%1”").arg(oneLine(value));
     if (key == "project_id"_L1) {
@@ -72,11 +72,11 @@ QString requestsText(const api::Selector &selector, const NameOf &nameOf)
         conditions.prepend(tr("for secrets"));
     if (conditions.isEmpty())
         return access == Access::Any    ? tr("Applies to every request.")
-               : access == Access::Read ? tr("Applies to every request to read.")
-                                        : tr("Applies to every request to write.");
+               : access == Access::Read ? tr("Applies to every read.")
+                                        : tr("Applies to every change.");
     const QString what = access == Access::Any    ? tr("Applies to requests %1.")
-                         : access == Access::Read ? tr("Applies to requests to read %1.")
-                                                  : tr("Applies to requests to write %1.");
+                         : access == Access::Read ? tr("Applies to reads %1.")
+                                                  : tr("Applies to changes %1.");
     return what.arg(conditions.join(u' '));
 }
 
@@ -187,13 +187,14 @@ RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
                  "policies that use it.")
             : tr("This workflow applies to the policies that use it.");
     const QString requestTime = durationText(workflow.requestTtlSeconds);
-    const QString expiry = workflow.minApprovers == 0 ? QString()
-                           : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
-                               // The new values wait in the server, and no longer than this.
-                               ? tr("Undecided requests expire after %1, or after %2 if they write "
-                                    "values.")
-                                     .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
-                               : tr("Undecided requests expire after %1.").arg(requestTime);
+    const QString expiry =
+        workflow.minApprovers == 0 ? QString()
+        : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
+            // The new values wait in the server, and no longer than this.
+            ? tr("Undecided requests expire after %1, or after %2 if they change "
+                 "values.")
+                  .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
+            : tr("Undecided requests expire after %1.").arg(requestTime);
     const RuleEffect approvals = approvalsEffect(workflow, Access::Any, nameOf);
     return {sentences({state, where, approvals.text, accessEffect(workflow, Access::Any),
                        emergencyEffect(workflow, nameOf), freshLoginEffect(workflow, Access::Any),

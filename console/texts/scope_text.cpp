@@ -33,7 +33,7 @@ QString wordOfBound(const QString &key)
     if (key == "environment"_L1)
         return tr("Environment");
     if (key == "environment_type"_L1)
-        return tr("Stage");
+        return tr("Environment type");
     if (key == "provider_type"_L1)
         return tr("Provider");
     if (key == "secret_ref_prefix"_L1)
@@ -50,7 +50,7 @@ QString wordOfBound(const QString &key)
 QString valueOfBound(const QString &key, const QString &value, const NameOf &nameOf)
 {
     if (key == "type"_L1 && value == "patch"_L1)
-        return tr("write");
+        return tr("change");
     if (key == "environment_type"_L1)
         return wordOfStage(value);
     const auto id = core::uuidFromText(value);

@@ -120,7 +120,7 @@ private Q_SLOTS:
                  "“payroll/db”."_s);
         test::chooseRow(page, u"approve request"_s);
         QVERIFY(open->isVisible());
-        QCOMPARE(test::factIn(page, u"Action"_s), u"write"_s);
+        QCOMPARE(test::factIn(page, u"Action"_s), u"change"_s);
         QCOMPARE(test::factIn(page, u"Secret"_s), u"app/db"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::factIn(page, u"Requester"_s) == u"developer@example.org"_s; }));

@@ -38,16 +38,17 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::newRow("all") << api::Selector() << u"Applies to every request."_s;
         QTest::newRow("reads") << api::Selector{{u"type"_s, u"read"_s}}
-                               << u"Applies to every request to read."_s;
+                               << u"Applies to every read."_s;
         QTest::newRow("place") << api::Selector{{u"type"_s, u"patch"_s},
                                                 {u"environment"_s, u"prod"_s},
                                                 {u"project_id"_s, core::toText(shop)},
                                                 {u"secret_ref_prefix"_s, u"web/"_s}}
-                               << u"Applies to requests to write for secrets that start with "
+                               << u"Applies to changes for secrets that start with "
                                   u"“web/” in the environment "
                                   "“prod” of the project “shop”."_s;
-        QTest::newRow("stage") << api::Selector{{u"environment_type"_s, u"prod"_s}}
-                               << u"Applies to requests in the stage “Production”."_s;
+        QTest::newRow("stage")
+            << api::Selector{{u"environment_type"_s, u"prod"_s}}
+            << u"Applies to requests in environments of the type “Production”."_s;
         QTest::newRow("no folder")
             << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
             << u"Applies to requests for secrets that start with “web”. “web” also covers longer "
@@ -126,7 +127,7 @@ private Q_SLOTS:
                  u"This workflow applies to the policies that use it. 1 approval is needed. "
                  "Requesters cannot "
                  "approve their own requests. Undecided requests expire after 14 days, or "
-                 "after 7 days if they write values."_s);
+                 "after 7 days if they change values."_s);
     }
 
     void aWorkflowSaysThatItNeedsARecentSignIn()
