@@ -7,7 +7,7 @@ roles:
 grants:
   - {role: developer, users: [dora@example.org, emil@example.org]}
   - {role: team-leads, users: [ben@example.org, carla@example.org]}
-  - {role: security, users: [samira@example.org]}
+  - {role: security, users: [samira@example.org, tomas@example.org]}
   - {role: on-call, users: [emil@example.org]}
   - {role: auditor, users: [grace@example.org]}
 

@@ -48,13 +48,14 @@ class Demo(programs.ProgramTest):
         for user in users:
             self.assertRegex(user["display_name"], r"^[A-Z]\w+ [A-Z]\w+$")
 
-        places = {secret["secret_ref"].rpartition("/")[0] for secret in self.sbctl_json("dora", "secret", "list")}
+        places = {secret["secret_ref"].rpartition("/")[0] for secret in self.sbctl_json("dora", "secret", "list")["items"]}
         self.assertEqual(places, {"shop/prod", "shop/staging", "billing/prod", "billing/staging"})
         self.assertIn("shop/prod/search", self.sbctl("dora", "secret", "list", "--due-within", "30d"))
         self.assertEqual({request["status"] for request in self.requests_of("grace")}, {"pending", "executed", "rejected"})
         self.assertIn("Quarterly rotation", self.sbctl("dora", "secret", "history", "shop/prod/database"))
-        self.assertIn("Dora Novak", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
-        self.assertRegex(self.sbctl("dora", "reveal"), r"^PASSWORD=\w+$")
+        self.assertIn("dora@example.org", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
+        newest_read = self.requests_of("dora", "--type", "read")[0]["id"]
+        self.assertRegex(self.sbctl("dora", "reveal", newest_read), r"^PASSWORD=\w+$")
         self.sbctl("ada", "policy", "lint")
 
         inbox = self.requests_of("ben", "--inbox")

@@ -193,7 +193,7 @@ class Tutorial(unittest.TestCase):
         self.type_next("ben")
         self.type_next("dora")
         self.assertEqual(self.vault.secret("shop/prod/db"), ({"USER": "shop", "PASSWORD": VALUE}, 2))
-        until(lambda: any(re.search("executed|written|changed", mail.splitlines()[0]) for mail in self.mails_to("dora")), "Dora gets a mail")
+        until(lambda: re.search("was executed|is done", "".join(self.mails_to("dora"))), "Dora is told of the change")
         print(*self.mails_to("dora"), flush=True)
         self.assertNotIn(VALUE, "".join(self.mails_to("ben") + self.mails_to("dora")))
         self.assertEqual(self.mails_to("emil"), [])
