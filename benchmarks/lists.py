@@ -120,6 +120,13 @@ def seed_administration(server):
             INSERT INTO user_roles (user_id, role_id, scope)
                 SELECT u.id, r.id, '{scope}' FROM users u, roles r WHERE u.email = '{email}' AND r.name = 'approver'""")
         server.users[name] = dict(server.users["approver"], email=email)
+    # Each approver has voted on a tenth of the ended requests in their scope, and is on call.
+    psql(server.owner, """
+        INSERT INTO approvals (request_id, approver_id, decision, created_at)
+            SELECT r.id, g.user_id, 'approve', r.created_at + interval '1 hour'
+            FROM user_roles g JOIN roles o ON o.id = g.role_id AND o.name = 'approver'
+            JOIN access_requests r ON r.id < '1a000000-0000-0000-0000-000000000000' AND r.status = 'executed' AND sb_scope_covers(g.scope, r);
+        UPDATE access_requests SET emergency_role_id = (SELECT id FROM roles WHERE name = 'approver') WHERE status = 'pending'""")
     psql(server.owner, "VACUUM ANALYZE")
 
 
@@ -140,10 +147,12 @@ def pages(server):
     yield from each("admin", "requests", [
         "", "limit=1000", "status=pending", "status=failed", "type=read", "requester_id=" + user,
         f"requester_id={user}&status=failed", "project_id=" + project, "environment=prod",
-        f"project_id={project}&environment=prod", "may_decide=true", "status=executed&type=read"] + times)
+        f"project_id={project}&environment=prod", "may_decide=true", "status=executed&type=read", "may_use_emergency=true"] + times)
     for role in ["approver", *SCOPED]:
-        yield from each(role, "requests", ["", "status=pending", "may_decide=true"])
-    yield from each("developer", "requests", ["", "status=pending"])
+        yield from each(role, "requests", ["", "status=pending", "may_decide=true", "decided_by_me=true", "search=team/77", "search=nowhere",
+                                           "decided_by_me=true&search=nowhere"])
+    yield from each("approver", "requests", ["may_use_emergency=true", "may_decide=true&search=key_3"])
+    yield from each("developer", "requests", ["", "status=pending", "search=nowhere"])
     for role in ["admin", "developer", "approver", *SCOPED]:
         yield from each(role, "overview", [""])
     yield from each("admin", "audit-events/actors", ["", "limit=1000"])

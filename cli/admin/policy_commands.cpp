@@ -119,8 +119,8 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
     }
 }
 
-/// Names the rules that have gained reach. That is no mistake either.
-void noteGainsOfReach(Session &session)
+/// Names rules that have gained reach, and workflows that tell nobody. That is no mistake either.
+void printLintNotes(Session &session)
 {
     auto answer = session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
     // Older servers do not know the parameter, and have no default mounts.
@@ -143,7 +143,7 @@ int lint(Session &session, const Invocation &)
         printNote(u"Could not check which policies have a single approver."_s);
     }
     try {
-        noteGainsOfReach(session);
+        printLintNotes(session);
     } catch (const Stop &) {
         printNote(u"Could not check which rules have gained reach."_s);
     }

@@ -8,16 +8,39 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+Command remindCommand()
+{
+    Command remind = takingStep(
+        {.word = u"remind"_s,
+         .help = u"Remind the approvers of your request\n\nYou can do that once an hour."_s,
+         .example = u"d68d11b5"_s,
+         .route = contract::routes::requestRemind,
+         .said = u"The approvers get a reminder."_s});
+    const Command call =
+        takingStep({.route = contract::routes::requestCallEmergency,
+                    .said = u"Those who can approve in an emergency get a mail."_s});
+    const QString option = u"--emergency"_s;
+    remind.options.push_back({option, {}, u"Call those who can approve in an emergency instead"_s});
+    remind.run = [=, usual = remind.run](Session &session, const Invocation &given) {
+        return given.has(option) ? call.run(session, given) : usual(session, given);
+    };
+    return remind;
+}
+
+} // namespace
+
 std::vector<Command> emergencyCommands()
 {
     const QString missing = u"Give the %1 with --%1. Everybody who may see the request reads it."_s;
     Command emergency = takingStep(
         {.word = u"emergency"_s,
-         .help = u"Approve a request in an emergency, without votes\n\nYou need the emergency role "
-                 u"of its workflow and a login of the last five minutes. Everybody who may vote is "
-                 u"told, and one of them must review it. If the request is not in your lists, give "
-                 u"its whole ID."_s,
-         .example = u"d68d11b5-4f89-41d3-9a0c-0305e82c3301 --reason \"The shop is down\""_s,
+         .help =
+             u"Approve a request in an emergency, without votes\n\nYou need the emergency role "
+             u"of its workflow and a login of the last five minutes. Everybody who may vote is "
+             u"told, and one of them must review it. “sbctl request list --emergency” lists such requests."_s,
+         .example = u"d68d11b5 --reason \"The shop is down\""_s,
          .route = contract::routes::requestEmergency,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
@@ -25,7 +48,7 @@ std::vector<Command> emergencyCommands()
          .before = confirmDespiteWarnings});
     emergency.options.push_back(withoutQuestionOption());
     return {
-        std::move(emergency),
+        remindCommand(), std::move(emergency),
         takingStep(
             {.word = u"review"_s,
              .help =

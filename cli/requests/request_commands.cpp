@@ -47,14 +47,17 @@ int listRequests(Session &session, const Invocation &given)
         filters.emplace_back(names::secretId,
                              lookUpId(session, secretRoutes, given.value(u"--secret"_s)));
     for (const auto &[option, name] :
-         {std::pair(u"--status"_s, names::status), std::pair(u"--type"_s, names::type)}) {
+         {std::pair(u"--status"_s, names::status), std::pair(u"--type"_s, names::type),
+          std::pair(u"--search"_s, names::search)}) {
         if (given.has(option))
             filters.emplace_back(name, given.value(option));
     }
     const bool isInbox = given.has(u"--inbox"_s);
-    for (const auto &[option, name] : {std::pair(u"--running"_s, names::runningAccess),
-                                       std::pair(u"--inbox"_s, names::mayDecide),
-                                       std::pair(u"--to-review"_s, names::toReview)}) {
+    for (const auto &[option, name] :
+         {std::pair(u"--running"_s, names::runningAccess),
+          std::pair(u"--inbox"_s, names::mayDecide), std::pair(u"--to-review"_s, names::toReview),
+          std::pair(u"--decided"_s, names::decidedByMe),
+          std::pair(u"--emergency"_s, names::mayUseEmergency)}) {
         if (given.has(option))
             filters.emplace_back(name, u"true"_s);
     }
@@ -231,19 +234,25 @@ std::vector<Command> requestCommands()
     };
     return {
         {.words = {requestWord, u"list"_s},
-         .options =
-             withPaging({{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
-                         {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
-                         {u"--running"_s, {}, u"Only requests whose access runs now"_s},
-                         {.name = u"--status"_s,
-                          .valueName = u"STATUS"_s,
-                          .help = u"Only requests with this status"_s,
-                          .words = api::allWords<api::RequestStatus>()},
-                         {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
-                         {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
-                         {u"--since"_s, u"TIME"_s,
-                          u"Only requests since this time, such as 7d or 2026-03-31"_s},
-                         {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
+         .options = withPaging(
+             {{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
+              {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
+              {u"--decided"_s,
+               {},
+               u"Only requests on which you have voted, the latest vote first"_s},
+              {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
+              {u"--search"_s, u"WORDS"_s,
+               u"Only requests with these words in their secret, keys, justification or requester"_s},
+              {u"--running"_s, {}, u"Only requests whose access runs now"_s},
+              {.name = u"--status"_s,
+               .valueName = u"STATUS"_s,
+               .help = u"Only requests with this status"_s,
+               .words = api::allWords<api::RequestStatus>()},
+              {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
+              {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
+              {u"--since"_s, u"TIME"_s,
+               u"Only requests since this time, such as 7d or 2026-03-31"_s},
+              {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
          .help = u"List requests that you may see, newest first"_s,
          .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
                       u"sbctl request list --secret shop/db --type read --since 7d"_s},

@@ -209,6 +209,7 @@ Result<void> Application::Parts::start()
                                      std::move(*fingerprints));
     if (const auto made = makeFirstAdmin(); !made)
         return made;
+    m_services->workflowAdmin.tellByDefault(sweepers::systemCall());
     if (const auto loaded = loadTls(); !loaded)
         return loaded;
     if (const auto listening = listen(); !listening)

@@ -76,6 +76,7 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     addCommentRoutes(routes, set.comments);
     addOverviewRoutes(routes, set.overviewQuery);
     addEmergencyRoutes(routes, set.emergency, set.requestQuery, pagesUrl);
+    addReminderRoutes(routes, set.unitOfWork, set.requestQuery, pagesUrl);
     addRevealRoutes(routes, set.reveal);
     addValueSupplyRoutes(routes, set.valueSupply);
     addSimulationRoutes(routes, set.policySimulation);

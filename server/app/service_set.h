@@ -173,7 +173,7 @@ struct ServiceSet
     services::SecretInventory secretInventory{unitOfWork};
     services::SecretPages secretPages{unitOfWork};
 
-    services::RequestQuery requestQuery{unitOfWork};
+    services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty()};
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/scope_match.h"
 #include "server/platform/database/object_rows.h"
+#include "server/platform/database/search_patterns.h"
 
 namespace sb::storage {
 
@@ -87,16 +88,6 @@ ListedSecret secretFrom(const Row &row)
     auto secret = objectFrom<ListedSecret>(row);
     secret.dates = secretDatesFrom(row);
     return secret;
-}
-
-/// Returns patterns for LIKE that match texts with the words.
-QStringList patternsFor(QStringList words)
-{
-    for (QString &word : words) {
-        word.replace(u'\\', u"\\\\"_s).replace(u'%', u"\\%"_s).replace(u'_', u"\\_"_s);
-        word = u'%' + word + u'%';
-    }
-    return words;
 }
 
 std::vector<SqlValue> valuesOf(const SecretFilter &filter)

@@ -15,29 +15,39 @@ constexpr int maxBelieved = 10;
 
 } // namespace
 
-QStringList keysAskedOf(const Notification &notification)
+bool asksForDecision(NotificationEvent event)
+{
+    using enum NotificationEvent;
+    return event == Submitted || event == Waiting || event == Reminded || event == EmergencyCalled;
+}
+
+QStringList keysAskedOf(const Notification &notification, const ToldRequest &request)
 {
     QStringList keys;
-    for (const api::AskedValue &value : notification.askedValues) {
-        if (notification.channel == QStringLiteral("email:") + value.email && !value.enteredAt)
+    for (const api::AskedValue &value : request.askedValues) {
+        if (notification.goesTo(value.email) && !value.enteredAt)
             keys.append(value.keyName);
     }
     return keys;
 }
 
-bool isOutdated(const Notification &notification)
+bool isOutdated(const Notification &notification, const ToldRequest &request)
 {
-    switch (notification.event) {
-    case NotificationEvent::Submitted:
-        return !notification.isPending && !notification.channel.startsWith(u"webhook:");
-    case NotificationEvent::ValueAsked:
-        return !notification.isPending || keysAskedOf(notification).isEmpty();
-    case NotificationEvent::Expiring:
-        return !notification.valuesExpireAt;
-    case NotificationEvent::Waiting:
-        return notification.reminder.count == 0;
-    default:
+    if (notification.channel.startsWith(u"webhook:"))
         return false;
+    const bool waits = request.isPending() && !request.isOverdue;
+    switch (notification.event) {
+    case NotificationEvent::Approved:
+        return request.status != RequestStatus::Approved;
+    case NotificationEvent::Executed:
+        return !request.isPatch() && !request.valuesExpireAt &&
+               notification.goesTo(request.requesterEmail);
+    case NotificationEvent::ValueAsked:
+        return !waits || keysAskedOf(notification, request).isEmpty();
+    case NotificationEvent::Expiring:
+        return !request.valuesExpireAt;
+    default:
+        return asksForDecision(notification.event) && !waits;
     }
 }
 

@@ -15,6 +15,8 @@ Q_LOGGING_CATEGORY(notificationsLog, "sb.notifications")
 /// from blocking the others.
 constexpr int maxAtOnce = 32;
 constexpr int maxPerReceiver = 4;
+/// Usually 6 s, which is enough for a script to send its next request.
+constexpr int intervalsOfBurstPause = 3;
 
 /// Start of each log line about an attempt. The channel is redacted, because a reader of the log
 /// could post to the full URL.
@@ -85,7 +87,8 @@ void NotificationDelivery::startDue()
                                              .each = maxPerReceiver,
                                              .running = m_attempts.countByReceiver(),
                                              .busyChannels = busyChannels(),
-                                             .lackingKinds = m_lackingKinds});
+                                             .lackingKinds = m_lackingKinds,
+                                             .burstPause = intervalsOfBurstPause * m_interval});
         for (const domain::Notification &notification : claimed.notifications)
             m_attempts.start(claimed.claimId, notification);
         isNew = !claimed.notifications.empty();

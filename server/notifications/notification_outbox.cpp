@@ -2,6 +2,7 @@
 
 #include "server/notifications/reminder_repository.h"
 #include "server/notifications/watch_message_repository.h"
+#include "server/requests/query/request_query.h"
 
 #include <QRandomGenerator>
 
@@ -14,6 +15,36 @@ namespace {
 /// Longer than notify::MailSettings::timeout, which allows 5 min for a mail.
 constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                        .mail = std::chrono::minutes(6)};
+
+void addRequests(Transaction &tx, domain::Notification &message)
+{
+    if (message.event == domain::NotificationEvent::Waiting)
+        message.requestIds = storage::reminders::takeList(tx, message.actorId.value());
+    const QList<QUuid> ids = message.requestIds.mid(0, domain::maxToldAtOnce);
+    message.moreCount = message.requestIds.size() - ids.size();
+    const bool asks = domain::asksForDecision(message.event);
+    auto found = storage::requests::openMany(tx, {ids.begin(), ids.end()}, asks);
+    for (const QUuid &id : ids) {
+        // A burst can name a request twice, or one that has been archived since.
+        if (!found.contains(id))
+            continue;
+        storage::OpenedRequest opened = found.take(id);
+        if (asks)
+            RequestQuery::addWarnings(opened, message.goesTo(opened.request.requesterEmail)
+                                                  ? domain::KeySight::Result
+                                                  : domain::KeySight::OwnKeys);
+        opened.request.valuesExpireAt = opened.warnings.valuesExpireAt;
+        domain::ToldRequest told{std::move(opened.request), opened.projectName, opened.isOverdue};
+        if (!domain::isOutdated(message, told))
+            message.requests.push_back(std::move(told));
+    }
+}
+
+bool isEmptyMessage(const domain::Notification &message)
+{
+    return message.requests.empty() && !message.report;
+}
+
 } // namespace
 
 int NotificationOutbox::remindApprovers(const domain::CallContext &system, int limit) const
@@ -49,12 +80,11 @@ NotificationOutbox::claimCurrent(Transaction &tx, const QUuid &claimId,
     while (true) {
         auto claimed = storage::deliveries::claimDue(tx, claimId, room, lease);
         for (domain::Notification &one : claimed) {
-            if (one.event == domain::NotificationEvent::Waiting)
-                one.reminder = storage::reminders::takeList(tx, one.actorId.value());
-            if (domain::isOutdated(one))
+            addRequests(tx, one);
+            if (isEmptyMessage(one))
                 storage::deliveries::markDelivered(tx, one.id, claimId);
         }
-        if (std::erase_if(claimed, domain::isOutdated) == 0 || !claimed.empty())
+        if (std::erase_if(claimed, isEmptyMessage) == 0 || !claimed.empty())
             return claimed;
     }
 }

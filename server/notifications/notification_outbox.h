@@ -50,7 +50,7 @@ public:
                  const domain::Notification &notification) const;
 
 private:
-    /// Claims due messages, and gives each reminder its list. Finishes outdated ones unsent.
+    /// Claims due messages, and gives each its requests. Finishes outdated ones unsent.
     [[nodiscard]] std::vector<domain::Notification>
     claimCurrent(storage::Transaction &tx, const QUuid &claimId,
                  const storage::DeliveryRoom &room) const;

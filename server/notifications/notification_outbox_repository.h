@@ -25,6 +25,8 @@ struct DeliveryRoom
     /// Kinds of channels that this server cannot deliver to. For five minutes their messages are
     /// left to other servers.
     QStringList lackingKinds = {};
+    /// A burst has ended when its requester has caused no message for this time.
+    std::chrono::milliseconds burstPause{0};
 };
 
 /// Duration of a claim. Longer than any attempt takes.
@@ -38,7 +40,7 @@ namespace deliveries {
 
 /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
 /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
-/// Claims one message per channel.
+/// Claims one message per channel. Of its requests, it has only the IDs.
 [[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
                                                          const DeliveryRoom &room,
                                                          const DeliveryLease &lease);

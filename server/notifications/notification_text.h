@@ -16,10 +16,8 @@ struct OwnAddresses
     QString pages = {};
 };
 
-/// Returns one line, such as `Request to change vault app/db was approved`. For production, it
-/// begins with `[Production]`.
-[[nodiscard]] QString headlineOf(const domain::Notification &notification);
-/// Returns the headline for a mail subject. The middle of a long secret name is left out.
+/// Returns one line, such as `Marta asks to change app/db`. For production, it begins with
+/// `[Production]`. The middle of a long secret name is left out.
 [[nodiscard]] QString subjectOf(const domain::Notification &notification);
 
 [[nodiscard]] QString mailTextOf(const domain::Notification &notification,

@@ -1,7 +1,5 @@
 #include "server/notifications/reminder_repository.h"
 
-#include "shared/core/person_text.h"
-
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -43,49 +41,23 @@ int reminders::queueDue(Transaction &tx, int limit)
     return static_cast<int>(tx.queryRow(queue, {limit}).value().integer("how_many"_L1));
 }
 
-domain::Reminder reminders::takeList(Transaction &tx, const QUuid &userId)
+QList<QUuid> reminders::takeList(Transaction &tx, const QUuid &userId)
 {
     static const QString awaitTurn = u"SELECT 1 FROM pg_advisory_xact_lock"_s + remindersLock;
     static const QString listWaiting = uR"(
         WITH waiting AS (
-            SELECT r.id FROM access_requests r WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, :user_id::uuid)),
+            SELECT r.id, r.expires_at FROM access_requests r
+            WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, :user_id::uuid)),
         noted AS (
             UPDATE request_reminders SET reminded = reminded || :user_id
             WHERE request_id IN (SELECT id FROM waiting) AND :user_id <> ALL (reminded))
-        SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many,
-               coalesce(r.access_seconds, 0) AS access_seconds, r.target_provider_config @> '{"wholeValue": true}' AS is_whole_value,
-               r.removed_keys <> '[]' AS removes_keys, r.undoes_id IS NOT NULL AS is_undo, r.not_before,
-               r.undoes_id IS NOT NULL
-                   AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since,
-               r.target_provider_type, r.cluster_name, r.kv_mount, p.name AS project_name, r.environment
-        FROM waiting JOIN access_requests r USING (id) JOIN users u ON u.id = r.requester_id LEFT JOIN projects p ON p.id = r.project_id
-        ORDER BY r.expires_at, r.id
-        LIMIT 50)"_s;
+        SELECT id FROM waiting ORDER BY expires_at, id)"_s;
 
     tx.query(awaitTurn);
-    domain::Reminder reminder;
-    for (const Row &row : tx.query(listWaiting, {{"user_id", userId}})) {
-        reminder.count = static_cast<int>(row.integer("how_many"_L1));
-        reminder.requests.push_back(
-            {.id = row.uuid("id"_L1),
-             .type = api::fromWord<domain::RequestType>(row.text("type"_L1)).value(),
-             .secretRef = row.text("effective_ref"_L1),
-             .requester = core::personText(row.text("display_name"_L1), row.text("email"_L1)),
-             .isProduction = row.text("environment_type"_L1) == "prod"_L1,
-             .expiresAt = row.time("expires_at"_L1),
-             .accessSeconds = row.integer("access_seconds"_L1),
-             .removesKeys = row.flag("removes_keys"_L1),
-             .isWholeValue = row.flag("is_whole_value"_L1),
-             .isUndo = row.flag("is_undo"_L1),
-             .isChangedSince = row.flag("changed_since"_L1),
-             .notBefore = row.optionalTime("not_before"_L1),
-             .providerType = row.text("target_provider_type"_L1),
-             .clusterName = row.text("cluster_name"_L1),
-             .kvMount = row.text("kv_mount"_L1),
-             .projectName = row.text("project_name"_L1),
-             .environment = row.text("environment"_L1)});
-    }
-    return reminder;
+    QList<QUuid> ids;
+    for (const Row &row : tx.query(listWaiting, {{"user_id", userId}}))
+        ids.append(row.uuid("id"_L1));
+    return ids;
 }
 
 } // namespace sb::storage

@@ -1,8 +1,10 @@
 // Table request_reminders. A trigger adds a row for each request whose workflow wants a reminder.
 #pragma once
 
-#include "server/notifications/notification.h"
 #include "server/platform/database/transaction.h"
+
+#include <QList>
+#include <QUuid>
 
 namespace sb::storage {
 
@@ -13,8 +15,9 @@ namespace reminders {
 /// request is due again in a minute, for people who can decide it by then. Returns the number
 /// of rows.
 [[nodiscard]] int queueDue(Transaction &tx, int limit);
-/// Returns what waits for the person now, and notes that they are reminded of it.
-[[nodiscard]] domain::Reminder takeList(Transaction &tx, const QUuid &userId);
+/// Returns what waits for the person now, the first to expire first, and notes that they are
+/// reminded of it.
+[[nodiscard]] QList<QUuid> takeList(Transaction &tx, const QUuid &userId);
 
 } // namespace reminders
 

@@ -3,6 +3,9 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <bit>
+#include <limits>
+#include <utility>
 
 namespace sb::domain {
 
@@ -101,6 +104,33 @@ void setQuorum(api::AccessRequest &request, api::Quorum quorum)
         request.requiredApprovals += group.minApprovers;
     request.approveCount = request.requiredApprovals - quorum.missing;
     request.quorum = std::move(quorum);
+}
+
+void nameGroupsOfVotes(api::ApproverGroups groups, std::vector<GroupSet> sets,
+                       std::vector<api::Approval> &votes)
+{
+    // Voters with the least choice come first. Each takes the group that the others can fill least.
+    const auto choices = [](GroupSet set) {
+        return set == 0 ? std::numeric_limits<int>::max() : std::popcount(set);
+    };
+    for (std::size_t round = 0; round < sets.size(); ++round) {
+        const auto next = std::ranges::min_element(sets, {}, choices);
+        const GroupSet own = std::exchange(*next, 0);
+        api::ApproverGroup *taken = nullptr;
+        auto largestGap = std::numeric_limits<std::ptrdiff_t>::min();
+        for (std::size_t at = 0; at < groups.size(); ++at) {
+            const auto isIn = [at](GroupSet set) { return (set & (1U << at)) != 0; };
+            const auto gap = groups[at].minApprovers - std::ranges::count_if(sets, isIn);
+            if (isIn(own) && groups[at].minApprovers > 0 && gap > largestGap) {
+                taken = &groups[at];
+                largestGap = gap;
+            }
+        }
+        if (taken) {
+            --taken->minApprovers;
+            votes.at(static_cast<std::size_t>(next - sets.begin())).groupName = taken->roleName;
+        }
+    }
 }
 
 QString shortageOf(const api::ApproverGroups &groups, const std::vector<GroupMember> &people)

@@ -38,6 +38,11 @@ struct QuorumCount
 /// Also sets the numbers of the request, so that programs that know no groups count rightly.
 void setQuorum(api::AccessRequest &request, api::Quorum quorum);
 
+/// Sets `groupName` of each vote that a group needs. `sets` has the groups of each voter, or
+/// nothing if there is only one group.
+void nameGroupsOfVotes(api::ApproverGroups groups, std::vector<GroupSet> sets,
+                       std::vector<api::Approval> &votes);
+
 /// Somebody who can approve for some groups.
 struct GroupMember
 {

@@ -70,6 +70,15 @@ std::vector<LintFinding> PolicyFindings::notes(Transaction &tx, const domain::Ca
         notes.push_back(
             {.code = api::LintCode::LaxWhenLeftOut, .detail = domain::reachGainSentence(gain)});
     }
+    for (const api::Workflow &workflow : storage::workflows::list(tx)) {
+        if (workflow.enabled && workflow.minApprovers > 0 &&
+            workflow.notificationChannels.isEmpty())
+            notes.push_back(
+                {.code = api::LintCode::ChannelNotServed,
+                 .detail =
+                     u"The workflow %1 tells nobody of a new request. Give it a channel, such as email:approvers."_s
+                         .arg(core::quoted(workflow.name))});
+    }
     return notes;
 }
 

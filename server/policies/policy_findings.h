@@ -17,8 +17,8 @@ public:
     /// caller who may list all secrets.
     [[nodiscard]] std::vector<api::LintFinding> all(storage::Transaction &tx,
                                                     const domain::Caller &caller) const;
-    /// Returns what is no mistake: the rules that have gained reach lately. The holders of grants
-    /// are named only to a caller who may edit grants.
+    /// Returns what is no mistake: the rules that have gained reach lately, and workflows that tell
+    /// nobody. The holders of grants are named only to a caller who may edit grants.
     [[nodiscard]] std::vector<api::LintFinding> notes(storage::Transaction &tx,
                                                       const domain::Caller &caller) const;
     /// Returns the findings that concern the policy.

@@ -174,6 +174,30 @@ Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
     });
 }
 
+QStringList WorkflowAdmin::usualChannels() const
+{
+    return m_means.hasMailServer ? QStringList{u"email:requester"_s, u"email:approvers"_s}
+                                 : QStringList();
+}
+
+void WorkflowAdmin::tellByDefault(const domain::CallContext &system) const
+{
+    if (!m_means.hasMailServer)
+        return;
+    m_unitOfWork
+        .write(system,
+               [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+                   const auto before = storage::workflows::lockAwaitingMailServer(tx);
+                   if (!before)
+                       return MaybeAudited<bool>{};
+                   Workflow after = *before;
+                   after.notificationChannels = usualChannels();
+                   storage::workflows::update(tx, after);
+                   return MaybeAudited<bool>{.events = {updateEvent(*before, after)}};
+               })
+        .value();
+}
+
 Result<domain::KeyPage<Workflow>> WorkflowAdmin::list(const domain::KeyPageRequest &page) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Workflow>> {

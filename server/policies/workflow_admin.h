@@ -45,6 +45,11 @@ public:
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
                                             const domain::RevisionMatch &match) const;
 
+    /// Returns the channels of a new workflow that names none.
+    [[nodiscard]] QStringList usualChannels() const;
+    /// Gives them to the workflow of a new installation, unless somebody has edited it.
+    void tellByDefault(const domain::CallContext &system) const;
+
 private:
     /// Checks that the roles of the further groups exist, keeps them from being deleted, and adds
     /// their names.

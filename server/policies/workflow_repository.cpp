@@ -104,6 +104,15 @@ std::optional<Workflow> workflows::findForUpdate(Transaction &tx, const QUuid &i
     return workflowFrom(tx.queryRow(lockWorkflow, {id}));
 }
 
+std::optional<api::Workflow> workflows::lockAwaitingMailServer(Transaction &tx)
+{
+    static const QString lockUnedited = uR"(
+        SELECT id FROM workflow_definitions WHERE awaits_mail_server AND revision = 1 AND notification_channels = '[]' FOR UPDATE)"_s;
+
+    const auto row = tx.queryRow(lockUnedited);
+    return row ? find(tx, row->uuid("id"_L1)) : std::nullopt;
+}
+
 bool workflows::holdAsItIs(Transaction &tx, const QUuid &id)
 {
     static const QString shareWorkflow =

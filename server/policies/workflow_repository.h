@@ -32,6 +32,8 @@ namespace workflows {
 [[nodiscard]] std::optional<api::Workflow> find(Transaction &tx, const QUuid &id);
 /// Locks the row against edits, and against policies that start to use it.
 [[nodiscard]] std::optional<api::Workflow> findForUpdate(Transaction &tx, const QUuid &id);
+/// The same for the workflow of a new installation, while it is as the installation made it.
+[[nodiscard]] std::optional<api::Workflow> lockAwaitingMailServer(Transaction &tx);
 /// Prevents changes of the workflow until the transaction ends. Returns false if it does not
 /// exist.
 [[nodiscard]] bool holdAsItIs(Transaction &tx, const QUuid &id);

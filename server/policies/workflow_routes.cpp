@@ -49,7 +49,10 @@ void addWorkflowRoutes(Routes &routes, const services::WorkflowAdmin &workflows)
     routes.post(paths::workflows,
                 {.permission = permissions::workflowEdit, .idempotency = Idempotency::Replay},
                 [&](const Request &request) {
-                    const auto workflow = newObjectFrom<WrittenWorkflow>(request);
+                    const auto body = orRefuse(request.jsonObject());
+                    auto workflow = orRefuse(api::newObjectFrom<WrittenWorkflow>(body.root()));
+                    if (!codec::ObjectReader(body.root()).has(u"notification_channels"))
+                        workflow.notificationChannels = workflows.usualChannels();
                     const auto written = orRefuse(workflows.create(request.call, workflow));
                     return respondWith(shownTo(request.call.actor, written), 201);
                 });

@@ -48,7 +48,7 @@ const QString fromRequests = uR"(
 const QString selectRequest = u"SELECT "_s + allColumns + fromRequests;
 
 /// Returns the ids as an array of PostgreSQL.
-QString arrayOf(const QSet<QUuid> &ids)
+QString arrayOf(const auto &ids)
 {
     QStringList texts;
     for (const QUuid &id : ids)
@@ -104,14 +104,40 @@ const QString votesColumn = uR"(
         WHERE a.request_id = r.id
         ORDER BY a.created_at, a.id)) AS votes)"_s;
 
-QString openStatement(RequestExtras extras)
+/// The groups of each vote in `votesColumn`.
+const QString voteGroupsColumn = uR"(
+    CASE WHEN r.further_groups <> '[]' THEN to_jsonb(ARRAY(
+        SELECT (CASE WHEN a.decision <> 'approve' THEN 0 WHEN r.status = 'pending' THEN sb_voter_groups(r, a.approver_id)
+                     ELSE coalesce(a.counted_for, 0) END)::text
+        FROM approvals a WHERE a.request_id = r.id ORDER BY a.created_at, a.id)) END AS vote_groups)"_s;
+
+/// Returns a statement without its condition. `columns` must have the quorum.
+QString openStatement(RequestExtras extras, const QString &columns)
 {
-    return u"SELECT "_s + allColumns + u", "_s + quorumColumn + u", "_s +
-           (extras == RequestExtras::ForRequester ? u"NULL AS votes"_s : votesColumn) +
-           uR"(, r.key_results, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
+    return u"SELECT "_s + allColumns + u", "_s + columns +
+           uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
                (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
-           request_warnings::columns(extras) + fromRequests + request_warnings::joinSameSecrets +
+           request_warnings::columns(extras) + fromRequests + request_warnings::joinSameSecrets;
+}
+
+QString openOneStatement(RequestExtras extras)
+{
+    const QString votes = extras == RequestExtras::ForRequester
+                              ? u"NULL AS votes, NULL AS vote_groups"_s
+                              : votesColumn + u", "_s + voteGroupsColumn;
+    return openStatement(extras, quorumColumn + u", r.key_results, "_s + votes) +
            u"WHERE r.id = ?"_s;
+}
+
+OpenedRequest openedFrom(const Row &row, RequestExtras extras)
+{
+    OpenedRequest opened{.request = storedRequestFrom(row),
+                         .isOverdue = row.flag("overdue"_L1),
+                         .isRequesterEnabled = row.flag("requester_enabled"_L1)};
+    opened.warnings = request_warnings::from(row, opened.request, extras);
+    opened.request.note = row.text("note"_L1);
+    addQuorum(row, opened.request);
+    return opened;
 }
 
 /// Calls `visit` with the columns of a new row. The database sets the times that every request has.
@@ -181,27 +207,47 @@ std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid
 
 std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, RequestExtras extras)
 {
-    static const std::array statements{openStatement(RequestExtras::None),
-                                       openStatement(RequestExtras::ForRequester),
-                                       openStatement(RequestExtras::ForVoter)};
+    static const std::array statements{openOneStatement(RequestExtras::None),
+                                       openOneStatement(RequestExtras::ForRequester),
+                                       openOneStatement(RequestExtras::ForVoter)};
 
     const auto row = tx.queryRow(statements.at(static_cast<std::size_t>(extras)), {id});
     if (!row)
         return std::nullopt;
-    OpenedRequest opened{.request = storedRequestFrom(*row),
-                         .isOverdue = row->flag("overdue"_L1),
-                         .isRequesterEnabled = row->flag("requester_enabled"_L1)};
+    OpenedRequest opened = openedFrom(*row, extras);
     domain::AccessRequest &request = opened.request;
-    opened.warnings = request_warnings::from(*row, request, extras);
-    request.note = row->text("note"_L1);
     readColumn(*row, "key_results"_L1, request.keyChanges);
-    readColumn(*row, "votes"_L1, request.approvals.emplace());
-    for (domain::Approval &vote : *request.approvals)
+    std::vector<domain::Approval> &votes = request.approvals.emplace();
+    readColumn(*row, "votes"_L1, votes);
+    for (domain::Approval &vote : votes)
         vote.requestId = id;
-    addQuorum(*row, request);
+    std::vector<domain::GroupSet> groupsOfVotes;
+    for (const QString &groups : row->textList("vote_groups"_L1))
+        groupsOfVotes.push_back(groups.toUInt());
+    domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;
+}
+
+QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid> &ids,
+                                               bool withQuorum)
+{
+    static const QString openRequests =
+        request_warnings::withServedStores() +
+        openStatement(RequestExtras::ForMany,
+                      u"(SELECT "_s + quorumColumn + uR"( WHERE ?::boolean) AS quorum,
+                      (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name)"_s) +
+        u"WHERE r.id = ANY (:ids::uuid[])"_s;
+
+    QHash<QUuid, OpenedRequest> found;
+    if (ids.isEmpty())
+        return found;
+    for (const Row &row : tx.query(openRequests, {{"ids", arrayOf(ids)}, withQuorum})) {
+        OpenedRequest &opened = found[row.uuid("id"_L1)] = openedFrom(row, RequestExtras::ForMany);
+        opened.projectName = row.text("project_name"_L1);
+    }
+    return found;
 }
 
 QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, const QSet<QUuid> &ids)
@@ -296,24 +342,21 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
         u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review"_s +
-        fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
-        ORDER BY r.created_at DESC, r.id DESC)"_s;
+        fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
+        ORDER BY CASE WHEN ?::boolean THEN array_position(:ids::uuid[], r.id) END, r.created_at DESC, r.id DESC)"_s;
 
-    std::vector<domain::PageCursor> found = searchRequests(tx, viewer, filter, page);
-    domain::Page<api::AccessRequest> requests;
-    if (found.size() > static_cast<std::size_t>(page.limit)) {
-        found.pop_back();
-        requests.next = found.back();
-    }
-    if (found.empty())
+    const domain::Page<QUuid> found = searchRequests(tx, viewer, filter, page);
+    domain::Page<api::AccessRequest> requests{.next = found.next};
+    if (found.items.empty())
         return requests;
-    QStringList ids;
-    for (const domain::PageCursor &one : found)
-        ids.append(one.id.toString(QUuid::WithoutBraces));
-    requests.items.reserve(found.size());
-    for (const Row &row :
-         tx.query(listRequests, {filter.mayDecide, viewer.canVote, viewer.userId, viewer.userId,
-                                 viewer.userId, u'{' + ids.join(u',') + u'}'})) {
+    requests.items.reserve(found.items.size());
+    for (const Row &row : tx.query(listRequests, {filter.mayDecide,
+                                                  viewer.canVote,
+                                                  viewer.userId,
+                                                  viewer.userId,
+                                                  viewer.userId,
+                                                  {"ids", arrayOf(found.items)},
+                                                  filter.decidedByMe})) {
         requests.items.push_back(requestFrom<api::AccessRequest>(row));
         requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
         addQuorum(row, requests.items.back());

@@ -32,6 +32,8 @@ struct RequestViewer
     /// False for callers who cannot vote whatever their grants, for example a token without
     /// secret.approve.
     bool canVote = false;
+    /// False for callers who cannot approve in an emergency, whatever their grants.
+    bool canUseEmergency = false;
 };
 
 /// SQL condition for a row `r` of access_requests. Parameters: `readAll`, `userId` and
@@ -65,6 +67,13 @@ struct RequestFilter
     std::optional<QUuid> secretId = {};
     /// Only pending and approved requests, and the first ones of accesses that run.
     bool isOpen = false;
+    /// Only requests on which the viewer has voted. They are sorted by the time of that vote.
+    bool decidedByMe = false;
+    /// Only requests that the viewer can approve in an emergency now.
+    bool mayUseEmergency = false;
+    /// Each must occur in the place, a key, the justification, or the requester's name or address.
+    /// A page then looks at a limited number of requests, so it can be short and have a next one.
+    QStringList words = {};
 };
 
 /// A request and its state at this moment.
@@ -75,6 +84,8 @@ struct OpenedRequest
     bool isOverdue = false;
     bool isRequesterEnabled = false;
     RequestWarnings warnings = {};
+    /// Only `openMany` sets it.
+    QString projectName = {};
 };
 
 /// What a request is about, for lists of its jobs.
@@ -104,6 +115,9 @@ namespace requests {
 /// Returns the request with its votes, and all that its warnings need. One SELECT.
 [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
                                                 RequestExtras extras = RequestExtras::None);
+/// The same for several requests, without their votes and the times of their keys.
+[[nodiscard]] QHash<QUuid, OpenedRequest> openMany(Transaction &tx, const QSet<QUuid> &ids,
+                                                   bool withQuorum);
 
 /// Returns false if the row does not exist.
 [[nodiscard]] bool lock(Transaction &tx, const QUuid &id);

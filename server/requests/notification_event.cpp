@@ -6,7 +6,7 @@ namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 16> eventWords{
+constexpr WordTable<NotificationEvent, 18> eventWords{
     {{NotificationEvent::Submitted, u"submitted"},
      {NotificationEvent::Approved, u"approved"},
      {NotificationEvent::Rejected, u"rejected"},
@@ -21,6 +21,8 @@ constexpr WordTable<NotificationEvent, 16> eventWords{
      {NotificationEvent::ValueAsked, u"value_asked"},
      {NotificationEvent::ValueUnneeded, u"value_unneeded"},
      {NotificationEvent::Answered, u"answered"},
+     {NotificationEvent::Reminded, u"reminded"},
+     {NotificationEvent::EmergencyCalled, u"emergency_called"},
      {NotificationEvent::SecretsDue, u"secrets_due"},
      {NotificationEvent::ChangedOutside, u"changed_outside"}}};
 

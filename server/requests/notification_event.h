@@ -29,6 +29,10 @@ enum class NotificationEvent {
     ValueUnneeded,
     /// To such a colleague who has commented, when the requester comments.
     Answered,
+    /// The requester asks the approvers again.
+    Reminded,
+    /// The requester calls those who can approve in an emergency.
+    EmergencyCalled,
     /// This and the next are about a watched environment, not about a request.
     SecretsDue,
     ChangedOutside,

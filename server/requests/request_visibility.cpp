@@ -2,6 +2,8 @@
 
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/scope_match.h"
+#include "server/requests/decide/emergency_repository.h"
+#include "server/requests/decide/emergency_rules.h"
 #include "server/requests/request_permissions.h"
 #include "shared/model/permission.h"
 
@@ -14,7 +16,8 @@ storage::RequestViewer viewerOf(const domain::Caller &identity)
     using namespace model::permissions;
     storage::RequestViewer viewer{.userId =
                                       domain::seesOwnRequests(identity) ? identity.id : QUuid(),
-                                  .readAll = identity.holdsGlobally(requestReadAll)};
+                                  .readAll = identity.holdsGlobally(requestReadAll),
+                                  .canUseEmergency = domain::hasPersonalLogin(identity)};
     if (!identity.holdsSomewhere(secretApprove))
         return viewer;
     viewer.canVote = identity.kind == domain::IdentityKind::Person;
@@ -33,6 +36,15 @@ core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessReques
     if (!request || !domain::maySee(viewer, *request))
         return notVisible(u"request");
     return std::move(*request);
+}
+
+bool mayRead(storage::Transaction &tx, const domain::Caller &viewer,
+             const domain::AccessRequest &request)
+{
+    return domain::maySee(viewer, request) ||
+           (request.isPatch() && request.status == domain::RequestStatus::Executed &&
+            domain::hasPersonalLogin(viewer) &&
+            storage::emergencies::isConcernedWithUndo(tx, request.id, viewer.id));
 }
 
 storage::RequestViewer rolloutViewerOf(const domain::Caller &identity)

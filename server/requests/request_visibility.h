@@ -15,6 +15,11 @@ storage::RequestViewer viewerOf(const domain::Caller &identity);
 core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
                                               const domain::Caller &viewer);
 
+/// Like domain::maySee, for calls that only read. Whoever sees an undo by its emergency role may
+/// also read the change that it undoes.
+bool mayRead(storage::Transaction &tx, const domain::Caller &viewer,
+             const domain::AccessRequest &request);
+
 /// Selects the requests whose rollout the identity may see (domain::maySeeRollout).
 storage::RequestViewer rolloutViewerOf(const domain::Caller &identity);
 

@@ -37,6 +37,8 @@ void addDecisionRoutes(Routes &routes, const services::RequestDecision &decision
                        const services::RequestQuery &query, const QString &pagesUrl);
 void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emergency,
                         const services::RequestQuery &query, const QString &pagesUrl);
+void addReminderRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                       const services::RequestQuery &query, const QString &pagesUrl);
 void addCommentRoutes(Routes &routes, const services::RequestComments &comments);
 void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal);
 void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,

@@ -66,7 +66,7 @@ class WaitingWork(DatabaseTest):
         self.assertEqual(self.sql("SELECT name FROM stores WHERE auto_discover"), "")
 
     def assert_requests_go_on(self, facts, mails):
-        self.assertRegex(mails, r"approver@example.org: .*pending.* needs approval")
+        self.assertRegex(mails, r"approver@example.org: .* asks to change .*pending")
         self.assertRegex(mails, r"developer@example.org: .*approved.* was approved")
         self.log_in("approver", "developer")
         agent = self.start_agent(NEW, facts["agent"])

@@ -4,6 +4,7 @@
 #include "server/platform/rest/routes.h"
 #include "server/requests/decide/request_decision.h"
 #include "server/requests/decide/request_emergency.h"
+#include "server/requests/decide/request_reminder.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_response.h"
 #include "server/requests/routes.h"
@@ -108,6 +109,20 @@ void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emerge
             pagesUrl,
             orRefuse(emergency.closeReview(request.call, id, onlyTextOf(request, u"comment"))));
     });
+}
+
+void addReminderRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                       const services::RequestQuery &query, const QString &pagesUrl)
+{
+    const auto add = [&](const char *path, domain::NotificationEvent event) {
+        routes.post(path, replayedIfVisible(query), [&, event](const Request &request) {
+            return respondWithoutApprovals(
+                pagesUrl, orRefuse(services::remindOfRequest(unitOfWork, query, request.call,
+                                                             idOf(request), event)));
+        });
+    };
+    add(paths::requestRemind, domain::NotificationEvent::Reminded);
+    add(paths::requestCallEmergency, domain::NotificationEvent::EmergencyCalled);
 }
 
 } // namespace sb::handlers

@@ -47,6 +47,18 @@ void emergencies::tell(Transaction &tx, const QUuid &requestId)
     tx.execute(addMessages, {requestId});
 }
 
+bool emergencies::isConcernedWithUndo(Transaction &tx, const QUuid &requestId, const QUuid &userId)
+{
+    static const QString findUndo = uR"(
+        SELECT FROM access_requests undo
+        WHERE undo.secret_id = ANY ((SELECT sb_same_secrets(secret_id) FROM access_requests WHERE id = :request)::uuid[])
+          AND undo.undoes_id = :request AND sb_may_use_emergency(undo, :user::uuid)
+          AND (undo.status = 'pending' OR EXISTS (SELECT FROM emergencies e WHERE e.request_id = undo.id AND e.user_id = :user))
+        LIMIT 1)"_s;
+
+    return tx.queryRow(findUndo, {{"request", requestId}, {"user", userId}}).has_value();
+}
+
 bool emergencies::closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
                               const QString &comment)
 {

@@ -1,4 +1,4 @@
-// Table emergencies. The caller must have locked the request.
+// Table emergencies. For a change, the caller must have locked the request.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -23,6 +23,9 @@ namespace emergencies {
 /// Queues a message for everybody who may vote, and for the channels of the workflow that
 /// people read. For them, it replaces the message that the request was approved.
 void tell(Transaction &tx, const QUuid &requestId);
+/// Returns whether the user can approve an undo of the request in an emergency, or has done so.
+[[nodiscard]] bool isConcernedWithUndo(Transaction &tx, const QUuid &requestId,
+                                       const QUuid &userId);
 /// Returns false if the user may not (sb_may_review).
 [[nodiscard]] bool closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
                                const QString &comment);

@@ -13,10 +13,14 @@ using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::failure;
 
+bool hasPersonalLogin(const Caller &actor)
+{
+    return actor.kind == IdentityKind::Person && !actor.tokenId;
+}
+
 bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request)
 {
-    return actor.kind == IdentityKind::Person && !actor.tokenId &&
-           std::ranges::any_of(actor.grants, [&](const Grant &grant) {
+    return hasPersonalLogin(actor) && std::ranges::any_of(actor.grants, [&](const Grant &grant) {
                return grant.roleId == request.snapshot.emergencyRoleId &&
                       scopeCovers(grant.scope, placeOf(request));
            });
@@ -31,7 +35,7 @@ core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest
         return failure(ErrorCode::NotEligible,
                        u"The workflow had no emergency role when this request was made, so it "
                        "needs its approvals."_s);
-    if (actor.kind != IdentityKind::Person || actor.tokenId)
+    if (!hasPersonalLogin(actor))
         return failure(ErrorCode::NotEligible,
                        u"An emergency needs a person with a recent login, not an API token."_s);
     if (!holdsEmergencyRole(actor, request))

@@ -8,6 +8,9 @@
 
 namespace sb::domain {
 
+/// Emergencies are not for service accounts and API tokens.
+[[nodiscard]] bool hasPersonalLogin(const Caller &actor);
+
 /// Returns whether a person with a login has a grant of the emergency role that covers the request.
 [[nodiscard]] bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request);
 

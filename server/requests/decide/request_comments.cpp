@@ -78,12 +78,12 @@ Result<std::vector<api::Comment>> RequestComments::list(const domain::CallContex
                                                         const QUuid &requestId) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::Comment>> {
-        const auto request =
-            ifVisibleOrSupplied(storage::requests::find(tx, requestId), call.actor);
-        if (!request)
-            return failure(request);
+        const auto request = storage::requests::find(tx, requestId);
+        const bool isReader = request && mayRead(tx, call.actor, *request);
+        if (!request || (!isReader && !domain::actsAsSupplier(*request, call.actor)))
+            return notVisible(u"request");
         auto comments = storage::comments::listByRequest(tx, requestId);
-        if (domain::maySee(call.actor, *request))
+        if (isReader)
             return comments;
         return domain::commentsForSupplier(std::move(comments), *request, call.actor.id);
     });

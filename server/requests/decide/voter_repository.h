@@ -3,6 +3,7 @@
 
 #include "server/platform/database/transaction.h"
 #include "server/requests/access_request.h"
+#include "server/requests/decide/reminder_rules.h"
 #include "shared/api/explanation.h"
 
 #include <vector>
@@ -30,6 +31,10 @@ eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
 /// need not be stored.
 [[nodiscard]] QStringList emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
                                              int limit);
+/// Returns whom the requester could remind or call now. Mails go out whatever the channels of the
+/// workflow are.
+[[nodiscard]] domain::ReminderFacts reminderFacts(Transaction &tx, const QUuid &requestId,
+                                                  bool hasMailServer);
 
 } // namespace voters
 

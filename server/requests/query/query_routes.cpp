@@ -15,6 +15,12 @@ namespace {
 
 storage::RequestFilter requestFilterFrom(const Request &request)
 {
+    constexpr qsizetype maxSearchLength = 200;
+    const QString search = request.queryText(names::search).value_or(QString());
+    if (search.size() > maxSearchLength)
+        http::refuse(core::ErrorCode::InvalidQuery,
+                     QStringLiteral("must have at most %1 characters").arg(maxSearchLength),
+                     names::search);
     return {.ids = orRefuse(idPrefixQuery(request)),
             .requesterId = orRefuse(uuidQuery(request, names::requesterId)),
             .status = orRefuse(wordQuery<api::RequestStatus>(request, names::status)),
@@ -28,19 +34,10 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .withReviews = orRefuse(flagQuery(request, names::withReviews)),
             .toReview = orRefuse(flagQuery(request, names::toReview)),
             .secretId = orRefuse(uuidQuery(request, names::secretId)),
-            .isOpen = orRefuse(flagQuery(request, names::open))};
-}
-
-void writeEvent(codec::JsonWriter &json, const api::AuditEvent &event)
-{
-    api::writeObject(json, api::TimelineEvent{.id = event.id,
-                                              .type = event.action,
-                                              .at = event.occurredAt,
-                                              .actor = event.actor,
-                                              .actorDisplay = event.actorDisplay,
-                                              .resource = event.resource,
-                                              .status = domain::toWord(event.status),
-                                              .data = event.metadata});
+            .isOpen = orRefuse(flagQuery(request, names::open)),
+            .decidedByMe = orRefuse(flagQuery(request, names::decidedByMe)),
+            .mayUseEmergency = orRefuse(flagQuery(request, names::mayUseEmergency)),
+            .words = search.simplified().split(u' ', Qt::SkipEmptyParts)};
 }
 
 } // namespace
@@ -49,20 +46,20 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl)
 {
-    routes.get(
-        paths::requests,
-        {.query = {names::idPrefix, names::requesterId, names::status, names::type,
-                   names::projectId, names::environment, names::since, names::until,
-                   names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
-                   names::secretId, names::open, names::limit, names::cursor}},
-        [&](const Request &request) {
-            const auto filter = requestFilterFrom(request);
-            const auto page = orRefuse(pageRequestOf(request));
-            auto found = orRefuse(query.list(request.call, filter, page));
-            for (api::AccessRequest &item : found.items)
-                item.url = api::requestUrl(pagesUrl, item.id);
-            return respondWithPage(request, found);
-        });
+    routes.get(paths::requests,
+               {.query = {names::idPrefix, names::requesterId, names::status, names::type,
+                          names::projectId, names::environment, names::since, names::until,
+                          names::mayDecide, names::runningAccess, names::withReviews,
+                          names::toReview, names::secretId, names::open, names::decidedByMe,
+                          names::mayUseEmergency, names::search, names::limit, names::cursor}},
+               [&](const Request &request) {
+                   const auto filter = requestFilterFrom(request);
+                   const auto page = orRefuse(pageRequestOf(request));
+                   auto found = orRefuse(query.list(request.call, filter, page));
+                   for (api::AccessRequest &item : found.items)
+                       item.url = api::requestUrl(pagesUrl, item.id);
+                   return respondWithPage(request, found);
+               });
 
     routes.get(paths::request, [&](const Request &request) {
         auto found = orRefuse(query.get(request.call, idOf(request)));
@@ -81,7 +78,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         // Almost every request's timeline fits one page of the largest size.
         if (!request.queryText(names::limit))
             page.limit = maxPageSize;
-        return pageResponse(request, orRefuse(timeline.page(request.call, id, page)), writeEvent);
+        return respondWithPage(request, orRefuse(timeline.page(request.call, id, page)));
     });
 }
 

@@ -4,9 +4,10 @@
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/decide/emergency_rules.h"
-#include "server/requests/query/key_change_rules.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_sentences.h"
+#include "server/requests/query/summary_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_visibility.h"
@@ -32,7 +33,7 @@ using storage::Transaction;
 namespace {
 
 /// Whether the request waits for votes or for an agent.
-bool isOpen(const AccessRequest &request)
+bool isOpen(const api::AccessRequest &request)
 {
     return request.isPending() || request.status == RequestStatus::Approved;
 }
@@ -53,18 +54,6 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
 }
 
-void addKeyChanges(const domain::Caller &caller, storage::OpenedRequest &opened)
-{
-    AccessRequest &request = opened.request;
-    const domain::KeySight sight = domain::keySightOf(caller, request);
-    request.maySeeSecret = sight == domain::KeySight::AllKeys;
-    if (request.keyChanges)
-        request.keyChanges = domain::shownResult(*request.keyChanges, request, sight);
-    else if (isOpen(request))
-        request.keyChanges = domain::expectedChanges(request, opened.warnings.secret, sight,
-                                                     core::SystemClock().now());
-}
-
 } // namespace
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
@@ -79,6 +68,10 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
     // The history tells of requests that the caller may not see. Only a decision needs it.
     if (!request->mayDecide || request->requesterId == call.actor.id)
         request->history.reset();
+    if (request->isPending() && request->requesterId == call.actor.id &&
+        domain::checkActsAsRequester(call.actor))
+        request->reminders = m_unitOfWork.readOnce(
+            [&](Transaction &tx) { return domain::remindersOf(*request, reminderFacts(tx, id)); });
     return api::AccessRequest(std::move(*request));
 }
 
@@ -88,7 +81,21 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor), filter, page);
+        QSet<QUuid> openIds;
+        for (const api::AccessRequest &request : found.items) {
+            if (isOpen(request))
+                openIds.insert(request.id);
+        }
+        auto opened = storage::requests::openMany(tx, openIds, false);
+        const core::Timestamp now = core::SystemClock().now();
         for (api::AccessRequest &request : found.items) {
+            const auto more = opened.find(request.id);
+            if (more != opened.end()) {
+                more->request.quorum = request.quorum;
+                addWarnings(*more, domain::keySightOf(call.actor, more->request));
+            }
+            request.summary =
+                domain::summaryOf(more == opened.end() ? request : more->request, now);
             markGroups(call.actor, request);
             domain::hideUndo(call.actor, request);
         }
@@ -100,9 +107,14 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
                                             const QUuid &id, storage::RequestExtras extras) const
 {
     auto opened = storage::requests::open(tx, id, extras);
-    if (!opened || !domain::maySee(call.actor, opened->request))
+    if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
     return complete(std::move(*opened), call.actor);
+}
+
+domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx, const QUuid &id) const
+{
+    return storage::voters::reminderFacts(tx, id, m_hasMailServer);
 }
 
 AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain::Caller &caller)
@@ -122,10 +134,15 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
             trouble.isEmpty() ? QString() : u"The request waits for the secret store: "_s + trouble;
     }
     addActions(caller, opened);
-    addKeyChanges(caller, opened);
+    const domain::KeySight sight = domain::keySightOf(caller, request);
+    request.maySeeSecret = sight == domain::KeySight::AllKeys;
+    if (request.keyChanges)
+        request.keyChanges = domain::shownResult(*request.keyChanges, request, sight);
     domain::hideUndo(caller, request);
-    addWarnings(opened);
-    domain::addSentences(request, caller.id, core::SystemClock().now());
+    addWarnings(opened, sight);
+    const core::Timestamp now = core::SystemClock().now();
+    domain::addSentences(request, caller.id, now);
+    request.summary = domain::summaryOf(request, now);
     return std::move(request);
 }
 
@@ -144,6 +161,7 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
     request.mayUndo = request.status == RequestStatus::Executed && !request.undo &&
+                      domain::maySee(caller, request) &&
                       domain::checkMayUndo(request, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
     if (request.accessIsRunning.value_or(false)) {
@@ -157,13 +175,15 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
         request.mayUseEmergency = true;
 }
 
-/// Adds the warnings for the request's voters.
-void RequestQuery::addWarnings(storage::OpenedRequest &opened)
+void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight sight)
 {
     const storage::RequestWarnings &found = opened.warnings;
     AccessRequest &request = opened.request;
     if (!isOpen(request))
         return;
+    if (!request.keyChanges)
+        request.keyChanges =
+            domain::expectedChanges(request, found.secret, sight, core::SystemClock().now());
     const auto warn = [&](bool holds, const QString &code) {
         if (holds)
             domain::addWarning(request, code);

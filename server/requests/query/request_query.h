@@ -3,6 +3,8 @@
 
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/decide/reminder_rules.h"
+#include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/request_warnings_repository.h"
 
 namespace sb::services {
@@ -10,13 +12,15 @@ namespace sb::services {
 class RequestQuery
 {
 public:
-    explicit RequestQuery(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    explicit RequestQuery(const UnitOfWork &unitOfWork, bool hasMailServer = false)
+        : m_unitOfWork(unitOfWork), m_hasMailServer(hasMailServer)
+    {}
 
     /// Returns the request with its approvals, warnings and history, and with what the caller can
     /// do. Also returns NotFound for requests that the caller may not see.
     [[nodiscard]] core::Result<api::AccessRequest> get(const domain::CallContext &call,
                                                        const QUuid &id) const;
-    /// Lists requests, newest first, without approvals and warnings.
+    /// Lists requests, newest first, without approvals. Only their summaries tell of warnings.
     [[nodiscard]] core::Result<domain::Page<api::AccessRequest>>
     list(const domain::CallContext &call, const storage::RequestFilter &filter,
          const domain::PageRequest &page) const;
@@ -27,13 +31,18 @@ public:
     details(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id,
             storage::RequestExtras extras = storage::RequestExtras::None) const;
 
+    [[nodiscard]] domain::ReminderFacts reminderFacts(storage::Transaction &tx,
+                                                      const QUuid &id) const;
+    /// Adds what an open request would do with its keys, and the warnings for its voters.
+    static void addWarnings(storage::OpenedRequest &opened, domain::KeySight sight);
+
 private:
     [[nodiscard]] static domain::AccessRequest complete(storage::OpenedRequest opened,
                                                         const domain::Caller &caller);
     static void addActions(const domain::Caller &caller, storage::OpenedRequest &opened);
-    static void addWarnings(storage::OpenedRequest &opened);
 
     const UnitOfWork &m_unitOfWork;
+    bool m_hasMailServer;
 };
 
 } // namespace sb::services

@@ -1,6 +1,8 @@
 #include "server/requests/query/request_search.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/platform/database/json_text.h"
+#include "server/platform/database/search_patterns.h"
 #include "shared/core/timestamp_text.h"
 
 #include <algorithm>
@@ -31,7 +33,21 @@ struct Reach
     bool ownedMounts = false;
     /// Only requests whose review the viewer can close.
     bool mayReview = false;
+    /// Each row is checked against all scopes of the viewer. For filters that leave few rows.
+    bool checksEachRow = false;
 };
+
+/// A request that a search has looked at.
+struct Candidate
+{
+    domain::PageCursor place = {};
+    bool isMatch = false;
+    /// The search has not looked further.
+    bool isLast = false;
+};
+
+/// Number of requests that one page looks at for words. No index helps with those.
+constexpr int maxSearched = 2000;
 
 /// Restricts a member of the filter. Returns false if no row can match both values.
 template <typename T> bool narrow(std::optional<T> &member, const T &wanted)
@@ -78,16 +94,25 @@ std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject
 
 std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
 {
+    if (filter.mayUseEmergency && (!viewer.canUseEmergency || !narrow(filter.status, u"pending"_s)))
+        return {};
     // Only pending requests can be decided, and only with a grant that covers them.
     if (filter.mayDecide && (!viewer.canVote || !narrow(filter.status, u"pending"_s)))
         return {};
     const bool coversAll =
         std::any_of(viewer.approveScopes.begin(), viewer.approveScopes.end(),
                     [](const QJsonValue &scope) { return scope.toObject().isEmpty(); });
-    if (coversAll || (viewer.readAll && !filter.mayDecide))
+    if (coversAll || (viewer.readAll && !filter.mayDecide) || filter.mayUseEmergency)
         return {{.filter = filter}};
+    if (filter.decidedByMe)
+        return {{.filter = filter, .checksEachRow = true}};
 
     std::vector<Reach> reaches;
+    // So that the beginning of an ID is enough in an emergency.
+    if (Reach urgent{.filter = filter}; filter.ids && viewer.canUseEmergency) {
+        urgent.filter.mayUseEmergency = true;
+        reaches.push_back(urgent);
+    }
     if (Reach own{.filter = filter};
         !filter.mayDecide && narrow(own.filter.requesterId, viewer.userId))
         reaches.push_back(own);
@@ -154,36 +179,64 @@ std::vector<SqlValue> valuesOf(const Reach &reach)
             filter.until};
 }
 
-std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &viewer,
-                                       const Reach &reach, const domain::PageRequest &page)
+/// `tables` has `r`. The rows are sorted by `time` and `id`.
+QString searchStatement(const QString &tables, const QString &time, const QString &id)
 {
-    static const QString findRequests = uR"(
-        SELECT r.id, sb_us(r.created_at) AS created_at
-        FROM access_requests r
-        WHERE )"_s + isInReach + uR"(
-          AND (?::bigint IS NULL OR (r.created_at, r.id) < (sb_ts(?::bigint), ?::uuid))
-          AND (?::uuid IS NULL OR r.secret_id = ANY (sb_same_secrets(?::uuid)))
-          AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-          AND (NOT ?::boolean OR )"_s + mayDecideCondition +
-                                        uR"()
-          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
-          AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, ?::uuid)))
-        ORDER BY r.created_at DESC, r.id DESC
-        LIMIT ?)"_s;
+    return uR"(
+        SELECT id, sb_us(at) AS at, is_match, place = :most AS is_last
+        FROM (SELECT *, row_number() OVER (ORDER BY at DESC, id DESC) AS place FROM (
+            SELECT %3 AS id, %2 AS at, :words::jsonb IS NULL OR lower(concat_ws(' ',
+                       concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
+                       (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id)))
+                   LIKE ALL (ARRAY(SELECT lower(jsonb_array_elements_text(:words::jsonb)))) AS is_match
+            FROM %1
+            WHERE %4
+              AND (:after::bigint IS NULL OR (%2, %3) < (sb_ts(:after), ?::uuid))
+              AND (:secret::uuid IS NULL OR r.secret_id = ANY (sb_same_secrets(:secret)))
+              AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
+              AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
+              AND (NOT ?::boolean OR %5)
+              AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
+              AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, :viewer::uuid)))
+              AND (NOT ?::boolean OR (r.emergency_role_id = ANY (ARRAY(SELECT role_id FROM held_roles WHERE user_id = :viewer))
+                   AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_use_emergency(r, :viewer)))
+              AND (NOT ?::boolean OR %6)
+            ORDER BY 2 DESC, 1 DESC
+            LIMIT :most::bigint) AS newest) AS numbered
+        WHERE is_match OR place = :most
+        ORDER BY numbered.at DESC, id DESC
+        LIMIT ?)"_s.arg(tables, time, id, isInReach, mayDecideCondition, maySeeCondition);
+}
 
+/// Looks at `most` requests at most.
+std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, const Reach &reach,
+                              const domain::PageRequest &page, int most)
+{
+    static const QString byCreation =
+        searchStatement(u"access_requests r"_s, u"r.created_at"_s, u"r.id"_s);
+    static const QString byOwnVote = searchStatement(
+        u"access_requests r JOIN approvals own ON own.request_id = r.id AND own.approver_id = :viewer::uuid"_s,
+        u"own.created_at"_s, u"own.request_id"_s);
+
+    const RequestFilter &filter = reach.filter;
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    const auto words =
+        filter.words.isEmpty() ? std::nullopt : std::optional(jsonText(patternsFor(filter.words)));
     std::vector<SqlValue> values = valuesOf(reach);
-    for (const SqlValue &value : std::initializer_list<SqlValue>{
-             afterTime, afterTime, afterId, reach.filter.secretId, reach.filter.secretId,
-             reach.filter.isOpen, reach.filter.runningAccess, reach.filter.mayDecide,
-             viewer.canVote, viewer.userId, viewer.userId, reach.filter.toReview, reach.mayReview,
-             viewer.userId, page.limit + 1})
-        values.push_back(value);
-    std::vector<domain::PageCursor> found;
-    for (const Row &row : tx.query(findRequests, values))
-        found.push_back({.time = row.time("created_at"_L1), .id = row.uuid("id"_L1)});
+    values.insert(values.end(),
+                  {afterId, filter.isOpen, filter.runningAccess, filter.mayDecide, viewer.canVote,
+                   viewer.userId, viewer.userId, filter.toReview, reach.mayReview,
+                   filter.mayUseEmergency, reach.checksEachRow, viewer.readAll, viewer.userId,
+                   jsonText(viewer.approveScopes), page.limit + 1});
+    values.insert(values.end(),
+                  {SqlValue("most", most), SqlValue("words", words), SqlValue("after", afterTime),
+                   SqlValue("secret", filter.secretId), SqlValue("viewer", viewer.userId)});
+    std::vector<Candidate> found;
+    for (const Row &row : tx.query(filter.decidedByMe ? byOwnVote : byCreation, values))
+        found.push_back({.place = {.time = row.time("at"_L1), .id = row.uuid("id"_L1)},
+                         .isMatch = row.flag("is_match"_L1),
+                         .isLast = row.flag("is_last"_L1)});
     return found;
 }
 
@@ -195,14 +248,32 @@ bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
     return left.id.toRfc4122() > right.id.toRfc4122();
 }
 
+/// The page ends when it is full, or where one of the searches has stopped.
+domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
+{
+    std::ranges::sort(found, isNewer, &Candidate::place);
+    domain::Page<QUuid> page;
+    std::optional<domain::PageCursor> lastTaken;
+    for (const Candidate &one : found) {
+        if (one.isMatch && one.place != lastTaken) {
+            if (std::ssize(page.items) == limit)
+                return {.items = page.items, .next = lastTaken};
+            page.items.push_back(one.place.id);
+            lastTaken = one.place;
+        }
+        if (one.isLast)
+            return {.items = page.items, .next = one.place};
+    }
+    return page;
+}
+
 } // namespace
 
-std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestViewer &viewer,
-                                               const RequestFilter &filter,
-                                               const domain::PageRequest &page)
+domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
+                                   const RequestFilter &filter, const domain::PageRequest &page)
 {
     tx.planForTheseValues();
-    std::vector<domain::PageCursor> found;
+    std::vector<Candidate> found;
     std::vector<Reach> reaches = reachesOf(viewer, filter);
     if (filter.mayDecide && filter.withReviews && viewer.canVote) {
         Reach &reviews = reaches.emplace_back(Reach{.filter = filter, .mayReview = true});
@@ -210,18 +281,15 @@ std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestVie
         reviews.filter.toReview = true;
     }
     for (const Reach &reach : reaches) {
-        const auto more = search(tx, viewer, reach, page);
+        // One row more than requested shows that there is a next page.
+        const int share =
+            filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
+        const auto more = search(tx, viewer, reach, page, std::max(share, page.limit + 1));
         found.insert(found.end(), more.begin(), more.end());
     }
     // Planning the statement that reads the rows takes as long as running it.
     tx.planAsUsual();
-    if (reaches.size() > 1) {
-        std::sort(found.begin(), found.end(), isNewer);
-        found.erase(std::unique(found.begin(), found.end()), found.end());
-        // Keeps one row more than requested, to detect a next page.
-        found.resize(std::min(found.size(), static_cast<std::size_t>(page.limit) + 1));
-    }
-    return found;
+    return pageOfCandidates(std::move(found), page.limit);
 }
 
 std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,

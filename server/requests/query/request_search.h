@@ -14,10 +14,9 @@ inline const QString mayDecideCondition = QStringLiteral(uR"(
     (?::boolean AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_vote(r, ?::uuid)
      AND NOT EXISTS (SELECT FROM approvals v WHERE v.request_id = r.id AND v.approver_id = ?::uuid)))");
 
-/// Returns the requests of the page, newest first, and one more if there is a next page.
-std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestViewer &viewer,
-                                               const RequestFilter &filter,
-                                               const domain::PageRequest &page);
+/// Returns the requests of the page, newest first.
+domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
+                                   const RequestFilter &filter, const domain::PageRequest &page);
 
 /// How `countRequests` divides the requests.
 struct RequestClasses
@@ -42,8 +41,8 @@ struct RequestCount
     core::Timestamp oldest = {};
 };
 
-/// Counts the requests that the viewer may see and that match the filter, each once. Does not
-/// support `mayDecide` and `toReview`.
+/// Counts the requests that the viewer may see and that match the filter, each once. Supports only
+/// the members of the filter up to `until`.
 std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,
                                         const RequestFilter &filter, const RequestClasses &classes);
 

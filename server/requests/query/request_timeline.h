@@ -3,7 +3,7 @@
 
 #include "server/platform/common/key_page.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "shared/api/audit_event.h"
+#include "shared/api/access_request.h"
 
 namespace sb::services {
 
@@ -15,7 +15,7 @@ public:
     /// Lists events, oldest first, without rejected calls. Only the requester sees events about
     /// rollouts, so pages for other users can be shorter. Also returns NotFound for requests that
     /// the caller may not see.
-    [[nodiscard]] core::Result<domain::KeyPage<api::AuditEvent>>
+    [[nodiscard]] core::Result<domain::KeyPage<api::TimelineEvent>>
     page(const domain::CallContext &call, const QUuid &requestId,
          const domain::KeyPageRequest &page) const;
 

@@ -51,12 +51,15 @@ const QString heldUp = uR"(
         WHERE c.id = r.job_id AND c.status = 'queued'
           AND other.created_at < least(c.created_at, now() - interval '1 minute')) AS held_up)"_s;
 
+/// The arguments of sb_agents_for for the request `r`.
+const QString agentsWanted = uR"(r.target_provider_type, r.cluster_name, r.type,
+    r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL)"_s;
+
 /// SQL columns that cost a call only for the requests that need them. Nobody can have used a value
-/// of a pending request.
+/// of a pending request. %1 gives the agents, and %2 the keys whose times are of interest.
 const QString called = uR"(
-    CASE WHEN r.status IN ('pending', 'approved') THEN sb_agents_for(r.target_provider_type, r.cluster_name, r.type,
-        r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL) END AS agents,
-    CASE WHEN r.status IN ('pending', 'approved') THEN sb_secret_facts(r.secret_id, r.target_keys) END AS secret_facts,
+    CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS agents,
+    CASE WHEN r.status IN ('pending', 'approved') THEN sb_secret_facts(r.secret_id, %2) END AS secret_facts,
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
     CASE WHEN r.asked_values <> '[]' OR r.generated_values <> '{}' THEN sb_foreign_values(r) END AS foreign_values,
     r.undoes_id IS NOT NULL
@@ -101,9 +104,24 @@ std::optional<core::Timestamp> timeIn(const QJsonValue &micros)
 
 } // namespace
 
+QString request_warnings::withServedStores()
+{
+    return uR"(
+        WITH served AS MATERIALIZED (
+            SELECT *, sb_agents_for(provider, store, job_type, in_detail) AS agents
+            FROM (SELECT DISTINCT %1 FROM access_requests r WHERE r.id = ANY (:ids::uuid[]) AND r.status IN ('pending', 'approved'))
+                AS wanted (provider, store, job_type, in_detail)) )"_s.arg(agentsWanted);
+}
+
 QString request_warnings::columns(RequestExtras extras)
 {
-    QStringList list{rival, called};
+    const bool isMany = extras == RequestExtras::ForMany;
+    const QString agents =
+        isMany
+            ? u"(SELECT agents FROM served WHERE (provider, store, job_type, in_detail) IS NOT DISTINCT FROM (%1))"_s
+            : u"sb_agents_for(%1)"_s;
+    QStringList list{rival,
+                     called.arg(agents.arg(agentsWanted), isMany ? u"'[]'"_s : u"r.target_keys"_s)};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else

@@ -63,7 +63,9 @@ enum class RequestExtras {
     /// For the response to a submission: two more warnings, and none that need time to arise.
     ForRequester,
     /// The history, for somebody who may vote.
-    ForVoter
+    ForVoter,
+    /// Only for requests::openMany.
+    ForMany
 };
 
 namespace request_warnings {
@@ -72,6 +74,9 @@ namespace request_warnings {
 inline const QString joinSameSecrets = QStringLiteral(uR"(
     CROSS JOIN LATERAL (SELECT CASE WHEN r.status IN ('pending', 'approved') THEN sb_same_secrets(r.secret_id) END AS ids OFFSET 0) AS same )");
 
+/// Returns the WITH clause that RequestExtras::ForMany needs. It asks once for the agents of each
+/// store among the requests `:ids`.
+[[nodiscard]] QString withServedStores();
 /// Returns SQL columns about the request `r`.
 [[nodiscard]] QString columns(RequestExtras extras);
 [[nodiscard]] RequestWarnings from(const Row &row, const api::AccessRequest &request,

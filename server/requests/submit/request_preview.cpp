@@ -2,11 +2,17 @@
 
 #include "server/inventory/automatic_discovery.h"
 #include "server/inventory/secret_page_repository.h"
+#include "server/inventory/secret_text.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/project_repository.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/submit/secret_place.h"
+#include "shared/api/word_list.h"
 #include "shared/core/clock.h"
+#include "shared/core/wording.h"
 
 namespace sb::services {
 
@@ -33,6 +39,28 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Secr
             .keyChanges = changes.value_or(api::KeyChanges()),
             .warnings = request.warnings,
             .warningTexts = request.warningTexts};
+}
+
+void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestType type,
+              api::RequestPreview &preview)
+{
+    preview.isProduction =
+        place.environmentType && *place.environmentType == api::EnvironmentType::Prod;
+    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    const auto rules = domain::resolvePolicy(std::move(policies), workflows, place, type);
+    if (!rules.workflow)
+        return;
+    preview.maxAccessSeconds = rules.workflow->maxAccessSeconds;
+    preview.requireJustification = rules.workflow->requireJustification;
+    preview.justificationHint = rules.workflow->justificationHint;
+    QString goal;
+    if (const auto project =
+            place.projectId ? storage::projects::find(tx, *place.projectId) : std::nullopt)
+        goal = u"goes to %1 and "_s.arg(
+            core::quoted(QString(project->name + u'/' + place.environment.value_or(QString()))));
+    const QString needed = domain::approvalText(rules);
+    preview.approvalText = u"This request %1needs %2%3"_s.arg(
+        domain::withDoubledBraces(goal), needed.first(1).toLower(), needed.sliced(1));
 }
 
 } // namespace
@@ -67,16 +95,17 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
         if (!found)
             return failure(found);
         Preview preview;
-        if (!found->secretId) {
+        if (found->secretId) {
+            if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
+                preview.events.push_back(*asked);
+            preview.value =
+                previewOf(draft, storage::secret_pages::find(tx, *found->secretId).value().facts);
+        } else {
             preview.value = previewOf(
                 draft, {.isUnseen = storage::secret_pages::isUnseen(tx, found->place.location)});
-            return preview;
         }
-        if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
-            preview.events.push_back(*asked);
-        preview.value =
-            previewOf(draft, storage::secret_pages::find(tx, *found->secretId).value().facts);
         preview.value.secretId = found->secretId;
+        addRules(tx, found->place, draft.type, preview.value);
         return preview;
     });
 }

@@ -343,6 +343,8 @@ const std::set<QByteArray> &bodiless()
         "POST /api/v1/auth/oidc/logout",
         "POST /api/v1/users/{id}/unlock",
         "POST /api/v1/requests/{id}/end-access",
+        "POST /api/v1/requests/{id}/remind",
+        "POST /api/v1/requests/{id}/call-emergency",
         "POST /api/v1/secrets/{id}/refresh",
         "POST /api/v1/requests/{id}/wraps/{wrap_id}/consume",
         "POST /api/v1/agents/{id}/jobs/{job_id}/renew",

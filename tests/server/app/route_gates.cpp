@@ -101,6 +101,8 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/emergency", u"bearer"_s},
         {"POST /api/v1/requests/{id}/review", u"bearer"_s},
+        {"POST /api/v1/requests/{id}/remind", u"bearer"_s},
+        {"POST /api/v1/requests/{id}/call-emergency", u"bearer"_s},
         {"POST /api/v1/requests/{id}/comments", u"bearer"_s},
         {"GET /api/v1/requests/{id}/comments", u"bearer"_s},
         {"POST /api/v1/requests/{id}/redact", u"user.edit"_s},

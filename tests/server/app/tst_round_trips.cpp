@@ -78,7 +78,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}/tokens", "user", 5},
         {"/api/v1/users/{id}/roles", "user", 5},
         {"/api/v1/projects/{id}/environments", "project", 2},
-        {"/api/v1/requests", "", 7},
+        {"/api/v1/requests", "", 8},
         {"/api/v1/auth/methods", "", 0},
         {"/api/v1/group-roles", "", 4},
         {"/api/v1/scim-tokens", "", 4},
@@ -226,7 +226,8 @@ void TestRoundTrips::oneRequestInEachState()
         QCOMPARE(waited, trips);
     };
     const QString pending = submitted.object().value("id"_L1).toString();
-    expect(pending, u"developer"_s, 2);
+    // The requester learns whom they can remind.
+    expect(pending, u"developer"_s, 3);
     // Who may decide gets the history, too.
     expect(pending, u"admin"_s, 2);
     expect(m_ids["approved"], u"admin"_s, 2);

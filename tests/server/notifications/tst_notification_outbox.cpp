@@ -4,7 +4,9 @@
 #include "shared/model/request_warning.h"
 #include "tests/support/services/request_fixture.h"
 
+#include <atomic>
 #include <numeric>
+#include <thread>
 
 #include <QTest>
 
@@ -65,6 +67,17 @@ struct MessageFixture : RequestFixture
             .id;
     }
 
+    void submitTen()
+    {
+        setWorkflow(R"(notification_channels =
+            '["email:approvers", "email:requester", "slack:https://a.example/a", "webhook:https://b.example/a"]')");
+        for (int number = 0; number < 10; ++number) {
+            services::Submission patch = aPatch();
+            patch.targetSecretRef = u"app/%1"_s.arg(number);
+            (void)submitted(dora, patch);
+        }
+    }
+
     void end(const QUuid &id, const QByteArray &status) const
     {
         sql("UPDATE access_requests SET status = '" + status + "' WHERE id = " + test::quoted(id));
@@ -93,6 +106,10 @@ private Q_SLOTS:
     void whatWasCutShortIsDueAtOnce();
     void whatNeedsNoDecisionIsToldOnce();
     void requestersTakeTurns();
+    void aBurstIsOneMessage();
+    void aBurstWaitsForItsEnd();
+    void aBurstSurvivesItsServer();
+    void serversAtOnceTellABurstOnce();
     void nobodyIsAskedForWhatIsOver();
     void aClosedReviewIsNotAskedFor();
     void theColleagueHearsOfTheEnd();
@@ -117,7 +134,7 @@ void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
     const auto claimed = outbox.claimDue(RequestFixture::asSystem(), room);
     // One message at a time per channel.
     QCOMPARE(claimed.notifications.size(), std::size_t(1));
-    QCOMPARE(claimed.notifications[0].requestId, fresh);
+    QCOMPARE(claimed.notifications[0].requests.at(0).id, fresh);
     const storage::DeliveryRoom busy{
         .overall = 9, .each = 9, .busyChannels = {u"webhook:https://localhost/hook"_s}};
     QVERIFY(outbox.claimDue(RequestFixture::asSystem(), busy).notifications.empty());
@@ -128,12 +145,13 @@ void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
 void TestNotificationOutbox::eachReceiverHasItsRoom()
 {
     RequestFixture fixture;
-    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
     fixture.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
                         "\"slack:https://One.example/b\",\"webhook:https://two.example:8443/a\","
                         "\"email:a@x.example\",\"email:b@y.example\"]'");
+    // The requests of one person would be one message.
     for (int i = 0; i < 5; ++i)
-        (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+        (void)fixture.submitted(fixture.addUser(u"dev%1"_s.arg(i), {u"developer"_s}),
+                                RequestFixture::aRead({u"K"_s}));
     const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const auto claim = [&](int overall, const QHash<QString, int> &running) {
         QHash<QString, int> claimed;
@@ -203,7 +221,7 @@ void TestNotificationOutbox::mailsAreClaimedForLonger()
 void TestNotificationOutbox::requestersTakeTurns()
 {
     RequestFixture fixture;
-    fixture.setWorkflow("notification_channels = '[\"email:a@x.example\"]'");
+    fixture.setWorkflow("notification_channels = '[\"webhook:https://a.example/a\"]'");
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
     const QUuid eli = fixture.addUser(u"eli"_s, {u"developer"_s});
     std::vector<QUuid> requests;
@@ -216,7 +234,7 @@ void TestNotificationOutbox::requestersTakeTurns()
     for (std::size_t i = 0; i < requests.size(); ++i) {
         const auto claimed = outbox.claimDue(RequestFixture::asSystem(), {.overall = 9, .each = 9});
         QCOMPARE(claimed.notifications.size(), std::size_t(1));
-        told.push_back(claimed.notifications[0].requestId);
+        told.push_back(claimed.notifications[0].requests.at(0).id);
         outbox.markDelivered(RequestFixture::asSystem(), claimed.claimId, claimed.notifications[0]);
     }
     QCOMPARE(told, (std::vector<QUuid>{requests[0], requests[4], requests[1], requests[5],
@@ -251,6 +269,102 @@ void TestNotificationOutbox::whatNeedsNoDecisionIsToldOnce()
              u"approved"_s);
 }
 
+void TestNotificationOutbox::aBurstIsOneMessage()
+{
+    MessageFixture fixture;
+    fixture.submitTen();
+    const QUuid other =
+        fixture.submitted(fixture.addUser(u"eli"_s, {u"developer"_s}), RequestFixture::aRead());
+    // The message that leads the burst is no longer needed itself.
+    fixture.sql("UPDATE access_requests SET expires_at = now() WHERE effective_ref = 'app/0'");
+    QStringList subjects;
+    int hooks = 0;
+    for (const domain::Notification &one : fixture.deliver()) {
+        if (one.channel.startsWith(u"webhook:"_s))
+            hooks += one.requests.size() == 1 ? 1 : 100;
+        else
+            subjects.append(one.channel.first(5) + u' ' + notify::subjectOf(one));
+    }
+    subjects.sort();
+    QCOMPARE(hooks, 11);
+    QCOMPARE(subjects, (QStringList{u"email dora asks to change 9 secrets"_s,
+                                    u"email eli asks to read all keys of app/db"_s,
+                                    u"slack dora asks to change 9 secrets"_s,
+                                    u"slack eli asks to read all keys of app/db"_s}));
+
+    // Who hears that it is done need not hear that it was approved.
+    for (const QByteArray &status : {"approved"_ba, "executed"_ba})
+        fixture.sql("UPDATE access_requests SET status = '" + status + "' WHERE id <> " +
+                    test::quoted(other));
+    const QStringList told = fixture.told();
+    QCOMPARE(told.mid(0, 2), (QStringList{u"email:dora executed"_s, u"slack executed"_s}));
+    QCOMPARE(told.filter(u"webhook"_s).size(), 20);
+    QCOMPARE(told.size(), 22);
+}
+
+void TestNotificationOutbox::aBurstWaitsForItsEnd()
+{
+    MessageFixture fixture;
+    fixture.submitTen();
+    const auto claimedAfter = [&](const QByteArray &age, const QByteArray &which) {
+        fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '" + age +
+                    "' WHERE " + which);
+        QStringList kinds;
+        const storage::DeliveryRoom room{.overall = 9, .each = 9, .burstPause = 30s};
+        for (const auto &one :
+             fixture.outbox.claimDue(RequestFixture::asSystem(), room).notifications)
+            kinds.append(u"%1 %2"_s.arg(one.channel.section(u':', 0, 0)).arg(one.requests.size()));
+        kinds.sort();
+        return kinds.join(u", "_s);
+    };
+    const QByteArray allButLast =
+        "request_id NOT IN (SELECT id FROM access_requests WHERE effective_ref = 'app/9')";
+    QCOMPARE(claimedAfter("31 s", allButLast), u"webhook 1"_s);
+    QCOMPARE(claimedAfter("31 s", "receiver = 'email'"), u"email 10, webhook 1"_s);
+    // A requester who never pauses.
+    QCOMPARE(claimedAfter("61 s", allButLast), u"slack 10, webhook 1"_s);
+}
+
+void TestNotificationOutbox::aBurstSurvivesItsServer()
+{
+    MessageFixture fixture;
+    fixture.submitTen();
+    fixture.sql("DELETE FROM notification_outbox WHERE receiver <> 'email'");
+    const auto lost =
+        fixture.outbox.claimDue(RequestFixture::asSystem(), {.overall = 9, .each = 9});
+    QVERIFY(fixture.deliver().empty());
+    fixture.sql("UPDATE notification_outbox SET due_at = now()");
+    const auto again = fixture.deliver();
+    QCOMPARE(again.size(), 1U);
+    QCOMPARE(again[0].id, lost.notifications.at(0).id);
+    QCOMPARE(again[0].requests.size(), 10U);
+    QCOMPARE(notify::mailTextOf(again[0]), notify::mailTextOf(lost.notifications.at(0)));
+}
+
+void TestNotificationOutbox::serversAtOnceTellABurstOnce()
+{
+    MessageFixture fixture;
+    for (int number = 0; number < 7; ++number)
+        fixture.addUser(u"approver%1"_s.arg(number), {u"approver"_s});
+    fixture.submitTen();
+    fixture.sql("DELETE FROM notification_outbox WHERE receiver <> 'email'");
+    std::atomic<int> mails = 0;
+    std::atomic<std::size_t> requests = 0;
+    std::vector<std::jthread> servers;
+    for (int server = 0; server < 4; ++server)
+        servers.emplace_back([&] {
+            for (const domain::Notification &one : fixture.deliver()) {
+                ++mails;
+                requests += one.requests.size();
+            }
+            fixture.db.database.closeThreadConnection();
+        });
+    servers.clear();
+    QCOMPARE(mails.load(), 8);
+    QCOMPARE(requests.load(), 80U);
+    QCOMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
+}
+
 /// As after an outage of the receivers.
 void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
 {
@@ -280,7 +394,8 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
 {
     MessageFixture fixture;
     (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
-    fixture.sql("INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, "
+    fixture.sql("UPDATE access_requests SET is_emergency = true; INSERT INTO emergencies "
+                "(request_id, user_id, reason) SELECT id, requester_id, "
                 "'down' FROM access_requests");
     const auto mail = [&] {
         fixture.sql("INSERT INTO notification_outbox (request_id, event, channel) SELECT id, "
@@ -292,7 +407,8 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
         "UPDATE emergencies SET review_comment = 'fine', reviewed_at = now(), reviewer_id = " +
         test::quoted(fixture.abe));
     const QString late = mail();
-    QVERIFY2(late.contains(u"was approved in an emergency.\n"_s) && !late.contains(u"review"_s),
+    QVERIFY2(late.contains(u"in an emergency."_s) &&
+                 !late.contains(u"review"_s, Qt::CaseInsensitive),
              qPrintable(late));
 }
 
@@ -311,7 +427,7 @@ void TestNotificationOutbox::theColleagueHearsOfTheEnd()
     QCOMPARE(mails[0].channel, u"email:"_s + cleo);
     // The colleague may not see the request.
     const QString text = notify::mailTextOf(mails[0], {.pages = u"https://sb"_s});
-    QVERIFY2(text.contains(u"no longer needs a value from you"_s) && !text.contains(u"sbctl"_s) &&
+    QVERIFY2(text.contains(u"no longer needs your value"_s) && !text.contains(u"sbctl"_s) &&
                  !text.contains(u"https:"_s) && !text.contains(u"Workflow"_s),
              qPrintable(text));
 

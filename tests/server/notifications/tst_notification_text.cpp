@@ -14,19 +14,27 @@ using domain::NotificationEvent;
 
 namespace {
 
-Notification aNotification()
+domain::ToldRequest aRequest()
+{
+    domain::ToldRequest request;
+    request.id = QUuid(u"22222222-2222-4222-8222-222222222222"_s);
+    request.requesterName = u"Ada <ada&co>"_s;
+    request.requesterEmail = u"eve@example.org"_s;
+    request.justification = u"canary"_s;
+    request.targetProviderType = u"vault"_s;
+    request.effectiveRef = u"app/db"_s;
+    request.targetKeys = {u"K"_s};
+    request.environment = u"prod"_s;
+    request.snapshot.workflowName = u"two eyes"_s;
+    return request;
+}
+
+Notification aNotification(NotificationEvent event = NotificationEvent::Approved)
 {
     return {.id = QUuid(u"11111111-1111-4111-8111-111111111111"_s),
-            .event = NotificationEvent::Approved,
+            .event = event,
             .at = {1'700'000'000'000'000},
-            .requestId = QUuid(u"22222222-2222-4222-8222-222222222222"_s),
-            .type = domain::RequestType::Patch,
-            .requesterName = u"Ada <ada&co>"_s,
-            .requesterEmail = u"eve@example.org"_s,
-            .providerType = u"vault"_s,
-            .secretRef = u"app/db"_s,
-            .environment = u"prod"_s,
-            .workflowName = u"two eyes"_s};
+            .requests = {aRequest()}};
 }
 
 const notify::OwnAddresses withPages{.server = u"https://sb.example.org"_s,
@@ -51,18 +59,20 @@ private Q_SLOTS:
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Submitted;
-        notification.quorum = {.groups = {{.isOpen = true},
-                                          {.minApprovers = 2,
-                                           .roleName = u"<sec>"_s,
-                                           .isOpen = true,
-                                           .approvers = {u"Sam"_s}}},
-                               .missing = 3,
-                               .waitsFor = u"them"_s,
-                               .warning = u"Only Sam."_s};
-        QVERIFY(
-            notify::mailTextOf(notification, {})
-                .contains(
-                    u"Approvals: 2 from “<sec>”: open. Can approve: Sam\nWarning: Only Sam.\n"_s));
+        notification.requests[0].quorum = {.groups = {{.isOpen = true},
+                                                      {.minApprovers = 2,
+                                                       .roleName = u"<sec>"_s,
+                                                       .isOpen = true,
+                                                       .approvers = {u"Sam"_s}}},
+                                           .missing = 3,
+                                           .waitsFor = u"them"_s,
+                                           .warning = u"Only Sam."_s};
+        notification.requests[0].warnings = {u"quorum_unreachable"_s};
+        notification.requests[0].snapshot.furtherGroups = {
+            {.roleName = u"<sec>"_s, .minApprovers = 2}};
+        QVERIFY(notify::mailTextOf(notification).contains(u"Warning: Only Sam.\n"_s));
+        QVERIFY(notify::mailTextOf(notification, {})
+                    .contains(u"Approvals: 2 from “<sec>”: open. Can approve: Sam\n"_s));
         QVERIFY(!notify::mailHtmlOf(notification, {}).contains(u"<sec>"_s));
         const QByteArray webhook = notify::webhookBodyOf(notification, {});
         QVERIFY(webhook.contains(R"("groups":[{"min_approvers":1},{"role_name":)"));
@@ -88,9 +98,9 @@ private Q_SLOTS:
     {
         Notification told = aNotification();
         told.event = NotificationEvent::Answered;
-        told.keys = {u"OTHER"_s};
+        told.requests[0].targetKeys = {u"OTHER"_s};
         const QString mail = notify::mailTextOf(told, withPages);
-        QVERIFY(notify::subjectOf(told).contains(u"has an answer for you"_s));
+        QVERIFY(notify::subjectOf(told).contains(u"has answered you about app/db"_s));
         QVERIFY2(mail.contains(u"Read: sbctl request comments 2222"_s) &&
                      !mail.contains(u"OTHER"_s) && !mail.contains(u"two eyes"_s) &&
                      !mail.contains(pageLink),
@@ -100,64 +110,80 @@ private Q_SLOTS:
     void aWholeValueIsNamed()
     {
         Notification told = aNotification();
-        told.type = domain::RequestType::Patch;
-        told.isWholeValue = true;
-        QVERIFY(notify::subjectOf(told).contains(u"Request to replace the whole content of"_s));
+        told.requests[0].targetProviderConfig = {{u"wholeValue"_s, true}};
+        QVERIFY(notify::subjectOf(told).contains(u"request to replace the whole content of"_s));
         QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("whole_value":true)"));
     }
 
     void removalsAndUndosAreNamed()
     {
         Notification told = aNotification();
-        told.type = domain::RequestType::Patch;
-        told.keys = {u"NEW"_s, u"OLD"_s};
-        told.removedKeys = {u"OLD"_s};
+        told.requests[0].targetKeys = {u"NEW"_s, u"OLD"_s};
+        told.requests[0].removedKeys = {u"OLD"_s};
         QVERIFY(notify::mailTextOf(told, {}).contains(u"Keys: OLD (remove), NEW\n"_s));
         for (const QByteArray &chat :
              {notify::slackBodyOf(told, {}), notify::teamsBodyOf(told, {})})
-            QVERIFY(chat.contains("Request to write values and remove 1 key in") &&
+            QVERIFY(chat.contains("request to change 1 key and remove 1 key of") &&
                     !chat.contains("OLD"));
         QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("removed_key_count":1)"));
-        told.removedKeys = told.keys;
-        QVERIFY(notify::subjectOf(told).contains(u"Request to remove 2 keys from"_s));
-        told.removedKeys.clear();
-        told.undoesId = told.id;
-        QVERIFY(notify::subjectOf(told).contains(u"Request to undo a change of"_s));
+        told.requests[0].removedKeys = told.requests[0].targetKeys;
+        QVERIFY(notify::subjectOf(told).contains(u"request to remove 2 keys of"_s));
+        told.requests[0].removedKeys.clear();
+        told.requests[0].undoesId = told.id;
+        QVERIFY(notify::subjectOf(told).contains(u"request to undo a change of"_s));
         QVERIFY(notify::webhookBodyOf(told, {}).contains("undoes_id"));
-        told.event = domain::NotificationEvent::Waiting;
-        told.reminder = {
-            .requests = {{.secretRef = u"a"_s, .removesKeys = true, .providerType = u"file"_s},
-                         {.secretRef = u"b"_s, .isUndo = true, .providerType = u"vault"_s}},
-            .count = 2};
-        const QString reminder = notify::mailTextOf(told, {});
-        QVERIFY2(reminder.contains(u"Change file a (removes keys)"_s) &&
-                     reminder.contains(u"Undo a change of vault b"_s),
-                 qPrintable(reminder));
+    }
+
+    void aListBeginsWithWhatIsUnusual()
+    {
+        Notification told = aNotification(NotificationEvent::Submitted);
+        told.requests.resize(30, aRequest());
+        for (std::size_t at = 0; at < told.requests.size(); ++at) {
+            told.requests[at].requesterName = u"Ada"_s;
+            told.requests[at].effectiveRef = u"app/%1"_s.arg(at);
+        }
+        told.requests[28].warnings = {u"similar_key"_s};
+        told.requests[29].removedKeys = {u"K"_s};
+        QCOMPARE(notify::subjectOf(told), u"Ada asks to change 30 secrets in prod"_s);
+        const QString mail = notify::mailTextOf(told, withPages);
+        QVERIFY2(mail.startsWith(
+                     u"Ada asks to change 30 secrets in prod. 30 requests wait for your approval. "
+                     "In total: 29 writes, 1 removal.\n\n"
+                     "Open requests: https://sb.example.org/\n\n"
+                     "Requested by: Ada (eve@example.org)\n"
+                     "Change: app/28, vault, prod\n"
+                     "Warning: A new key looks like one that the secret has. Check its spelling.\n"
+                     "Remove 1 key of: app/29, vault, prod\n"
+                     "Change: app/0, vault, prod\n"_s) &&
+                     mail.endsWith(u"Not listed here: 10 more\n"_s),
+                 qPrintable(mail));
+        QVERIFY(notify::slackBodyOf(told).contains("Not listed here: 20 more"));
     }
 
     void timeCorrectionAndCommentAreNamed()
     {
         Notification told = aNotification();
         told.event = domain::NotificationEvent::Commented;
-        told.actor = u"Bo <b>"_s;
-        told.notBefore = core::Timestamp::fromSeconds(1'700'000'000);
-        told.correctsId = told.id;
-        const QString lines = u"Comment by: Bo <b>\nNot before: 2023-11-14 22:13 UTC\n"_s;
+        told.actorName = u"Bo <b>"_s;
+        told.requests[0].notBefore = core::Timestamp::fromSeconds(1'700'000'000);
+        told.requests[0].correctsId = told.id;
+        const QString lines = u"Not before: 2023-11-14 22:13 UTC\nComment by: Bo <b>\n"_s;
         const QString mail = notify::mailTextOf(told, {});
-        QVERIFY2(mail.contains(u"has a new comment.\n\n"_s + lines), qPrintable(mail));
-        QVERIFY(mail.contains(u"Corrects the request: "_s) &&
-                mail.contains(u"Answer: sbctl request comment"_s));
+        QVERIFY2(mail.contains(lines), qPrintable(mail));
         QVERIFY(notify::slackBodyOf(told, {}).contains(R"(22:13 UTC\nComment by: `Bo &lt;b&gt;`)"));
         const QJsonValue data = QJsonDocument::fromJson(notify::webhookBodyOf(told, {}))[u"data"];
         QCOMPARE(data[u"not_before"], u"2023-11-14T22:13:20Z"_s);
         QCOMPARE(QUuid(data[u"corrects_id"].toString()), told.id);
+        told.event = NotificationEvent::Submitted;
+        QVERIFY(notify::mailTextOf(told).contains(u"Corrects: an earlier request"_s));
     }
 
     void messagesNameTheTimeOfAnAccess()
     {
-        const domain::Notification told{
-            .type = domain::RequestType::Read, .secretRef = u"app/db"_s, .accessSeconds = 7200};
-        QVERIFY(notify::subjectOf(told).endsWith(u"app/db for 2 hours needs approval"_s));
+        Notification told = aNotification(NotificationEvent::Submitted);
+        told.requests[0].type = domain::RequestType::Read;
+        told.requests[0].accessSeconds = 7200;
+        QVERIFY(notify::subjectOf(told).endsWith(u"asks to read app/db for 2 hours"_s));
         QVERIFY(
             notify::mailTextOf(told, {}).contains(u"Access: any number of reveals for 2 hours"_s));
         QVERIFY(notify::slackBodyOf(told, {}).contains("for 2 hours"));
@@ -167,8 +193,8 @@ private Q_SLOTS:
 
     void reviewersOfAnEmergencyReadWhoEnteredAValue()
     {
-        domain::Notification told{.event = domain::NotificationEvent::Emergency};
-        told.askedValues = {{.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
+        Notification told = aNotification(NotificationEvent::Emergency);
+        told.requests[0].askedValues = {{.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
         QVERIFY(notify::mailTextOf(told, {}).contains(u"K: entered by somebody with a link"_s));
     }
 
@@ -188,45 +214,80 @@ private Q_SLOTS:
                 secretOf(u"https://hooks.example.org/in?x=2"_s));
     }
 
-    void headlinesSayWhatHappened_data()
+    void eachKindSaysWhatHappened_data()
     {
-        QTest::addColumn<int>("event");
-        QTest::addColumn<QString>("headline");
-        const auto row = [](NotificationEvent event, const QString &headline) {
-            QTest::newRow(qPrintable(headline)) << static_cast<int>(event) << headline;
+        using enum NotificationEvent;
+        QTest::addColumn<NotificationEvent>("event");
+        QTest::addColumn<QString>("reader");
+        QTest::addColumn<QString>("subject");
+        const auto row = [](NotificationEvent event, const char *reader, const char *subject) {
+            QTest::addRow("%s to %s", qPrintable(domain::toWord(event)), reader)
+                << event << QString::fromUtf8(reader)
+                << QString::fromUtf8(subject).replace(u'#', u"kv/app/db (eu)"_s);
         };
-        row(NotificationEvent::Submitted, u"Request to change vault app/db needs approval"_s);
-        row(NotificationEvent::Approved, u"Request to change vault app/db was approved"_s);
-        row(NotificationEvent::Rejected, u"Request to change vault app/db was rejected"_s);
-        row(NotificationEvent::Executed, u"Request to change vault app/db was executed"_s);
-        row(NotificationEvent::Failed, u"Request to change vault app/db failed"_s);
-        row(NotificationEvent::Expired, u"Request to change vault app/db expired"_s);
-        row(NotificationEvent::Cancelled, u"Request to change vault app/db was withdrawn"_s);
-        row(NotificationEvent::Expiring,
-            u"Request to change vault app/db has values that will be deleted soon"_s);
+        row(Submitted, "bo", "Ada asks to change #");
+        row(Reminded, "bo", "Reminder: Ada asks to change #");
+        row(Waiting, "bo", "Reminder: Ada asks to change #");
+        row(EmergencyCalled, "bo", "Urgent: Ada needs to change #");
+        row(Emergency, "al",
+            "Review needed: Bo approved Ada’s request to change # in an emergency");
+        row(Commented, "eve", "Bo commented on your request to change #");
+        row(Approved, "eve", "Your request to change # was approved");
+        row(Rejected, "eve", "Your request to change # was rejected");
+        row(Executed, "ops", "Ada’s request to change # is done");
+        row(Executed, "eve", "Your values are ready: #");
+        row(Expiring, "eve", "Your values will soon be deleted: #");
+        row(Failed, "eve", "Your request to change # failed");
+        row(Expired, "eve", "Your request to change # expired");
+        row(Cancelled, "bo", "Ada’s request to change # was withdrawn");
+        row(ValueAsked, "bo", "Ada asks you for a value for #");
     }
 
-    void headlinesSayWhatHappened()
+    void eachKindSaysWhatHappened()
     {
-        QFETCH(int, event);
-        Notification notification = aNotification();
-        notification.event = static_cast<NotificationEvent>(event);
-        QTEST(notify::headlineOf(notification), "headline");
+        QFETCH(NotificationEvent, event);
+        QFETCH(QString, reader);
+        QFETCH(QString, subject);
+        Notification told = aNotification(event);
+        told.channel = u"email:%1@example.org"_s.arg(reader);
+        told.actorName = u"Bo"_s;
+        told.actorEmail = u"bo@example.org"_s;
+        domain::ToldRequest &request = told.requests[0];
+        request.requesterName = u"Ada"_s;
+        request.kvMount = u"kv"_s;
+        request.clusterName = u"eu"_s;
+        request.rejectReason = request.failureReason = u"canary"_s;
+        if (event == NotificationEvent::Emergency)
+            request.emergency = {
+                .userName = u"Bo"_s, .userEmail = told.actorEmail, .reason = u"canary"_s};
+        if (subject.contains(u"values"_s)) {
+            request.status = api::RequestStatus::Executed;
+            request.valuesExpireAt = told.at;
+        }
+        QCOMPARE(notify::subjectOf(told), subject);
+        const QString mail = notify::mailTextOf(told, withPages);
+        qInfo().noquote() << mail;
+        QVERIFY(mail.startsWith(subject + u'.'));
+        for (const QString &text : {mail, notify::mailHtmlOf(told, withPages),
+                                    QString::fromUtf8(notify::slackBodyOf(told, withPages)),
+                                    QString::fromUtf8(notify::teamsBodyOf(told, withPages))})
+            QVERIFY2(text.count(withPages.pages) == 1 && text.count(u"22222222-"_s) <= 1 &&
+                         !text.contains(u"canary"_s),
+                     qPrintable(text));
     }
 
     void subjectsHaveAReadableLength()
     {
         Notification notification = aNotification();
-        QCOMPARE(notify::subjectOf(notification), notify::headlineOf(notification));
-        notification.secretRef = u"team/"_s + QString(1000, u'x') + u"/password"_s;
+        notification.requests[0].effectiveRef = u"team/"_s + QString(1000, u'x') + u"/password"_s;
         const QString subject = notify::subjectOf(notification);
         QVERIFY(subject.size() < 120);
-        QVERIFY(subject.startsWith(u"Request to change vault team/xxx"_s));
+        QVERIFY(subject.contains(u"request to change team/xxx"_s));
         QVERIFY(subject.endsWith(u"xxx/password was approved"_s));
-        QVERIFY(notify::mailTextOf(notification).contains(notification.secretRef));
+        QVERIFY(notify::mailTextOf(notification).contains(notification.requests[0].effectiveRef));
         // Truncation must not split a surrogate pair.
         for (const QString &before : {u""_s, u"x"_s}) {
-            notification.secretRef = before + u"🔑"_s.repeated(100);
+            notification.requests[0].effectiveRef = before + u"🔑"_s.repeated(100);
             QVERIFY(!notify::subjectOf(notification).toUtf8().contains('?'));
         }
     }
@@ -237,17 +298,16 @@ private Q_SLOTS:
         notification.event = NotificationEvent::Submitted;
         const QString url = u"https://broker.example.org"_s;
         const QString mail = notify::mailTextOf(notification, {url});
-        QVERIFY(mail.contains(u"Server: https://broker.example.org\n"_s));
-        QVERIFY(mail.contains(u"sbctl request approve 22222222-2222-4222-8222-222222222222 "
+        QVERIFY(mail.contains(u"sbctl request show 22222222-2222-4222-8222-222222222222 "
                               "--server https://broker.example.org\n"_s));
         QVERIFY(notify::mailTextOf(notification)
-                    .contains(u"sbctl request approve 22222222-2222-4222-8222-222222222222\n"_s));
+                    .contains(u"sbctl request show 22222222-2222-4222-8222-222222222222\n"_s));
         const auto body = QJsonDocument::fromJson(notify::webhookBodyOf(notification, {url}));
         QCOMPARE(body[u"data"_s][u"server_url"_s].toString(), url);
         QVERIFY(notify::slackBodyOf(notification, {url}).contains(url.toUtf8()));
         // An executed request needs no decision.
         notification.event = NotificationEvent::Executed;
-        QVERIFY(!notify::mailTextOf(notification, {url}).contains(u"approve"_s));
+        QVERIFY(!notify::mailTextOf(notification, {url}).contains(u"approv"_s));
     }
 
     void messagesSayUntilWhenValuesCanBeRevealed()
@@ -255,14 +315,14 @@ private Q_SLOTS:
         Notification notification = aNotification();
         notification.event = NotificationEvent::Executed;
         QVERIFY(!notify::mailTextOf(notification).contains(u"reveal"_s));
-        notification.valuesExpireAt = core::Timestamp{1'700'000'000'000'000};
-        notification.note = u"Flux may restore the old value."_s;
+        notification.requests[0].valuesExpireAt = core::Timestamp{1'700'000'000'000'000};
+        notification.channel = u"email:eve@example.org"_s;
+        notification.requests[0].note = u"Flux may restore the old value."_s;
         const QString mail = notify::mailTextOf(notification);
-        QVERIFY2(mail.contains(u"The values can be revealed until: 2023-11-14 22:13 UTC\n"_s),
-                 qPrintable(mail));
+        QVERIFY2(mail.contains(u"Reveal until: 2023-11-14 22:13 UTC\n"_s), qPrintable(mail));
         QVERIFY(mail.contains(u"Reveal: sbctl reveal 22222222-2222-4222-8222-222222222222\n"_s));
         QVERIFY(mail.contains(u"Note: Flux may restore the old value.\n"_s));
-        QVERIFY(notify::slackBodyOf(notification).contains("until 2023-11-14 22:13 UTC."));
+        QVERIFY(notify::slackBodyOf(notification).contains("until: 2023-11-14 22:13 UTC"));
     }
 
     void aWebhookSaysWhatIsConcerned()
@@ -287,15 +347,26 @@ private Q_SLOTS:
             QJsonDocument::fromJson(notify::slackBodyOf(aNotification())).object();
         QCOMPARE(body.keys(), QStringList{u"text"_s});
         QVERIFY(body.value("text"_L1).toString().contains(
-            u"(by `Ada &lt;ada&amp;co&gt; (eve@example.org)`, "_s));
+            u"Requested by: `Ada &lt;ada&amp;co&gt; (eve@example.org)`\n"_s));
 
         Notification told = aNotification();
         told.event = NotificationEvent::Commented;
-        told.requesterName = told.secretRef = told.clusterName = told.environment = told.actor =
-            told.emergencyBy = u"_db_ `*x*` :key: [a](b)"_s;
-        told.quorum = {.groups = {{.roleName = u"@channel"_s}, {.roleName = told.actor}}};
-        const QString text = QJsonDocument::fromJson(notify::slackBodyOf(told))[u"text"].toString();
+        const QString name = u"_db_ `*x*` :key: [a](b)"_s;
+        domain::ToldRequest &request = told.requests[0];
+        request.clusterName = request.environment = name;
+        request.requesterName = request.effectiveRef = told.actorName = name;
+        request.emergency = {.userName = name};
+        request.snapshot.furtherGroups = {{.roleName = u"@channel"_s}, {.roleName = name}};
+        request.quorum.emplace();
+        const auto slack = [&] {
+            return QJsonDocument::fromJson(notify::slackBodyOf(told))[u"text"].toString();
+        };
+        QString text = slack();
         QCOMPARE(text.count(u"_db_"_s), 7);
+        told.event = NotificationEvent::Submitted;
+        text += slack();
+        told.requests.push_back(told.requests[0]);
+        text += slack();
         const QStringList parts = text.split(u'`');
         for (qsizetype outsideCode = 0; outsideCode < parts.size(); outsideCode += 2)
             QVERIFY2(!parts[outsideCode].contains(QRegularExpression(uR"([_*@\[]|:key:)"_s)),
@@ -326,13 +397,13 @@ private Q_SLOTS:
     void productionIsMarkedByTypeAndNotByName()
     {
         Notification told = aNotification();
-        told.environmentType = api::EnvironmentType::Staging;
+        told.requests[0].environmentType = api::EnvironmentType::Staging;
         QVERIFY(!notify::mailTextOf(told).contains(u"production"_s, Qt::CaseInsensitive));
-        told.environment = u"live"_s;
-        told.environmentType = api::EnvironmentType::Prod;
+        told.requests[0].environment = u"live"_s;
+        told.requests[0].environmentType = api::EnvironmentType::Prod;
         QCOMPARE(notify::subjectOf(told),
-                 u"[Production] Request to change vault app/db was approved"_s);
-        QVERIFY(notify::mailTextOf(told).contains(u"Environment: live (production)\n"_s));
+                 u"[Production] Ada <ada&co>’s request to change app/db was approved"_s);
+        QVERIFY(notify::mailTextOf(told).contains(u"Environment: live\n"_s));
         QVERIFY(notify::slackBodyOf(told).contains("[Production]"));
         QVERIFY(notify::teamsBodyOf(told).contains("[Production]"));
         QVERIFY(notify::webhookBodyOf(told).contains("\"environment_type\":\"prod\""));
@@ -341,10 +412,14 @@ private Q_SLOTS:
     void onlyMailsNameKeys()
     {
         Notification told = aNotification();
-        QVERIFY(notify::mailTextOf(told).contains(u"Keys: all\n"_s));
+        told.event = NotificationEvent::Executed;
+        told.requests[0].targetKeys.clear();
+        told.requests[0].type = domain::RequestType::Read;
+        QVERIFY(notify::mailTextOf(told).contains(u"to read all keys of app/db"_s));
+        told.requests[0].type = domain::RequestType::Patch;
         for (int number = 1; number <= 22; ++number)
-            told.keys.append(u"KEY%1"_s.arg(number));
-        told.note = u"KEY1 was new."_s;
+            told.requests[0].targetKeys.append(u"KEY%1"_s.arg(number));
+        told.requests[0].note = u"KEY1 was new."_s;
         QVERIFY(notify::mailTextOf(told).contains(u"KEY19, KEY20 and 2 more\n"_s));
         QVERIFY(notify::mailHtmlOf(told).contains(u">KEY1, KEY2, "_s));
         QVERIFY(
@@ -356,9 +431,11 @@ private Q_SLOTS:
     {
         Notification told = aNotification();
         const QString name = u"<b id=\"x\">%1&"_s;
-        told.requesterName = told.secretRef = told.clusterName = told.environment =
-            told.workflowName = told.note = name;
-        told.keys = {name};
+        told.event = NotificationEvent::Executed;
+        domain::ToldRequest &request = told.requests[0];
+        request.clusterName = request.environment = name;
+        request.requesterName = request.effectiveRef = request.note = name;
+        told.requests[0].targetKeys = {name};
         const QString html = notify::mailHtmlOf(told, withPages);
         QCOMPARE(html.count(u"&lt;b id=&quot;x&quot;&gt;%1&amp;"_s), 7);
         QVERIFY(!html.contains(u"<b "_s));
@@ -367,8 +444,8 @@ private Q_SLOTS:
     void teamsGetsNamesOnlyWhereItReadsNoMarkup()
     {
         Notification told = aNotification();
-        told.requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
-        told.secretRef = u"{{{DATE(2017-02-14T06:00:00Z)}}"_s;
+        told.requests[0].requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
+        told.requests[0].effectiveRef = u"{{{DATE(2017-02-14T06:00:00Z)}}"_s;
         const QJsonValue card = cardOf(told, withPages);
         QCOMPARE(card.toObject().keys(),
                  (QStringList{u"$schema"_s, u"actions"_s, u"body"_s, u"type"_s, u"version"_s}));
@@ -380,15 +457,15 @@ private Q_SLOTS:
                 text += run[u"text"].toString();
             }
         }
-        QVERIFY(text.contains(told.requesterName));
+        QVERIFY(text.contains(told.requests[0].requesterName));
         QVERIFY(!text.contains(u"{{"_s));
-        QVERIFY(text.remove(u'\u2060').contains(told.secretRef));
+        QVERIFY(text.remove(u'\u2060').contains(told.requests[0].effectiveRef));
     }
 
     void aMailNamesTheRequest()
     {
         const QString text = notify::mailTextOf(aNotification());
-        QVERIFY(text.contains(u"Request: 22222222-2222-4222-8222-222222222222\n"_s));
+        QVERIFY(text.contains(u" 22222222-2222-4222-8222-222222222222\n"_s));
         QVERIFY(text.contains(u"Requested by: Ada <ada&co> (eve@example.org)\n"_s));
         QVERIFY(text.contains(u"Environment: prod\n"_s));
         QVERIFY(!text.contains(u"Cluster"_s));

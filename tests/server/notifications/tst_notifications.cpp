@@ -170,7 +170,7 @@ void TestNotifications::aFailureIsTriedAgain()
     }
 }
 
-/// Slack responds like this after a burst. The server sends nothing to the channel until
+/// Receivers respond like this after a burst. The server sends nothing to the channel until
 /// Retry-After has passed.
 void TestNotifications::whoAsksForAPauseIsLeftAlone()
 {
@@ -186,7 +186,7 @@ void TestNotifications::whoAsksForAPauseIsLeftAlone()
         },
         receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
-    setChannels(fixture, hookAt(receiver, u"slack"_s));
+    setChannels(fixture, hookAt(receiver));
     for (int i = 0; i < 5; ++i)
         (void)fixture.submitRead(R"(["K"])");
     QTRY_VERIFY_WITH_TIMEOUT(calls > 0, 60'000);
@@ -337,12 +337,12 @@ void TestNotifications::chatsAndMailAreServed()
     const QString id = fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(slack.requests().size(), std::size_t(1), 60'000);
     const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
-    QVERIFY(body.value("text"_L1).toString().contains(u"needs approval"_s));
+    QVERIFY(body.value("text"_L1).toString().contains(u"waits for approval"_s));
     QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
     const test::ReceivedMail letter = mail.mails()[0];
     QVERIFY(letter.wasEncrypted);
     QCOMPARE(letter.to, "<ops@example.org>"_ba);
-    QVERIFY(letter.content.contains("Subject: Request to change file app/db needs approval"));
+    QVERIFY(letter.content.contains("Subject: developer asks to change app/db"));
     const QByteArray link = "https://sb.example.org/requests/" + id.toLatin1();
     QVERIFY(letter.part("text/plain").contains(link));
     QVERIFY(letter.part("text/plain").contains("Keys: K\r\n"));

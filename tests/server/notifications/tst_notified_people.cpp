@@ -34,7 +34,9 @@ QStringList lettersOf(const SmtpServer &mail)
 
 QString letter(const QString &name, const QString &happened)
 {
-    return u"<%1@example.org>: Request to change file app/db %2"_s.arg(name, happened);
+    return u"<%1@example.org>: %2"_s.arg(
+        name, happened == u"needs approval" ? u"developer asks to change app/db"_s
+                                            : u"Your request to change app/db "_s + happened);
 }
 
 } // namespace
@@ -99,11 +101,13 @@ private Q_SLOTS:
                     "\"email:approvers\"]'");
         fixture.approve(decided);
         expected.append(letter(u"developer"_s, u"was approved"_s));
+        expected.sort();
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
 
         // The approved patch expires before an agent executes it.
         fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
-        expected.insert(2, letter(u"developer"_s, u"expired"_s));
+        expected.append(letter(u"developer"_s, u"expired"_s));
+        expected.sort();
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
         QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     }
@@ -182,6 +186,61 @@ private Q_SLOTS:
             fixture.value("SELECT notification_channels FROM workflow_definitions WHERE name = "
                           "'told'"),
             uR"(["email:requester", "email:approvers"])"_s);
+    }
+
+    void withAMailServerNewWorkflowsTellPeople()
+    {
+        bool hasMail = false;
+        BrokerFixture fixture([&](config::ServerConfig &config) {
+            if (hasMail) {
+                config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
+                config.notifications.mail.from = u"sb@example.org"_s;
+            }
+        });
+        const auto channelsOf = [&](const QByteArray &name) {
+            return fixture.value(
+                "SELECT notification_channels FROM workflow_definitions WHERE name = '" + name +
+                "'");
+        };
+        const QString usual = uR"(["email:requester", "email:approvers"])"_s;
+        QCOMPARE(fixture.post(u"/api/v1/workflows"_s, u"admin"_s, R"({"name":"old"})").status, 201);
+        QCOMPARE(channelsOf("old") + channelsOf("standard"), u"[][]"_s);
+
+        hasMail = true;
+        for (int start = 0; start < 2; ++start)
+            (void)fixture.startAnother();
+        QCOMPARE(channelsOf("standard"), usual);
+        QCOMPARE(channelsOf("old"), u"[]"_s);
+        QCOMPARE(fixture.count("audit_events WHERE action = 'workflow.update'"), 1);
+        const QByteArray notes =
+            fixture.get(u"/api/v1/policies/lint?notes=true"_s, u"admin"_s).body;
+        QVERIFY2(notes.contains("“old” tells nobody") && !notes.contains("standard"),
+                 notes.constData());
+
+        // Somebody has emptied the list. Then, as in an installation that was upgraded.
+        for (const QByteArray &state :
+             {"revision = 3"_ba, "revision = 1, awaits_mail_server = false"_ba}) {
+            fixture.sql("UPDATE workflow_definitions SET notification_channels = '[]', " + state);
+            (void)fixture.startAnother();
+            QCOMPARE(channelsOf("standard"), u"[]"_s);
+        }
+    }
+
+    void anEmptyListOfChannelsStaysEmpty()
+    {
+        BrokerFixture fixture([](config::ServerConfig &config) {
+            config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
+            config.notifications.mail.from = u"sb@example.org"_s;
+        });
+        const auto channelsFor = [&](const QByteArray &body) {
+            return fixture.post(u"/api/v1/workflows"_s, u"admin"_s, body)
+                .object()
+                .value("notification_channels"_L1);
+        };
+        QCOMPARE(channelsFor(R"({"name":"a"})"),
+                 QJsonValue(QJsonArray{u"email:requester"_s, u"email:approvers"_s}));
+        QCOMPARE(channelsFor(R"({"name":"b","notification_channels":[]})"),
+                 QJsonValue(QJsonArray()));
     }
 
     /// The response to a new workflow names the channels that the server cannot serve.

@@ -437,8 +437,8 @@ private Q_SLOTS:
         QVERIFY(inboxOf(m_admin).isEmpty());
         QCOMPARE(openAndOld(), (std::pair<std::int64_t, std::size_t>(0, 1)));
         const QByteArray events = m_fixture->get(requestAt(id, u"/timeline"_s), m_admin).body;
-        QVERIFY(events.contains("request.emergency") && events.contains("request.review") &&
-                !events.contains("shop is"));
+        QVERIFY(events.contains("request.emergency") && events.contains("request.review"));
+        QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%shop is%'"), 0);
     }
 
     void theEmergencyRoleIsGuarded()
@@ -500,16 +500,16 @@ private Q_SLOTS:
         QCOMPARE(mails.size(), 1);
         QCOMPARE(notify::subjectOf(mails[0]), u"2 requests wait for your decision"_s);
         for (const QString &text : {notify::mailTextOf(mails[0]), notify::mailHtmlOf(mails[0])})
-            QVERIFY2(text.contains(first) && text.contains(second) &&
+            QVERIFY2(text.contains(u"Read all keys of"_s) &&
                          text.contains(u" for 1 hour 30 minutes"_s) &&
-                         text.contains(u" (removes keys)"_s),
+                         text.contains(u"Remove 1 key of"_s),
                      qPrintable(text));
         remind();
         QCOMPARE(m_fixture->count("notification_outbox WHERE finished_at IS NULL"), 0);
 
         m_fixture->approve(m_fixture->submitPatch());
         remind();
-        QCOMPARE(deliver().at(0).reminder.count, 3);
+        QCOMPARE(deliver().at(0).requests.size(), 3U);
     }
 };
 

@@ -237,7 +237,7 @@ private Q_SLOTS:
                 storage::deliveries::claimDue(tx, claim, {.overall = 9, .each = 9}, lease).empty());
             for (const domain::Notification &each : claimed) {
                 QCOMPARE(each.event, domain::NotificationEvent::Commented);
-                QVERIFY(each.actor.contains(u"approver@example.org"_s));
+                QCOMPARE(each.actorEmail, u"approver@example.org"_s);
                 QVERIFY(storage::deliveries::postpone(tx, each.id, claim, {}, u"away"_s));
             }
             tx.commit();

@@ -1,0 +1,31 @@
+// What a message about requests says to people, whatever its format.
+#pragma once
+
+#include "server/notifications/message_parts.h"
+#include "server/notifications/notification.h"
+
+namespace sb::notify {
+
+/// Gets each text that a user has chosen, and returns it as the format needs it.
+using Quoting = QString (*)(QString);
+
+struct News
+{
+    /// Without a full stop.
+    QString headline = {};
+    /// Why the message needs the reader, or what is next.
+    QString next = {};
+    bool isProduction = false;
+    std::vector<Line> facts = {};
+};
+
+/// Only mails name keys and approvers. A chat has more readers.
+enum class Medium { Mail, Chat };
+
+/// The notification must have a request.
+[[nodiscard]] News newsOf(const domain::Notification &notification, Medium medium, Quoting quote);
+
+/// Such a reader may see nothing else of the request.
+[[nodiscard]] bool isForSupplier(const domain::Notification &notification);
+
+} // namespace sb::notify

@@ -1,0 +1,158 @@
+#include "server/requests/query/summary_rules.h"
+
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/query/patch_outcome.h"
+#include "shared/api/access_text.h"
+#include "shared/api/later_text.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/person_text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString infoLevel = u"info"_s;
+const QString warningLevel = u"warning"_s;
+const QString dangerLevel = u"danger"_s;
+
+struct ShortWarning
+{
+    QStringView code;
+    QStringView text;
+    /// It only says that the work will start later. That is no reason to look closer.
+    bool isDelay = false;
+};
+
+/// The other warnings repeat what the request does, or only answer its submission.
+constexpr auto shortWarnings = std::to_array<ShortWarning>({
+    {.code = u"similar_key", .text = u"similar key"},
+    {.code = u"absent_key", .text = u"missing key"},
+    {.code = u"replaces_whole_secret", .text = u"all keys"},
+    {.code = u"unseen_secret", .text = u"unknown secret"},
+    {.code = u"changed_outside", .text = u"changed outside"},
+    {.code = u"changed_since", .text = u"changed since"},
+    {.code = u"newer_change", .text = u"outdated"},
+    {.code = u"other_request_waits", .text = u"competing request"},
+    {.code = u"value_from_link", .text = u"value by link"},
+    {.code = u"colleague_disabled", .text = u"colleague disabled"},
+    {.code = u"requester_has_access", .text = u"requester has access"},
+    {.code = u"requester_disabled", .text = u"requester disabled"},
+    {.code = u"requester_lost_permission", .text = u"permission lost"},
+    {.code = u"project_archived", .text = u"project archived"},
+    {.code = u"environment_gone", .text = u"environment removed"},
+    {.code = u"quorum_unreachable", .text = u"too few approvers"},
+    {.code = u"no_agent_for_store", .text = u"unknown store"},
+    {.code = u"no_live_agent", .text = u"no agent online", .isDelay = true},
+    {.code = u"no_generating_agent", .text = u"agent too old", .isDelay = true},
+    {.code = u"no_removing_agent", .text = u"agent too old", .isDelay = true},
+    {.code = u"no_undoing_agent", .text = u"agent too old", .isDelay = true},
+    {.code = u"earlier_change_waits", .text = u"queued", .isDelay = true},
+});
+
+std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Timestamp now)
+{
+    std::vector<api::RequestTag> tags;
+    const auto add = [&](bool holds, const QString &text, const QString &level) {
+        if (holds && std::ranges::find(tags, text, &api::RequestTag::text) == tags.end())
+            tags.push_back({.text = text, .level = level});
+    };
+    add(request.isToReview(), u"emergency to review"_s, dangerLevel);
+    add(!request.outcome.isEmpty() && request.outcome == unknownOutcome, u"outcome unknown"_s,
+        dangerLevel);
+    add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
+    add(request.undoesId.has_value(), u"undo"_s, warningLevel);
+    add(request.undo.has_value(), u"undone"_s, infoLevel);
+    add(!request.removedKeys.isEmpty(), u"removal"_s, warningLevel);
+    add(request.targetKeys.isEmpty() || api::isWholeValue(request.targetProviderConfig),
+        u"all keys"_s, warningLevel);
+    if (request.accessSeconds)
+        add(true, u"access for "_s + api::accessLengthText(*request.accessSeconds), warningLevel);
+    if (!request.isPending() && request.status != api::RequestStatus::Approved)
+        return tags;
+    if (request.keyChanges) {
+        const auto added = std::ranges::count_if(request.keyChanges->keys, [](const auto &key) {
+            return key.state == api::KeyState::New;
+        });
+        add(added > 0, added == 1 ? u"new key"_s : u"%1 new keys"_s.arg(added), infoLevel);
+    }
+    add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel);
+    add(request.lacksValues(), u"waits for a value"_s, infoLevel);
+    for (const ShortWarning &one : shortWarnings)
+        add(request.warnings.contains(one.code), one.text.toString(),
+            one.isDelay ? infoLevel : warningLevel);
+    return tags;
+}
+
+/// Somebody sits and waits for a read. Nobody waits for a change at a later time.
+int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
+{
+    if (request.isToReview())
+        return 4;
+    if (!request.isPending())
+        return 0;
+    if (!request.isPatch())
+        return 3;
+    return request.lacksValues() || api::waitsUntil(request, now) ? 1 : 2;
+}
+
+} // namespace
+
+QString shortName(const QString &name, const QString &email)
+{
+    // personText shortens a long name, and drops one that looks like an address.
+    const QString whole = core::personText(name, email);
+    return whole == email || email.isEmpty() ? whole : whole.chopped(email.size() + 3);
+}
+
+QString actionText(const api::AccessRequest &request)
+{
+    const qsizetype count = request.targetKeys.size();
+    const qsizetype removed = request.removedKeys.size();
+    const auto keys = [](qsizetype number) { return countText(number, u"key"_s); };
+    if (!request.isPatch())
+        return count == 0 ? u"read all keys"_s : u"read "_s + keys(count);
+    if (request.undoesId)
+        return u"undo a change"_s;
+    if (api::isWholeValue(request.targetProviderConfig))
+        return u"replace the whole content"_s;
+    if (removed == 0)
+        return (request.generatedValues.size() == count ? u"rotate "_s : u"change "_s) +
+               keys(count);
+    return removed == count
+               ? u"remove "_s + keys(count)
+               : u"change %1 and remove %2"_s.arg(keys(count - removed), keys(removed));
+}
+
+QString placeText(const api::AccessRequest &request)
+{
+    QString place = request.effectiveRef;
+    if (request.kvMount && !request.kvMount->isEmpty())
+        place.prepend(*request.kvMount + u'/');
+    if (request.clusterName && !request.clusterName->isEmpty())
+        place += u" ("_s + *request.clusterName + u')';
+    return place;
+}
+
+api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp now)
+{
+    api::RequestSummary summary{.action = actionText(request),
+                                .place = placeText(request),
+                                .tags = tagsOf(request, now),
+                                .urgency = urgencyOf(request, now)};
+    summary.sentence = shortName(request.requesterName, request.requesterEmail) +
+                       (request.isPending() ? u" asks to "_s : u" asked to "_s) + summary.action +
+                       u" of "_s + summary.place + u'.';
+    summary.isRoutine = request.isPatch() && std::ranges::all_of(summary.tags, [](const auto &tag) {
+                            return tag.level == infoLevel;
+                        });
+    if (request.isProduction())
+        summary.tags.insert(summary.tags.begin(), {.text = u"Production"_s, .level = warningLevel});
+    return summary;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,18 @@
+// A request in the few words of an inbox or of a message. They have no placeholders.
+#pragma once
+
+#include "shared/api/access_request.h"
+
+namespace sb::domain {
+
+/// Returns the name that a person has in a sentence.
+QString shortName(const QString &name, const QString &email);
+/// Returns e.g. `change 2 keys`.
+QString actionText(const api::AccessRequest &request);
+/// Returns e.g. `secret/shop/db (eu-1)`.
+QString placeText(const api::AccessRequest &request);
+
+/// An open request must have its warnings and its expected key changes.
+api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp now);
+
+} // namespace sb::domain

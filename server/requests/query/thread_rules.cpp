@@ -1,0 +1,221 @@
+#include "server/requests/query/thread_rules.h"
+
+#include "server/platform/common/sentence_text.h"
+#include "server/requests/query/patch_outcome.h"
+#include "shared/api/change_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <span>
+
+#include <QHash>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using api::AuditEvent;
+
+namespace {
+
+struct ThreadLine
+{
+    QString text = {};
+    QString quote = {};
+};
+
+QString nameIn(const AuditEvent &event)
+{
+    return event.actorDisplay.isEmpty() ? u"Somebody"_s : event.actorDisplay;
+}
+
+QString textIn(const AuditEvent &event, QLatin1StringView member)
+{
+    return event.metadata.value(member).toString();
+}
+
+ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
+{
+    if (event.actor == "system"_L1)
+        return {.text = request.accessRequestId ? u"The running access allows this."_s
+                                                : u"The workflow needs no approval."_s};
+    ThreadLine line{.text = nameIn(event) + u" approved."_s};
+    for (const Approval &vote : request.approvals.value_or(std::vector<Approval>())) {
+        // A later rejection has replaced the approval and its comment.
+        if (event.actor != u"user:"_s + core::toText(vote.approverId) ||
+            vote.decision != Decision::Approve)
+            continue;
+        line.quote = vote.comment;
+        if (!vote.groupName.isEmpty())
+            line.text = u"%1 approved for %2."_s.arg(nameIn(event), core::quoted(vote.groupName));
+        if (!vote.counts)
+            line.text += u" This approval no longer counts."_s;
+    }
+    return line;
+}
+
+ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
+{
+    const QString agent = event.actor.startsWith("agent:"_L1) && !event.actorDisplay.isEmpty()
+                              ? u"The agent "_s + core::quoted(event.actorDisplay)
+                              : u"An agent"_s;
+    if (event.status != api::AuditStatus::Success) {
+        const QString work = request.isPatch() ? u"write the change"_s : u"read the values"_s;
+        return {.text = u"%1 could not %2."_s.arg(
+                    agent, request.outcome == unknownOutcome ? u"confirm the change"_s : work),
+                .quote = request.failureReason};
+    }
+    QString done = api::changeText(request, api::Tense::Perfect);
+    if (done.isEmpty())
+        done = (request.isPatch() ? u"written "_s : u"read "_s) +
+               (request.targetKeys.isEmpty() ? u"all values"_s
+                                             : countText(request.targetKeys.size(), u"value"_s));
+    return {.text = u"%1 has %2."_s.arg(agent, done), .quote = textIn(event, "note"_L1)};
+}
+
+/// The server has done this by itself. `job.complete` tells of the other transitions.
+ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
+{
+    if (textIn(event, "target"_L1) == "approved"_L1)
+        return {.text = u"The request has all approvals."_s};
+    if (event.metadata.contains("cause"_L1))
+        return {.text = u"The request was stopped."_s, .quote = request.rejectReason};
+    return {};
+}
+
+/// Returns what a person has done, to follow their name.
+ThreadLine deedOf(const AuditEvent &event, const AccessRequest &request)
+{
+    const QString key = core::quoted(textIn(event, "key_name"_L1));
+    const api::Emergency emergency = request.emergency.value_or(api::Emergency());
+    const bool hasCause = event.metadata.contains("cause"_L1);
+    const QHash<QString, ThreadLine> deeds{
+        {u"request.submit"_s,
+         {.text = request.correctsId ? u"created the request as a correction of an earlier one"_s
+                                     : u"created the request"_s,
+          .quote = request.justification}},
+        {u"request.reject"_s,
+         {.text = hasCause ? u"declined to enter a value"_s : u"rejected the request"_s,
+          .quote = request.rejectReason}},
+        {u"request.cancel"_s,
+         {.text = request.correctedById ? u"replaced the request with a corrected one"_s
+                                        : u"withdrew the request"_s}},
+        {u"request.emergency"_s,
+         {.text = u"approved in an emergency, without votes"_s, .quote = emergency.reason}},
+        {u"request.review"_s,
+         {.text = u"reviewed the emergency"_s, .quote = emergency.reviewComment}},
+        {u"request.remind"_s, {.text = u"reminded the approvers"_s}},
+        {u"request.call_emergency"_s, {.text = u"called those who can approve in an emergency"_s}},
+        {u"request.redact"_s, {.text = u"removed a text"_s}},
+        {u"request.reveal_again"_s, {.text = u"asked for the values again"_s}},
+        {u"request.end_access"_s,
+         {.text =
+              hasCause ? u"ended the access by disabling the requester"_s : u"ended the access"_s}},
+        {u"value.link"_s, {.text = u"created a link for the value of "_s + key}},
+        {u"value.enter"_s, {.text = u"entered the value of "_s + key}}};
+    return deeds.value(event.action);
+}
+
+ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
+                  const std::vector<api::Comment> &comments)
+{
+    const QString &action = event.action;
+    if (action == "job.fail"_L1 || event.metadata.contains("job_status"_L1))
+        return resultLine(event, request);
+    if (event.status != api::AuditStatus::Success || action.startsWith("wrap."_L1))
+        return {};
+    if (action == "request.approve"_L1)
+        return approvalLine(event, request);
+    if (action == "request.transition"_L1)
+        return transitionLine(event, request);
+    if (action == "request.expire"_L1)
+        return {.text = u"The request expired."_s};
+    if (action == "request.comment"_L1) {
+        const auto comment =
+            std::ranges::find(comments, QUuid(textIn(event, "comment_id"_L1)), &api::Comment::id);
+        return {.text = nameIn(event) + u" commented."_s,
+                .quote = comment == comments.end() ? QString() : comment->text};
+    }
+    ThreadLine line = deedOf(event, request);
+    const bool isByLink = event.metadata.value("by_link"_L1).toBool();
+    if (!line.text.isEmpty())
+        line.text =
+            (isByLink ? u"Somebody with a link"_s : nameIn(event)) + u' ' + line.text + u'.';
+    return line;
+}
+
+/// Each value has its own event, and a secret can have a thousand. `run` has those that follow each
+/// other.
+QString valuesText(std::span<const AuditEvent> run)
+{
+    constexpr std::size_t mostNamed = 3;
+    const AuditEvent &first = run.front();
+    QStringList keys;
+    for (const AuditEvent &event : run.first(std::min(run.size(), mostNamed)))
+        keys.append(core::quoted(textIn(event, "key_name"_L1)));
+    const QString values =
+        run.size() > mostNamed ? countText(std::ssize(run), u"value"_s) : core::enumeration(keys);
+    if (first.action == "wrap.expire"_L1)
+        return u"The server deleted %1, which nobody had revealed."_s.arg(values);
+    return u"%1 revealed %2."_s.arg(nameIn(first), values);
+}
+
+bool isAboutShownValue(const AuditEvent &event, const AccessRequest &request)
+{
+    return !request.isPatch() && event.status == api::AuditStatus::Success &&
+           (event.action == "wrap.expire"_L1 ||
+            (event.action == "wrap.retrieve"_L1 && event.actor.startsWith("user:"_L1)));
+}
+
+} // namespace
+
+std::vector<api::TimelineEvent> threadOf(const std::vector<AuditEvent> &events,
+                                         const AccessRequest &request,
+                                         const std::vector<api::Comment> &comments)
+{
+    std::vector<api::TimelineEvent> thread;
+    thread.reserve(events.size());
+    auto endOfRun = events.begin();
+    for (auto event = events.begin(); event != events.end(); ++event) {
+        ThreadLine line = lineOf(*event, request, comments);
+        if (event >= endOfRun && isAboutShownValue(*event, request)) {
+            endOfRun = std::find_if(event, events.end(), [&](const AuditEvent &next) {
+                return next.action != event->action || !isAboutShownValue(next, request);
+            });
+            line.text = valuesText({event, endOfRun});
+        }
+        thread.push_back({.id = event->id,
+                          .type = event->action,
+                          .at = event->occurredAt,
+                          .actor = event->actor,
+                          .actorDisplay = event->actorDisplay,
+                          .resource = event->resource,
+                          .status = event->status.text(),
+                          .data = event->metadata,
+                          .text = line.text,
+                          .quote = line.quote});
+    }
+    return thread;
+}
+
+void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessRequest &request)
+{
+    if (!request.undo)
+        return;
+    const api::Undo &undo = *request.undo;
+    api::TimelineEvent line{.id = QUuid::createUuidV5(request.id, u"undone"_s),
+                            .type = u"request.undone"_s,
+                            .at = undo.at,
+                            .actor = u"system"_s,
+                            .resource = u"request:"_s + core::toText(request.id),
+                            .status = u"success"_s,
+                            .text = u"The change was undone."_s};
+    if (undo.requestId) {
+        line.data.insert(u"undo_id"_s, core::toText(*undo.requestId));
+        line.text = u"The change was undone at the request of %1."_s.arg(undo.requesterName);
+    }
+    thread.insert(std::ranges::find_if(thread, [&](const auto &one) { return one.at > undo.at; }),
+                  std::move(line));
+}
+
+} // namespace sb::domain

@@ -1,0 +1,20 @@
+// Turns the audit events of a request into the lines of its thread.
+#pragma once
+
+#include "server/requests/access_request.h"
+#include "shared/api/audit_event.h"
+
+#include <vector>
+
+namespace sb::domain {
+
+/// The audit trail has no free text, so quotes come from the request with its votes, and from its
+/// comments. A redaction reaches them there.
+std::vector<api::TimelineEvent> threadOf(const std::vector<api::AuditEvent> &events,
+                                         const AccessRequest &request,
+                                         const std::vector<api::Comment> &comments);
+
+/// Adds a line for the undo of the request, whose audit events belong to another request.
+void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessRequest &request);
+
+} // namespace sb::domain

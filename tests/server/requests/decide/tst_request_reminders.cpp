@@ -1,0 +1,119 @@
+// The requester reminds the approvers, or calls those who can approve in an emergency.
+#include "tests/support/broker/notified_workflows.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerFixture;
+
+namespace {
+
+const QString requester = u"developer"_s;
+const QStringList bothCalls{u"remind"_s, u"call-emergency"_s};
+
+struct ReminderFixture : BrokerFixture
+{
+    explicit ReminderFixture(bool hasMailServer)
+        : BrokerFixture([hasMailServer](config::ServerConfig &config) {
+              if (hasMailServer) {
+                  config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
+                  config.notifications.mail.from = u"sb@example.org"_s;
+              }
+          })
+    {
+        sql(R"(INSERT INTO roles (name, permissions) VALUES ('oncall', '[]');
+            UPDATE workflow_definitions SET min_approvers = 2, notification_channels = '["webhook:https://localhost/a"]',
+                emergency_role_id = (SELECT id FROM roles WHERE name = 'oncall'))");
+        addUser(u"olli"_s, {u"oncall"_s});
+        grant(addUser(u"far"_s), u"oncall"_s, R"({"secret_ref_prefix":"x/"})");
+        id = submitPatch();
+    }
+
+    test::Reply send(const QString &verb, const QString &who = requester)
+    {
+        return call("POST", u"/api/v1/requests/%1/%2"_s.arg(id, verb), who);
+    }
+
+    QJsonValue reminders(const QString &who = requester)
+    {
+        return get(u"/api/v1/requests/"_s + id, who).object().value(u"reminders");
+    }
+
+    [[nodiscard]] QString toldOf(const QByteArray &event) const
+    {
+        return value("SELECT string_agg(split_part(channel, '@', 1), ' ' ORDER BY channel) "
+                     "FROM notification_outbox WHERE event = '" +
+                     event + "'");
+    }
+
+    QString id;
+};
+
+} // namespace
+
+class TestRequestReminders : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void eachGoesOutOnceAnHour()
+    {
+        ReminderFixture fixture(true);
+        fixture.approve(fixture.id);
+        QVERIFY(fixture.reminders(u"approver"_s).isUndefined());
+        QVERIFY(fixture.reminders()[u"may_remind"].toBool());
+        QCOMPARE(fixture.reminders()[u"emergency_text"], u"olli can approve in an emergency."_s);
+
+        const QJsonValue after = fixture.send(u"remind"_s).object().value(u"reminders");
+        QVERIFY(!after[u"may_remind"].toBool(true) && after[u"may_call_emergency"].toBool());
+        QVERIFY(
+            after[u"remind_text"].toString().startsWith(u"You reminded the approvers on {time:"));
+        QCOMPARE(fixture.send(u"call-emergency"_s).status, 200);
+        for (const QString &verb : bothCalls)
+            QCOMPARE(fixture.send(verb).error(), u"wrong_state"_s);
+        // The approver has voted.
+        QCOMPARE(fixture.toldOf("reminded"), u"email:admin"_s);
+        QCOMPARE(fixture.toldOf("emergency_called"), u"email:olli"_s);
+        const QByteArray thread =
+            fixture.get(u"/api/v1/requests/%1/timeline"_s.arg(fixture.id), u"olli"_s).body;
+        QCOMPARE(thread.count("developer reminded the approvers."), 1);
+        QCOMPARE(thread.count("developer called those who can approve in an emergency."), 1);
+
+        fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '61 minutes'");
+        for (const QString &verb : bothCalls)
+            QCOMPARE(fixture.send(verb).status, 200);
+    }
+
+    void onlyTheRequesterOfAPendingRequestMay()
+    {
+        ReminderFixture fixture(true);
+        for (const QString &verb : bothCalls) {
+            QCOMPARE(fixture.send(verb, u"nobody"_s).status, 404);
+            QCOMPARE(fixture.send(verb, u"approver"_s).error(), u"forbidden"_s);
+        }
+        QCOMPARE(fixture.send(u"cancel"_s).status, 200);
+        for (const QString &verb : bothCalls)
+            QCOMPARE(fixture.send(verb).error(), u"not_pending"_s);
+        QCOMPARE(fixture.count("notification_outbox WHERE event <> 'submitted'"), 0);
+    }
+
+    void whatWouldReachNobodyIsRefused()
+    {
+        ReminderFixture fixture(false);
+        for (const QString &verb : bothCalls)
+            QVERIFY(fixture.send(verb).body.contains("tell them yourself"));
+        QCOMPARE(
+            fixture.reminders()[u"emergency_text"],
+            u"olli can approve in an emergency. The server sends no mails, so tell them yourself."_s);
+        QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
+        fixture.sql(
+            R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a", "email:a@example.org"]')");
+        QCOMPARE(fixture.send(u"remind"_s).status, 200);
+        QCOMPARE(fixture.toldOf("reminded"), u"slack:https://localhost/a"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRequestReminders)
+#include "tst_request_reminders.moc"
