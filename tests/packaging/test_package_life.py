@@ -158,7 +158,7 @@ class PackageLife(unittest.TestCase):
         # The trial has no TLS, and its settings of the agent allow that.
         serve = serve.replace("https://broker.example.org:8443", "http://127.0.0.1:8080")
         self.machine.run(f"cd /root; cp first/server.crt company-ca.crt; {identify}{serve}")
-        self.assertIn("0 secrets found", self.run_as("admin", discover))
+        self.assertIn("Found 0 secrets", self.run_as("admin", discover))
         self.assertEqual(self.unit("agent", "ActiveState"), "active")
         self.assertEqual(self.machine.run("stat -c %a:%U /var/lib/secret-broker-agent/agent.key").strip(), "600:secret-broker-agent")
 
@@ -261,7 +261,7 @@ class PackageLife(unittest.TestCase):
         create, identify, serve, discover = commands_of("agents", "An agent")
         self.run_as("admin", f"cd /root; {create}")
         self.machine.run(f"cd /root; {reset_agent}{identify}{serve}")
-        self.assertRegex(self.run_as("admin", discover), r"[1-9]\d* secrets found")
+        self.assertRegex(self.run_as("admin", discover), r"Found [1-9]\d* secret")
         self.write_and_read("first", "no end of keys in Vault")
         self.assertIn("vault-transit", self.run_as("admin", "sbctl kms status"))
 
