@@ -223,13 +223,18 @@ SecretPage listWithin(Transaction &tx, const Within &within, const SecretFilter 
 SecretPage listSeen(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
                     const SecretPageRequest &page)
 {
+    // OFFSET makes PostgreSQL begin with the places. It expects a search to match one secret, and
+    // would compare every match with every place.
     static const QString listSecrets = placesOfViewer + uR"(,
         seen AS MATERIALIZED (
             SELECT DISTINCT s.cluster_name, s.secret_ref, s.id
-            FROM place p
-            JOIN secrets s ON s.secret_ref ~>=~ p.prefix AND s.secret_ref ~<~ (p.prefix || repeat(chr(1114111), 2))
-            WHERE )"_s + liesThere + u" AND "_s +
-                                       matchesFilter + u")"_s + pageOfSeen;
+            FROM place p CROSS JOIN LATERAL (
+                SELECT * FROM secrets s
+                WHERE s.secret_ref ~>=~ p.prefix AND s.secret_ref ~<~ (p.prefix || repeat(chr(1114111), 2)) AND )"_s +
+                                       matchesFilter + uR"(
+                OFFSET 0) AS s
+            WHERE )"_s + liesThere + u")"_s +
+                                       pageOfSeen;
 
     std::vector<SqlValue> values = valuesOf(filter);
     values.insert(values.begin(), jsonText(viewer.scopes));

@@ -21,7 +21,7 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                AND r.finished_at BETWEEN w.since AND w.after_time AND (r.finished_at < w.after_time OR r.id < w.after_id)
                AND )"_s + maySeeCondition +
                                      uR"(
-             ORDER BY r.finished_at DESC, r.id DESC LIMIT :rows)
+             ORDER BY r.finished_at DESC FETCH FIRST (:rows::bigint) ROWS WITH TIES)
             UNION ALL
             (SELECT c.id, c.noticed_at, c.kind FROM outside_changes c
              WHERE c.secret_id = same.id AND sb_secret_id(same.id) = sb_secret_id(:secret) AND coalesce(:type, 'patch') = 'patch'
