@@ -11,12 +11,19 @@ sb_add_library(sb_agent MOC
         json_layout.cpp
         key_pair.cpp
         local_server.cpp
+        lost_race.cpp
         new_values.cpp
         own_identity.cpp
         patch_job.cpp
         providers/aws_provider.cpp
         providers/aws_refusal.cpp
         providers/aws_value.cpp
+        providers/azure_login.cpp
+        providers/azure_provider.cpp
+        providers/azure_settings.cpp
+        providers/azure_vault.cpp
+        providers/cloud_channel.cpp
+        providers/cloud_provider.cpp
         providers/file_listing.cpp
         providers/file_provider.cpp
         providers/file_rights.cpp
@@ -27,8 +34,10 @@ sb_add_library(sb_agent MOC
         providers/kubernetes_owner.cpp
         providers/kubernetes_provider.cpp
         providers/merge_patch.cpp
+        providers/plain_value.cpp
         providers/provider.cpp
         providers/store_way.cpp
+        providers/token_cache.cpp
         providers/vault_channel.cpp
         providers/vault_listing.cpp
         providers/vault_provider.cpp

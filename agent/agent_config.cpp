@@ -305,6 +305,10 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_AWS_REGION"_s,
                                         u"SB_AWS_ENDPOINT"_s,
                                         u"SB_AWS_CA_FILE"_s,
+                                        u"SB_AZURE_VAULT_URL"_s,
+                                        u"SB_AZURE_CA_FILE"_s,
+                                        u"SB_AZURE_MANAGED_IDENTITY"_s,
+                                        u"SB_AZURE_NEW_SECRETS_VALID"_s,
                                         u"SB_KUBERNETES_CONFIG"_s,
                                         u"SB_KUBERNETES_CONTEXT"_s,
                                         u"SB_KUBERNETES_NAMESPACES"_s}) {

@@ -5,6 +5,7 @@
 #include "agent/local_server.h"
 #include "agent/own_identity.h"
 #include "agent/providers/aws_provider.h"
+#include "agent/providers/azure_provider.h"
 #include "agent/providers/file_provider.h"
 #include "agent/providers/kubernetes_provider.h"
 #include "agent/providers/vault_provider.h"
@@ -52,8 +53,9 @@ Environment variables configure the agent. These settings also have a flag:
         text += u"  %1 %2\n"_s.arg(flag.key(), -32).arg(flag.value());
     return text + uR"(
 Secrets have no flag: SB_AGENT_SECRET, SB_ENROLLMENT_TOKEN, SB_AGENT_PRIVATE_KEY, SB_VAULT_TOKEN,
-SB_VAULT_APPROLE_ROLE_ID, SB_VAULT_APPROLE_SECRET_ID and SB_OUTBOUND_PROXY. NAME_FILE names a file with
-the value of NAME. Only SB_AGENT_PRIVATE_KEY_FILE has the 32 bytes of the key, not their base64.
+SB_VAULT_APPROLE_ROLE_ID, SB_VAULT_APPROLE_SECRET_ID, SB_AZURE_CLIENT_SECRET and SB_OUTBOUND_PROXY.
+NAME_FILE names a file with the value of NAME. Only SB_AGENT_PRIVATE_KEY_FILE has the 32 bytes of the
+key, not their base64.
 
 Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
 )"_s;
@@ -87,6 +89,8 @@ std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &setting
         return std::make_unique<VaultProvider>(std::move(settings.vault), random);
     if (type == "aws-sm"_L1)
         return std::make_unique<AwsProvider>(std::move(settings.aws), random);
+    if (type == "azure-kv"_L1)
+        return std::make_unique<AzureProvider>(std::move(settings.azure), random);
     return std::make_unique<KubernetesProvider>(settings.kubernetes, random);
 }
 
@@ -126,7 +130,7 @@ int run(AgentConfig config)
     Stores stores = storesFrom(config, random);
     if (stores.empty()) {
         complain(u"No provider is configured. Set SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
-                 "SB_KUBERNETES_CONFIG or SB_STORES_FILE."_s);
+                 "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL, SB_GCP_PROJECT or SB_STORES_FILE."_s);
         return wrongUsage;
     }
     process::ProcessSignals signals_;
@@ -184,7 +188,8 @@ int runAgent(const QStringList &arguments)
         return wrongUsage;
     for (const char *name :
          {"SB_AGENT_SECRET", "SB_ENROLLMENT_TOKEN", "SB_AGENT_PRIVATE_KEY", "SB_VAULT_TOKEN",
-          "SB_VAULT_APPROLE_ROLE_ID", "SB_VAULT_APPROLE_SECRET_ID", "SB_OUTBOUND_PROXY"})
+          "SB_VAULT_APPROLE_ROLE_ID", "SB_VAULT_APPROLE_SECRET_ID", "SB_AZURE_CLIENT_SECRET",
+          "SB_OUTBOUND_PROXY"})
         qunsetenv(name);
     outbound::useProxy(reading.proxy);
     // A program that the kubeconfig names may need the credentials for AWS.

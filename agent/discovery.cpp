@@ -73,7 +73,8 @@ QByteArray itemOf(const ListedSecret &secret)
                                              .labels = secret.labels,
                                              .version = secret.version,
                                              .createdAt = secret.createdAt,
-                                             .updatedAt = secret.updatedAt});
+                                             .updatedAt = secret.updatedAt,
+                                             .expiresAt = secret.expiresAt});
 }
 
 /// Splits a report. The server marks a secret as missing by the time since it was last reported,

@@ -1,6 +1,7 @@
 #include "agent/job_work.h"
 
 #include "agent/retry.h"
+#include "shared/api/provider_types.h"
 #include "shared/contract/limits.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -76,6 +77,7 @@ Result<Work> workFrom(const JobTools &tools, const client::ClaimedJob &job)
         work.keys.append(key.toString());
     if (job.jobType == "patch"_L1)
         work.target.patchedKeys = work.keys;
+    work.target.isWhole = work.keys.size() == 1 && api::isValueKey(type, work.keys.front());
     work.target.holdsClaim = tools.holdsClaim;
     const auto store = findStore(tools.stores, type, cluster);
     if (store == tools.stores.end())

@@ -1,6 +1,7 @@
 #include "agent/patch_job.h"
 
 #include "agent/job_work.h"
+#include "agent/lost_race.h"
 #include "agent/new_values.h"
 #include "agent/retry.h"
 #include "shared/core/wording.h"
@@ -145,13 +146,15 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
         return std::optional<JobResult>();
     case Fate::Written:
         // A later version is not the work of this job. The next discovery is to notice it.
-        return std::optional(JobResult{
-            .note = notesOfStore(run, now).join(u' '),
-            .versionBefore = version,
-            .versionAfter = settled->version,
-            .secret = settled->version == now.shownVersion
-                          ? tools.lastRead
-                          : client::SecretState{.exists = true, .version = settled->version}});
+        return std::optional(withAftermath(
+            tools, run.work,
+            {.note = notesOfStore(run, now).join(u' '),
+             .versionBefore = version,
+             .versionAfter = settled->version,
+             .secret = settled->version == now.shownVersion
+                           ? tools.lastRead
+                           : client::SecretState{.exists = true, .version = settled->version}},
+            settled->aftermath, run.stop));
     case Fate::Unknown:
         break;
     }
@@ -281,6 +284,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     bool isSent = true;
     Target target = run.work.target;
     target.isSent = &isSent;
+    Aftermath aftermath;
+    target.aftermath = &aftermath;
     const core::SecretBytes content = merged->bundle.toJson();
     const auto written = retryProvider<QString>(tools.random, run.stop, [&]() -> Result<QString> {
         if (run.stop.stop_requested())
@@ -297,7 +302,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     if (written) {
         result.versionAfter = *written;
         result.secret = stateOf(tools, run.work, before, content, *written);
-        return std::optional(std::move(result));
+        return std::optional(
+            withAftermath(tools, run.work, std::move(result), aftermath, run.stop));
     }
     if (written.error().code != ErrorCode::Conflict)
         return explained(u"The secret cannot be written."_s, written.error());
@@ -309,6 +315,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     if (!now)
         return explained(u"The secret cannot be read."_s, now.error());
     auto settled = settle(run, before.shownVersion, *now);
+    if (!run.work.provider->bindsWrites())
+        return settled;
     // A store without a history does not tell who has changed the secret. But the write has had no
     // effect if its keys are as before.
     if (!settled && areKeysAsBefore(run, before, *now)) {

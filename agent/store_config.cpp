@@ -149,7 +149,8 @@ QStringList StoreSettings::types() const
     for (const auto &[type, isSet] : {std::pair(u"file"_s, !fileRoot.isEmpty()),
                                       std::pair(u"vault"_s, !vault.address.isEmpty()),
                                       std::pair(u"aws-sm"_s, !aws.region.isEmpty()),
-                                      std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty())}) {
+                                      std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty()),
+                                      std::pair(u"azure-kv"_s, !azure.vault.isEmpty())}) {
         if (isSet)
             types.append(type);
     }
@@ -209,6 +210,7 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores)
     readVault(settings, mayBePlain, stores.vault);
     readAws(settings, mayBePlain, stores.aws);
     readKubernetes(settings, mayBePlain, stores.kubernetes);
+    stores.azure = readAzure(settings, mayBePlain);
 }
 
 } // namespace sb::agent

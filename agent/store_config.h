@@ -1,6 +1,7 @@
 // Settings of secret stores, from variables and from SB_STORES_FILE (docs/configuration.md).
 #pragma once
 
+#include "agent/providers/azure_settings.h"
 #include "agent/providers/kubernetes_access.h"
 #include "shared/outbound/aws/settings.h"
 #include "shared/outbound/vault/credentials.h"
@@ -40,6 +41,7 @@ struct StoreSettings
     /// The region is empty if this agent does not serve the provider `aws-sm`.
     aws::Settings aws = {};
     KubernetesSettings kubernetes = {};
+    AzureSettings azure = {};
 
     /// Returns the types of the stores that are set.
     [[nodiscard]] QStringList types() const;

@@ -109,8 +109,8 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
             fault(u"%1 is no setting of this store."_s.arg(core::quoted(name)));
     }
     if (own.problems().isEmpty() && store.types().size() != 1)
-        fault(u"It needs exactly one of SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION and "
-              "SB_KUBERNETES_CONFIG."_s);
+        fault(u"It needs exactly one of SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
+              "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL and SB_GCP_PROJECT."_s);
     return store;
 }
 

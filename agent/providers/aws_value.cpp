@@ -1,5 +1,6 @@
 #include "agent/providers/aws_value.h"
 
+#include "agent/providers/plain_value.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/file_text.h"
 #include "shared/codec/object_members.h"
@@ -38,30 +39,6 @@ QLatin1Char formOfValue(const AwsValue &value, bool isWhole)
     if (value.isBinary)
         return isJson ? jsonBytes : otherBytes;
     return isJson ? jsonText : otherText;
-}
-
-SecretBytes objectWith(const SecretBytes &text)
-{
-    std::vector<ObjectMember> members;
-    members.push_back(codec::textMember(onlyKey, text));
-    return codec::objectFrom(members);
-}
-
-Result<SecretBytes> onlyValueIn(const SecretBytes &content)
-{
-    auto members = codec::membersOf(viewOf(content));
-    if (!members)
-        return failure(members);
-    if (members->empty())
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The secret is not a JSON object, so its only key “value” cannot be removed. "
-            "Delete the secret in AWS instead."_s);
-    if (members->size() != 1 || members->front().name != onlyKey || !members->front().text)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The secret is plain text and not a JSON object. Its only key is “value”."_s);
-    return std::move(*members->front().text);
 }
 
 /// Returns nullopt unless the bytes are a JSON object, however its file was saved.
@@ -107,7 +84,7 @@ Result<AwsValue> plainValueOf(const Target &target, const StoredSecret &before,
     value.isBinary =
         before.exists ? isBinaryInAws(before) : !codec::isPlainText(value.bytes.view());
     if (!before.exists && !value.isBinary && !api::isWholeValue(target.config))
-        value.bytes = objectWith(value.bytes);
+        value.bytes = objectWithValue(value.bytes);
     return value;
 }
 
@@ -133,10 +110,9 @@ Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &answer)
     StoredSecret secret{
         .exists = true, .version = form + id->toText(), .shownVersion = id->toText()};
     if (form == otherText && !isWhole) {
-        secret.content = objectWith(stored.bytes);
+        secret.content = objectWithValue(stored.bytes);
     } else if (isPlainInAws(secret)) {
-        QByteArray encoded = core::toBase64(viewOf(stored.bytes));
-        secret.content = objectWith(SecretBytes::takeFrom(encoded));
+        secret.content = objectWithBytes(stored.bytes);
         secret.values = ValueForm::Base64;
     } else {
         secret.content = std::move(stored.bytes);

@@ -17,6 +17,16 @@
 
 namespace sb::agent {
 
+/// What a store without a conditional write can tell only afterwards.
+struct Aftermath
+{
+    /// The `shownVersion` that the write has replaced, if another writer has made it after the
+    /// read.
+    std::optional<QString> replaced = {};
+    /// What users must know, such as that the order of two writes is not known.
+    QString note = {};
+};
+
 /// Target of a job, from its payload.
 struct Target
 {
@@ -35,6 +45,10 @@ struct Target
     std::function<bool()> holdsClaim = {};
     /// Where `write` notes whether it has sent a change that may take effect. Null if nobody asks.
     bool *isSent = nullptr;
+    /// The only key of the job is `value`, in a store where that means the whole content.
+    bool isWhole = false;
+    /// Where a `write` that succeeds notes its aftermath. Null if nobody asks.
+    Aftermath *aftermath = nullptr;
 };
 
 /// For `write`: Unavailable is a lost answer after `true`, and a refusal after `false`.
@@ -46,7 +60,8 @@ inline void noteSent(const Target &target, bool isSent)
 
 /// `write` calls this right before it sends a change that may take effect. After `false` it must
 /// return claimEnded(). A login or a frozen process may have taken longer than the claim. If the
-/// process freezes later still, the version of the secret decides: each write is bound to it.
+/// process freezes later still, the version of the secret decides, in stores that can bind a write
+/// to it.
 [[nodiscard]] inline bool maySend(const Target &target)
 {
     const bool isHeld = !target.holdsClaim || target.holdsClaim();
@@ -128,6 +143,7 @@ struct Settled
     Fate fate = Fate::Unknown;
     /// For Written: the version that the write made. Empty if the store does not tell it any more.
     QString version = {};
+    Aftermath aftermath = {};
 };
 
 /// Target of a discovery job, from its payload.
@@ -156,6 +172,8 @@ struct ListedSecret
     QString version = {};
     std::optional<core::Timestamp> createdAt = {};
     std::optional<core::Timestamp> updatedAt = {};
+    /// The store's own date, after which the value is not to be used.
+    std::optional<core::Timestamp> expiresAt = {};
 };
 
 /// Returns InvalidValue if the configuration has an option that the type lacks
@@ -254,6 +272,10 @@ public:
                                                       const StoredSecret &before,
                                                       const core::SecretBytes &content,
                                                       const std::stop_token &stop) = 0;
+
+    /// False if `write` can only notice another writer, and not keep from replacing its version.
+    [[nodiscard]] virtual bool bindsWrites() const { return true; }
+
     /// Finds out what became of an earlier write of this job, which began when the secret had the
     /// `shownVersion` `version`. `now` is the secret as it is. `holds` tells whether a content has
     /// the values of the job. This implementation is for stores that keep only the latest content.

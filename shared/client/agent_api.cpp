@@ -448,6 +448,7 @@ QByteArray AgentApi::seenSecretJson(const SeenSecret &secret)
     json.fieldIfPresent(u"version", secret.version)
         .fieldIfPresent(u"created_at_source", secret.createdAt, codec::TimeFormat::Tn)
         .fieldIfPresent(u"updated_at_source", secret.updatedAt, codec::TimeFormat::Tn)
+        .fieldIfPresent(u"expires_at_source", secret.expiresAt, codec::TimeFormat::Tn)
         .endObject();
     return json.take();
 }

@@ -146,6 +146,7 @@ struct SeenSecret
     QString version = {};
     std::optional<core::Timestamp> createdAt = {};
     std::optional<core::Timestamp> updatedAt = {};
+    std::optional<core::Timestamp> expiresAt = {};
 };
 
 struct SeenSecrets

@@ -1,0 +1,50 @@
+// Calls to the REST API of Azure or Google, with an access token.
+#pragma once
+
+#include "agent/providers/provider.h"
+#include "agent/providers/token_cache.h"
+#include "shared/outbound/https_client.h"
+
+namespace sb::agent {
+
+/// Safe for concurrent use. After a 401 it logs in again and repeats the call once. Responses of
+/// every status are returned. Their bodies can have values, so callers wipe them.
+class CloudChannel
+{
+public:
+    struct Settings
+    {
+        /// Begins the messages about connections, such as `Azure Key Vault`.
+        QString name = {};
+        QByteArray caPem = {};
+        QString caSetting = {};
+    };
+
+    enum class Method { Post, Put };
+
+    CloudChannel(Settings settings, TokenCache::Login login);
+
+    [[nodiscard]] core::Result<outbound::HttpsResponse> get(const QUrl &url,
+                                                            const std::stop_token &stop);
+    /// Sends JSON once, and wipes it. Calls maySend() right before, and noteSent() afterwards.
+    [[nodiscard]] core::Result<outbound::HttpsResponse> change(const Target &target, Method method,
+                                                               const QUrl &url, QByteArray body,
+                                                               const std::stop_token &stop);
+
+private:
+    using Send = std::function<core::Result<outbound::HttpsResponse>(outbound::HttpsRequest &)>;
+
+    [[nodiscard]] core::Result<outbound::HttpsResponse> withToken(const QUrl &url, const Send &send,
+                                                                  const std::stop_token &stop);
+
+    const Settings m_settings;
+    TokenCache m_tokens;
+    const outbound::HttpsClient m_kept;
+    /// libcurl would send a change again if a kept connection has died.
+    const outbound::HttpsClient m_fresh;
+};
+
+/// True if a call with this status may have taken effect.
+[[nodiscard]] bool mayBeDone(int status);
+
+} // namespace sb::agent

@@ -1,0 +1,154 @@
+#include "agent/providers/cloud_provider.h"
+
+#include "agent/providers/plain_value.h"
+#include "shared/api/store_rules.h"
+#include "shared/client/await.h"
+#include "shared/client/backoff.h"
+#include "shared/codec/object_members.h"
+#include "shared/codec/value_hints.h"
+#include "shared/core/base64_text.h"
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+
+namespace {
+
+bool isOneValue(const StoredSecret &secret)
+{
+    return secret.values == ValueForm::Base64;
+}
+
+} // namespace
+
+StoredSecret cloudSecretOf(const Target &target, const SecretBytes &bytes, const QString &version)
+{
+    const bool hasKeys = !target.isWhole && codec::membersOf(viewOf(bytes)).has_value();
+    return {.exists = true,
+            .content = hasKeys ? bytes.clone() : objectWithBytes(bytes),
+            .values = hasKeys ? ValueForm::Text : ValueForm::Base64,
+            .version = version,
+            .shownVersion = version};
+}
+
+StoredSecret missingInCloud(const Target &target, const QString &place)
+{
+    return {.values = target.isWhole ? ValueForm::Base64 : ValueForm::Text, .place = place};
+}
+
+Result<void> CloudProvider::check(const Target &target) const
+{
+    if (auto known = checkOptionNames(m_type, target.config); !known)
+        return known;
+    if (!target.isWhole && target.patchedKeys.contains(api::keyOfPlainSecret))
+        return failure(ErrorCode::InvalidValue,
+                       u"The key “value” is the whole secret, so it must be the only key."_s);
+    const QString fault = api::validateStoreName(m_type, target.secretRef);
+    return fault.isEmpty() ? Result<void>() : failure(ErrorCode::InvalidValue, fault);
+}
+
+Result<StoredSecret> CloudProvider::read(const Target &target, const std::stop_token &stop)
+{
+    const auto fit = check(target);
+    return fit ? readNewest(target, stop) : failure(fit);
+}
+
+Result<StoredSecret> CloudProvider::readEarlier(const Target &target, const EarlierVersion &version,
+                                                const std::stop_token &stop)
+{
+    const auto fit = check(target);
+    auto earlier = fit ? readVersion(target, version, stop) : failure(fit);
+    if (earlier && earlier->exists && isOneValue(*earlier) && !target.isWhole)
+        return failure(ErrorCode::InvalidValue,
+                       u"The version %1 is no JSON object, so it has none of the keys. Restore it "
+                       "in the store."_s.arg(version.name));
+    return earlier;
+}
+
+Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
+                                           const SecretBytes &content) const
+{
+    SecretBytes bytes = content.clone();
+    if (isOneValue(before)) {
+        const auto encoded = onlyValueIn(content);
+        if (!encoded)
+            return failure(encoded);
+        bytes = core::bytesFromBase64(encoded->view()).value();
+    }
+    const std::size_t most = api::maxBytesOfSecret(m_type).value();
+    // The size would tell the requester the length of values that they may not see.
+    if (bytes.size() > most)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The secret would be larger than the store accepts: %L1 bytes with all its keys."_s
+                .arg(most));
+    const QString fault =
+        api::validateStoreValue(m_type, api::keyOfPlainSecret.toString(), bytes, 1);
+    if (!fault.isEmpty())
+        return failure(ErrorCode::InvalidValue, fault);
+    return bytes;
+}
+
+std::optional<Outline> CloudProvider::outlineOf(const Target &target, const StoredSecret &before,
+                                                const SecretBytes &content) const
+{
+    const auto bytes = bytesOf(before, content);
+    if (!bytes)
+        return std::nullopt;
+    if (codec::membersOf(viewOf(*bytes)))
+        return Provider::outlineOf(target, before, *bytes);
+    return Outline{.form = codec::isPlainText(bytes->view()) ? u"text"_s : u"binary"_s,
+                   .keys = {api::keyOfPlainSecret.toString()}};
+}
+
+std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const QString &version,
+                                                     const SecretBytes &bytes,
+                                                     const std::stop_token &stop)
+{
+    const StoredSecret sent = cloudSecretOf(target, bytes, version);
+    const auto holds = [&](const StoredSecret &secret) {
+        return secret.content.equals(sent.content) ? Holds::Yes : Holds::No;
+    };
+    client::Backoff backoff(m_random, {.first = 100ms, .max = 5s});
+    const auto end = std::chrono::steady_clock::now() + m_lateWrite;
+    do {
+        // An error proves nothing. The next claim looks again.
+        const auto now = readNewest(target, stop);
+        auto settled = now ? settle(target, version, *now, holds, stop) : failure(now);
+        if (settled && settled->fate == Fate::Written)
+            return std::move(*settled);
+    } while (std::chrono::steady_clock::now() < end && client::pauseFor(backoff.next(), stop));
+    return std::nullopt;
+}
+
+Result<QString> CloudProvider::write(const Target &target, const StoredSecret &before,
+                                     const SecretBytes &content, const std::stop_token &stop)
+{
+    const auto fit = check(target);
+    const auto bytes = fit ? bytesOf(before, content) : failure(fit);
+    if (!bytes)
+        return failure(bytes);
+    bool isSent = false;
+    Target watched = target;
+    watched.isSent = &isSent;
+    auto added = addVersion(watched, before, *bytes, stop);
+    noteSent(target, isSent);
+    if (!added && isSent) {
+        const auto found = awaitLostWrite(target, before.shownVersion, *bytes, stop);
+        if (!found)
+            return failure(ErrorCode::Unavailable, added.error().message);
+        added = *found;
+    }
+    if (!added)
+        return failure(added);
+    if (target.aftermath)
+        *target.aftermath = added->aftermath;
+    return added->version;
+}
+
+} // namespace sb::agent

@@ -1,0 +1,80 @@
+// What Azure Key Vault and Google Secret Manager have in common. A secret is one value, which may
+// be a JSON object. No write can be bound to a version, so the agent notices a lost race, but
+// cannot prevent it.
+#pragma once
+
+#include "agent/providers/provider.h"
+#include "shared/crypto/random_source.h"
+
+#include <chrono>
+
+namespace sb::agent {
+
+/// For so long after it was sent, a write without an answer may still take effect.
+inline constexpr std::chrono::milliseconds usualLateWrite = std::chrono::seconds(60);
+
+/// Returns a version as reads and patches see it. It has the only key `value`, unless it is a JSON
+/// object and the target means its members.
+[[nodiscard]] StoredSecret cloudSecretOf(const Target &target, const core::SecretBytes &bytes,
+                                         const QString &version);
+/// `place` is as in StoredSecret.
+[[nodiscard]] StoredSecret missingInCloud(const Target &target, const QString &place);
+
+/// A derived class also implements `settle`. That must not trust `now` alone, because other
+/// versions may have come before and after the job's.
+class CloudProvider : public Provider
+{
+public:
+    [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
+                                                  const std::stop_token &stop) final;
+    [[nodiscard]] core::Result<StoredSecret> readEarlier(const Target &target,
+                                                         const EarlierVersion &version,
+                                                         const std::stop_token &stop) final;
+    [[nodiscard]] std::optional<Outline> outlineOf(const Target &target, const StoredSecret &before,
+                                                   const core::SecretBytes &content) const final;
+    /// Sends at most once. Without an answer, it looks for the write until that cannot arrive any
+    /// more. Only then does it return Unavailable.
+    [[nodiscard]] core::Result<QString> write(const Target &target, const StoredSecret &before,
+                                              const core::SecretBytes &content,
+                                              const std::stop_token &stop) final;
+
+    [[nodiscard]] bool bindsWrites() const final { return false; }
+
+protected:
+    /// `random` must outlive this object.
+    CloudProvider(QString type, crypto::RandomSource &random, std::chrono::milliseconds lateWrite)
+        : m_type(std::move(type)), m_random(random), m_lateWrite(lateWrite)
+    {}
+
+    [[nodiscard]] crypto::RandomSource &random() const { return m_random; }
+
+    /// The next three get a valid target.
+    [[nodiscard]] virtual core::Result<StoredSecret> readNewest(const Target &target,
+                                                                const std::stop_token &stop) = 0;
+    [[nodiscard]] virtual core::Result<StoredSecret> readVersion(const Target &target,
+                                                                 const EarlierVersion &version,
+                                                                 const std::stop_token &stop) = 0;
+    /// Reads again, and returns Conflict unless the secret still has the version of `before`. Then
+    /// adds a version by CloudChannel::change(), and finds out which one it has replaced. Once the
+    /// store has confirmed the write, it must succeed.
+    [[nodiscard]] virtual core::Result<Settled> addVersion(const Target &target,
+                                                           const StoredSecret &before,
+                                                           const core::SecretBytes &bytes,
+                                                           const std::stop_token &stop) = 0;
+
+private:
+    [[nodiscard]] core::Result<void> check(const Target &target) const;
+    [[nodiscard]] core::Result<core::SecretBytes> bytesOf(const StoredSecret &before,
+                                                          const core::SecretBytes &content) const;
+    /// Returns nullopt if the write has not shown up in time.
+    [[nodiscard]] std::optional<Settled> awaitLostWrite(const Target &target,
+                                                        const QString &version,
+                                                        const core::SecretBytes &bytes,
+                                                        const std::stop_token &stop);
+
+    const QString m_type;
+    crypto::RandomSource &m_random;
+    const std::chrono::milliseconds m_lateWrite;
+};
+
+} // namespace sb::agent

@@ -1,0 +1,35 @@
+#include "agent/providers/token_cache.h"
+
+#include <algorithm>
+
+namespace sb::agent {
+
+using namespace std::chrono_literals;
+
+core::Result<core::SecretBytes> TokenCache::token(const std::stop_token &stop)
+{
+    const std::scoped_lock lock(m_mutex);
+    const auto now = BootClock::now();
+    if (now < m_renewAt)
+        return m_token.clone();
+    auto fresh = m_login(stop);
+    if (!fresh && BootClock::now() >= m_end)
+        return core::failure(fresh);
+    if (fresh) {
+        m_token = std::move(fresh->text);
+        m_end = now + fresh->life;
+    }
+    // A metadata service gives out the same token until shortly before its end, and a login that
+    // fails can take long. Neither is repeated for each call.
+    m_renewAt = std::max(m_end - 5min, std::min(m_end, BootClock::now() + 10s));
+    return m_token.clone();
+}
+
+void TokenCache::drop(const core::SecretBytes &rejected)
+{
+    const std::scoped_lock lock(m_mutex);
+    if (m_token.equals(rejected))
+        m_renewAt = m_end = {};
+}
+
+} // namespace sb::agent
