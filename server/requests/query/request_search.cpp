@@ -192,7 +192,7 @@ QString searchStatement(const QString &tables, const QString &time, const QStrin
             FROM %1
             WHERE %4
               AND (:after::bigint IS NULL OR (%2, %3) < (sb_ts(:after), ?::uuid))
-              AND (:secret::uuid IS NULL OR r.secret_id = ANY (sb_same_secrets(:secret)))
+              AND (:secret::uuid IS NULL OR r.secret_id = :secret)
               AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
               AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
               AND (NOT ?::boolean OR %5)
@@ -240,6 +240,21 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
     return found;
 }
 
+/// Returns the reaches once for each row that the secret may be. Only for a single ID can an index
+/// give the newest requests without reading all.
+std::vector<Reach> forEachRowOf(Transaction &tx, const QUuid &secretId,
+                                const std::vector<Reach> &reaches)
+{
+    static const QString listRows = u"SELECT unnest(sb_same_secrets(?)) AS id"_s;
+
+    std::vector<Reach> narrowed;
+    for (const Row &row : tx.query(listRows, {secretId})) {
+        for (const Reach &reach : reaches)
+            narrowed.emplace_back(reach).filter.secretId = row.uuid("id"_L1);
+    }
+    return narrowed;
+}
+
 /// PostgreSQL sorts UUIDs by their bytes.
 bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
 {
@@ -280,6 +295,8 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         reviews.filter.mayDecide = false;
         reviews.filter.toReview = true;
     }
+    if (filter.secretId)
+        reaches = forEachRowOf(tx, *filter.secretId, reaches);
     for (const Reach &reach : reaches) {
         // One row more than requested shows that there is a next page.
         const int share =
