@@ -3,6 +3,7 @@
 // written, it says so and does not write again.
 #include "tests/agent/agent_fixture.h"
 #include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/azure_vault_server.h"
 #include "tests/support/fakes/kubernetes_server.h"
 #include "tests/support/fakes/kv2_server.h"
 #include "tests/support/long_run.h"
@@ -223,6 +224,65 @@ private:
     KubernetesServer m_cluster;
 };
 
+/// It has no other writer, whose change could be lost. tst_agent_azure.cpp has those. It also cuts
+/// no write before its effect, because the agent would wait a minute for it.
+class FaultyAzure final : public FaultyStore
+{
+public:
+    FaultyAzure(unsigned seed, const QStringList &refs) : FaultyStore(seed)
+    {
+        for (const QString &ref : refs)
+            FaultyAzure::put(ref, {{othersKey, u"0"_s}});
+        m_vault.intercept([this](const QByteArray &operation) -> std::optional<AzureFault> {
+            if (happens(2))
+                m_vault.expireTokens();
+            if (happens(4))
+                return AzureFault{.status = 429};
+            if (happens(operation == "set" ? 25 : 4))
+                return AzureFault{.kind = AzureFault::Kind::CutAfter};
+            return std::nullopt;
+        });
+    }
+
+    [[nodiscard]] std::map<QString, QString> settings() const override
+    {
+        return m_vault.settings();
+    }
+
+    void put(const QString &ref, const QJsonObject &secret) override
+    {
+        m_vault.put(ref, QJsonDocument(secret).toJson(QJsonDocument::Compact));
+    }
+
+    [[nodiscard]] std::vector<QJsonObject> history(const QString &ref) const override
+    {
+        std::vector<QJsonObject> contents;
+        for (const QJsonObject &version : m_vault.versions(ref))
+            contents.push_back(
+                QJsonDocument::fromJson(version[u"value"].toString().toUtf8()).object());
+        return contents;
+    }
+
+    [[nodiscard]] QString version(const QString &ref) const override
+    {
+        return m_vault.versions(ref).back().value(u"id").toString().section(u'/', -1);
+    }
+
+private:
+    AzureVaultServer m_vault;
+};
+
+/// The scripted server hands out all jobs at once. Without a conditional write, each needs its own
+/// secret, as the real server lets only one run for a secret.
+QStringList refsFor(const QString &provider, int secrets, int jobs)
+{
+    const bool isUnbound = provider == "azure-kv"_L1 || provider == "gcp-sm"_L1;
+    QStringList refs;
+    for (int number = 0; number < (isUnbound ? jobs : secrets); ++number)
+        refs.append((isUnbound ? u"shop-s%1"_s : u"shop/s%1"_s).arg(number));
+    return refs;
+}
+
 /// Returns the keys that differ between two contents.
 QStringList changesBetween(const QJsonObject &before, const QJsonObject &after)
 {
@@ -252,6 +312,8 @@ std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
         return std::make_unique<FaultyKubernetes>(seed, refs);
     if (provider == "vault"_L1)
         return std::make_unique<FaultyVault>(seed, refs);
+    if (provider == "azure-kv"_L1)
+        return std::make_unique<FaultyAzure>(seed, refs);
     return std::make_unique<FaultyAws>(seed, refs);
 }
 
@@ -269,7 +331,7 @@ private:
         const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
         const unsigned first = given == 0 ? 1 : given;
         const unsigned seeds = isLongRun() ? 20 : 1;
-        for (const QString &provider : {u"aws-sm"_s, u"kubernetes"_s, u"vault"_s}) {
+        for (const QString &provider : {u"aws-sm"_s, u"azure-kv"_s, u"kubernetes"_s, u"vault"_s}) {
             for (unsigned seed = first; seed < first + seeds; ++seed)
                 QTest::addRow("%s, SB_TEST_SEED=%u", qPrintable(provider), seed)
                     << provider << seed;
@@ -304,8 +366,7 @@ private Q_SLOTS:
         QFETCH(QString, provider);
         QFETCH(unsigned, seed);
         constexpr int jobs = 48;
-        const QStringList refs{u"shop/a"_s, u"shop/b"_s, u"shop/c"_s, u"shop/d"_s,
-                               u"shop/e"_s, u"shop/f"_s, u"shop/g"_s, u"shop/h"_s};
+        const QStringList refs = refsFor(provider, 8, jobs);
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         AgentFixture fixture;
         useStore(fixture, *store, 24);
@@ -344,9 +405,7 @@ private Q_SLOTS:
         QFETCH(QString, provider);
         QFETCH(unsigned, seed);
         constexpr int jobs = 16;
-        QStringList refs;
-        for (int job = 0; job < jobs; ++job)
-            refs.append(u"shop/s%1"_s.arg(job));
+        const QStringList refs = refsFor(provider, jobs, jobs);
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
         AgentFixture fixture;
@@ -411,7 +470,7 @@ private Q_SLOTS:
         QFETCH(unsigned, seed);
         constexpr int jobs = 24;
         constexpr int kills = 12;
-        const QStringList refs{u"shop/a"_s, u"shop/b"_s, u"shop/c"_s, u"shop/d"_s};
+        const QStringList refs = refsFor(provider, 4, jobs);
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
         AgentFixture fixture;

@@ -1,0 +1,284 @@
+// sb-agent and Azure Key Vault: its logins, what a new version keeps, and races that it cannot
+// prevent.
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/azure_vault_server.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTemporaryFile>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestAgentAzure : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<AzureVaultServer> m_vault;
+    std::unique_ptr<AgentFixture> m_fixture;
+
+    JobEnd run(const QString &type, const QString &name, QJsonObject payload)
+    {
+        if (!m_fixture->agent)
+            m_fixture->start();
+        payload.insert(u"target_provider_type"_s, u"azure-kv"_s);
+        payload.insert(u"target_secret_ref"_s, name);
+        return m_fixture->endOf(m_fixture->plane.addJob(type, payload));
+    }
+
+    JobEnd patch(const QString &name, const QString &key, const QByteArray &value)
+    {
+        if (!m_fixture->agent)
+            m_fixture->start();
+        return m_fixture->endOf(
+            m_fixture->plane.addPatch(u"azure-kv"_s, name, {{.key = key, .value = value}}));
+    }
+
+    JobEnd undo(const QString &name, const QString &key, const JobEnd &change)
+    {
+        return run(u"patch"_s, name,
+                   {{u"target_keys"_s, QJsonArray{key}},
+                    {u"undo"_s, QJsonObject{{u"version_before"_s, change.versionBefore},
+                                            {u"version_after"_s, change.versionAfter}}}});
+    }
+
+    /// Runs the function before the next call of this kind.
+    void once(const QByteArray &wanted, const std::function<std::optional<AzureFault>()> &fault)
+    {
+        m_vault->intercept(
+            [this, wanted, fault](const QByteArray &operation) -> std::optional<AzureFault> {
+                if (operation != wanted)
+                    return std::nullopt;
+                m_vault->intercept({});
+                return fault();
+            });
+    }
+
+    static QJsonObject madeAgo(qint64 seconds, QJsonObject members = {},
+                               QJsonObject attributes = {})
+    {
+        attributes.insert(u"created"_s, QDateTime::currentSecsSinceEpoch() - seconds);
+        members.insert(u"attributes"_s, attributes);
+        return members;
+    }
+
+private Q_SLOTS:
+
+    void init()
+    {
+        m_vault = std::make_unique<AzureVaultServer>();
+        m_fixture = std::make_unique<AgentFixture>();
+        m_fixture->variables.merge(m_vault->settings());
+    }
+
+    void cleanup()
+    {
+        m_fixture.reset();
+        m_vault.reset();
+    }
+
+    void aNewVersionKeepsOtherKeysTagsAndLifetime()
+    {
+        const qint64 now = QDateTime::currentSecsSinceEpoch();
+        const QString first = m_vault->put(
+            u"Shop-Db"_s, R"({"PORT":5432,"K":"old"})",
+            madeAgo(9000,
+                    {{u"contentType"_s, u"json"_s}, {u"tags"_s, QJsonObject{{u"team"_s, u"hr"_s}}}},
+                    {{u"exp"_s, now - 1000}}));
+        const JobEnd change = patch(u"shop-db"_s, u"K"_s, "new");
+        QCOMPARE(change.versionBefore, first);
+        QCOMPARE(m_vault->content(u"shop-db"_s), R"({"PORT":5432,"K":"new"})"_ba);
+        const QJsonValue made = m_vault->versions(u"shop-db"_s).back();
+        QCOMPARE(made[u"contentType"].toString(), u"json"_s);
+        QCOMPARE(made[u"tags"][u"team"].toString(), u"hr"_s);
+        QVERIFY(std::abs(made[u"attributes"][u"exp"].toInteger() - now - 8000) < 600);
+        QVERIFY2(change.note.startsWith("The new version expires at"_L1), qPrintable(change.note));
+        QCOMPARE(undo(u"shop-db"_s, u"K"_s, change).status, u"succeeded"_s);
+        QCOMPARE(m_vault->content(u"shop-db"_s), R"({"PORT":5432,"K":"old"})"_ba);
+    }
+
+    void theKeyValueIsTheWholeSecret()
+    {
+        m_fixture->variables[u"SB_AZURE_NEW_SECRETS_VALID"_s] = u"24h"_s;
+        QCOMPARE(patch(u"plain"_s, u"value"_s, "hunter2").secret[u"form"].toString(), u"text"_s);
+        QCOMPARE(m_vault->content(u"plain"_s), "hunter2"_ba);
+        QVERIFY(m_vault->versions(u"plain"_s).back().value(u"attributes")[u"exp"].isDouble());
+        QVERIFY(patch(u"plain"_s, u"K"_s, "x").error.contains("plain text"_L1));
+        QVERIFY(patch(u"plain"_s, u"value"_s, "\xff").error.contains("UTF-8"_L1));
+
+        m_vault->put(u"file"_s, R"({"value":"a","id":1})");
+        const JobEnd change = patch(u"file"_s, u"value"_s, R"({"id":2})");
+        QCOMPARE(m_vault->content(u"file"_s), R"({"id":2})"_ba);
+        QCOMPARE(undo(u"file"_s, u"value"_s, change).status, u"succeeded"_s);
+        QCOMPARE(m_vault->content(u"file"_s), R"({"value":"a","id":1})"_ba);
+    }
+
+    void aLostRaceIsToldAndNotRepaired()
+    {
+        m_vault->put(u"db"_s, R"({"K":"old","OTHER":"1"})");
+        QString other;
+        once("set", [&] {
+            other = m_vault->put(u"db"_s, R"({"K":"old","OTHER":"2"})");
+            return std::nullopt;
+        });
+        const JobEnd change = patch(u"db"_s, u"K"_s, "new");
+        QCOMPARE(change.status, u"succeeded"_s);
+        QCOMPARE(change.versionBefore, other);
+        QVERIFY2(change.note.contains(other) && change.note.contains(u"lost: “OTHER”"_s),
+                 qPrintable(change.note));
+        QCOMPARE(m_vault->count("set"), 1);
+    }
+
+    void aWriterBeforeTheLastReadLosesNothing()
+    {
+        m_vault->put(u"db"_s, R"({"K":"old"})");
+        once("versions", [&] {
+            m_vault->put(u"db"_s, R"({"K":"old","OTHER":"2"})");
+            return std::nullopt;
+        });
+        QCOMPARE(patch(u"db"_s, u"K"_s, "new").note, QString());
+        QCOMPARE(m_vault->content(u"db"_s), R"({"K":"new","OTHER":"2"})"_ba);
+    }
+
+    void aLostAnswerCausesNoSecondWrite_data()
+    {
+        QTest::addColumn<int>("tagCount");
+        QTest::newRow("by its tag") << 14;
+        QTest::newRow("by its values") << 15;
+    }
+
+    void aLostAnswerCausesNoSecondWrite()
+    {
+        QFETCH(int, tagCount);
+        QJsonObject tags;
+        for (int tag = 0; tag < tagCount; ++tag)
+            tags.insert(QString::number(tag), u"x"_s);
+        m_vault->put(u"db"_s, "old", madeAgo(60, {{u"tags"_s, tags}}));
+        once("set", [] { return AzureFault{.kind = AzureFault::Kind::CutAfter}; });
+        const JobEnd change = patch(u"db"_s, u"value"_s, "new");
+        QCOMPARE(change.status, u"succeeded"_s);
+        QCOMPARE(change.note, QString());
+        QVERIFY(m_vault->versions(u"db"_s).back()[u"id"].toString().endsWith(u'/' +
+                                                                             change.versionAfter));
+        QCOMPARE(m_vault->count("set"), 1);
+    }
+
+    void aWriteThatArrivesLateIsAwaited()
+    {
+        m_vault->put(u"db"_s, "old", madeAgo(60));
+        m_vault->intercept([this, reads = std::make_shared<int>()](const QByteArray &operation) {
+            if (operation == "get" && m_vault->count("set") > 0 && ++*reads == 3) {
+                for (const ScriptedRequest &sent : m_vault->server().requests()) {
+                    if (sent.method == "PUT")
+                        m_vault->put(u"db"_s, "new", QJsonDocument::fromJson(sent.body).object());
+                }
+            }
+            return operation == "set"
+                       ? std::optional(AzureFault{.kind = AzureFault::Kind::CutBefore})
+                       : std::nullopt;
+        });
+        QCOMPARE(patch(u"db"_s, u"value"_s, "new").status, u"succeeded"_s);
+        QCOMPARE(m_vault->count("set"), 1);
+    }
+
+    void throttlingAndExpiredTokensPass()
+    {
+        once("set", [] { return AzureFault{.status = 429}; });
+        QCOMPARE(patch(u"db"_s, u"value"_s, "1").status, u"succeeded"_s);
+        once("set", [this] {
+            m_vault->expireTokens();
+            return std::nullopt;
+        });
+        QCOMPARE(patch(u"db"_s, u"value"_s, "2").status, u"succeeded"_s);
+        QCOMPARE(m_vault->versions(u"db"_s).size(), 2U);
+        QCOMPARE(m_vault->count("token"), 2);
+    }
+
+    void finalRefusalsNameTheCause()
+    {
+        m_vault->put(u"off"_s, "x", madeAgo(0, {}, {{u"enabled"_s, false}}));
+        m_vault->put(u"cert"_s, "x", {{u"managed"_s, true}});
+        m_vault->remove(u"gone"_s);
+        for (const auto &[name, cause] :
+             {std::pair(u"off"_s, u"is disabled"_s), std::pair(u"cert"_s, u"certificate"_s),
+              std::pair(u"gone"_s, u"Recover it"_s)}) {
+            const JobEnd end = patch(name, u"value"_s, "new");
+            QVERIFY2(end.error.contains(cause) && end.wroteNothing, qPrintable(end.error));
+        }
+        QVERIFY(m_fixture->endOf(m_fixture->plane.addRead(u"azure-kv"_s, u"cert"_s, {}))
+                    .error.contains(u"certificate"_s));
+    }
+
+    void withoutTheRightToListItSaysThatItHasNotChecked()
+    {
+        m_vault->intercept([](const QByteArray &operation) {
+            return operation == "versions" ? std::optional(AzureFault{.code = u"ForbiddenByRbac"_s})
+                                           : std::nullopt;
+        });
+        QVERIFY(patch(u"db"_s, u"value"_s, "new").note.contains("could not check"_L1));
+    }
+
+    void aDiscoveryHasVersionsAndExpiryButNoCertificates()
+    {
+        m_vault->put(u"cert"_s, "x", {{u"managed"_s, true}});
+        for (int number = 10; number < 40; ++number)
+            m_vault->put(u"s%1"_s.arg(number), "x", madeAgo(9000));
+        const QString current =
+            m_vault->put(u"s10"_s, "y", madeAgo(8000, {}, {{u"exp"_s, 2'000'000'000}}));
+        const auto discover = [&] {
+            return run(u"discover"_s, {}, {{u"cluster_name"_s, u"eu"_s}}).status;
+        };
+        m_fixture->variables[u"SB_CLUSTER_NAME"_s] = u"eu"_s;
+        QCOMPARE(discover(), u"succeeded"_s);
+        const QJsonArray items = m_fixture->plane.reports().back().value(u"items").toArray();
+        QCOMPARE(items.size(), 30);
+        QCOMPARE(items[0][u"version"].toString(), current);
+        QVERIFY(items[0][u"expires_at_source"].toString().startsWith("2033-05-18"_L1));
+        const int asked = m_vault->count("versions");
+        QCOMPARE(discover(), u"succeeded"_s);
+        QCOMPARE(m_vault->count("versions"), asked);
+    }
+
+    void eachLoginWorks_data()
+    {
+        QTest::addColumn<QString>("setting");
+        QTest::addColumn<QByteArray>("path");
+        QTest::newRow("federated") << u"AZURE_FEDERATED_TOKEN_FILE"_s << "/tenant/"_ba;
+        QTest::newRow("service") << u"IDENTITY_ENDPOINT"_s << "/identity?"_ba;
+        QTest::newRow("machine") << u"SB_AZURE_MANAGED_IDENTITY"_s << "/metadata/"_ba;
+    }
+
+    void eachLoginWorks()
+    {
+        QFETCH(QString, setting);
+        QFETCH(QByteArray, path);
+        QTemporaryFile token;
+        QVERIFY(token.open() && token.write("assertion\n") > 0 && token.flush());
+        const QMap<QString, QString> values{
+            {u"AZURE_FEDERATED_TOKEN_FILE"_s, token.fileName()},
+            {u"IDENTITY_ENDPOINT"_s, m_vault->url().toString() + u"/identity"_s},
+            {u"SB_AZURE_MANAGED_IDENTITY"_s, u"true"_s}};
+        m_fixture->variables.erase(u"SB_AZURE_CLIENT_SECRET"_s);
+        m_fixture->variables[u"IDENTITY_HEADER"_s] = u"header"_s;
+        m_fixture->variables[setting] = values[setting];
+        QCOMPARE(patch(u"db"_s, u"value"_s, "new").status, u"succeeded"_s);
+        QVERIFY(m_vault->server().requests().front().target.startsWith(path));
+        QCOMPARE(m_vault->count("token"), 1);
+    }
+
+    void noMetadataServiceIsAskedWithoutItsSetting()
+    {
+        m_fixture->variables.erase(u"SB_AZURE_CLIENT_SECRET"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->agent->exitCode(), 2);
+        QVERIFY(m_fixture->agent->output().contains("SB_AZURE_MANAGED_IDENTITY"));
+        QCOMPARE(m_vault->count("token"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAgentAzure)
+#include "tst_agent_azure.moc"
+
+#include <QJsonDocument>
