@@ -110,6 +110,8 @@ foreach(component IN LISTS SB_PROGRAMS)
         install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
         install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/monitoring ${PROJECT_SOURCE_DIR}/docs/reference-agent
             DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
+        install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-${component} COMPONENT ${component}
+            PATTERN console-* EXCLUDE)
     endif()
 endforeach()
 
