@@ -55,6 +55,12 @@ const std::vector<MemberOption> &workflowMemberOptions()
          u"reveal_ttl_seconds"_s, MemberForm::Seconds},
         {u"--require-justification"_s, u"yes|no"_s, u"Whether requests need a justification"_s,
          u"require_justification"_s, MemberForm::Flag},
+        {u"--justification-pattern"_s, u"REGEX"_s,
+         u"Ticket number that each justification must contain, such as 'OPS-[0-9]+', or none"_s,
+         u"justification_pattern"_s, MemberForm::Text, true},
+        {u"--justification-hint"_s, u"TEXT"_s,
+         u"Tells requesters what to write in the justification, or none"_s, u"justification_hint"_s,
+         MemberForm::Text, true},
         {u"--allow-self-approval"_s, u"yes|no"_s,
          u"Whether requesters can approve their own requests"_s, u"allow_self_approval"_s,
          MemberForm::Flag},
@@ -97,7 +103,7 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 /// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
-    const bool hadEmergencyRole = object.contains(emergencyMember);
+    const QJsonObject before = object;
     orStop(setMembers(object, workflowMemberOptions(), given));
     for (const MemberOption &set : workflowMemberOptions()) {
         if (!given.has(set.option) || !object.contains(set.member))
@@ -108,8 +114,13 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
     }
-    if (hadEmergencyRole && !object.contains(emergencyMember))
-        object.insert(emergencyMember, api::noRoleId());
+    // Without these members, the server would keep what it has.
+    for (const auto &[member, nothing] :
+         {std::pair(emergencyMember, api::noRoleId()), std::pair(u"justification_pattern"_s, u""_s),
+          std::pair(u"justification_hint"_s, u""_s)}) {
+        if (before.contains(member) && !object.contains(member))
+            object.insert(member, nothing);
+    }
     return object;
 }
 

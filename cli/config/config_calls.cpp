@@ -107,6 +107,11 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
         !after.contains("emergency_role_id"_L1))
         after.insert(u"emergency_role_id"_s, api::noRoleId());
+    // Without the member, the server would keep the text.
+    for (const QString &member : {u"justification_pattern"_s, u"justification_hint"_s}) {
+        if (!step.before.value(member).toString().isEmpty() && !after.contains(member))
+            after.insert(member, u""_s);
+    }
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};

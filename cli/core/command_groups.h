@@ -36,6 +36,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> gitopsCommands();
 [[nodiscard]] std::vector<Command> doctorCommands();
 [[nodiscard]] std::vector<Command> auditExportCommands();
+[[nodiscard]] std::vector<Command> reportCommands();
 [[nodiscard]] std::vector<Command> eventCommands();
 [[nodiscard]] std::vector<Command> kmsCommands();
 [[nodiscard]] std::vector<Command> helpCommands();

@@ -46,7 +46,7 @@ const std::vector<Command> &commandTable()
                               auditExportCommands(),  eventCommands(),     kmsCommands(),
                               helpCommands(),         overviewCommands(),  userSessionCommands(),
                               secondFactorCommands(), scimTokenCommands(), valueCommands(),
-                              storeCommands()})
+                              storeCommands(),        reportCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);
@@ -104,6 +104,7 @@ const std::vector<CommandSection> &commandSections()
          {{u"overview"_s},
           {u"doctor"_s},
           {u"audit"_s, u"Read and export the audit trail"_s},
+          {u"report"_s, u"Report grants and requests to auditors"_s},
           {u"events"_s},
           {u"kms"_s, u"Change the key that encrypts stored values"_s}}},
         {u"sbctl"_s,

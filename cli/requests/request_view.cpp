@@ -434,6 +434,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                {u"warnings"_s, u"warnings"_s, Shown::InPipes},
                {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
                {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
+               {u"ticket pattern"_s, u"workflow/justification_pattern"_s, Shown::AtTerminal},
                {u"reminder"_s, u"reminder_text"_s, Shown::AtTerminal},
                {u"in an emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
                {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});

@@ -1,6 +1,7 @@
 #include "console/audit/audit.h"
 
 #include "console/audit/audit_event_text.h"
+#include "console/audit/reports.h"
 #include "console/pages/records.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
@@ -11,6 +12,7 @@
 
 #include <QInputDialog>
 #include <QMenu>
+#include <QPushButton>
 
 namespace sb::console {
 
@@ -41,6 +43,8 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
 {
     start(record());
     makeBars();
+    offerReports();
+    connect(m_filter, &AuditFilterBar::secretTyped, this, &AuditPage::fetchSecrets);
     showEmptyText();
     connect(&panel().view(), &TableView::contextMenuWanted, this, &AuditPage::offerSearches);
     connect(&panel(), &TablePanel::emptyActionTriggered, this, [this] { search({}); });
@@ -111,6 +115,23 @@ void AuditPage::makeBars()
         search(index == 0 || found == all.end() ? client::AuditFilter() : found->second);
     });
     connect(&panel(), &TablePanel::optionsOpened, this, &AuditPage::offerOptions);
+}
+
+void AuditPage::offerReports()
+{
+    auto *button = new QPushButton(tr("Reports"), this);
+    button->setObjectName(u"reports"_s);
+    button->setToolTip(tr("Lists who can do what, or all requests with their votes"));
+    auto *menu = new QMenu(button);
+    button->setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        menu->clear();
+        for (const PageInfo &report : {accessReportPage().info, requestReportPage().info})
+            menu->addAction(report.title, this,
+                            [this, id = report.id] { Q_EMIT pageWanted(id, {}); })
+                ->setEnabled(session().may(report.permission));
+    });
+    headingBar().addWidget(button);
 }
 
 void AuditPage::offerOptions(QMenu *menu)
@@ -244,6 +265,27 @@ void AuditPage::fetchActors(const QString &cursor)
         }));
 }
 
+void AuditPage::fetchSecrets(const QString &search)
+{
+    using Secrets = client::Page<api::DiscoveredSecret>;
+    // Each refused call would be an event of this list.
+    if (!session().may(model::permissions::secretList)) {
+        if (!search.isEmpty())
+            tell({.text = tr("You need the permission secret.list to find a secret by its path."),
+                  .tone = Tone::Bad});
+        return;
+    }
+    QObject *context = m_secretCall.start();
+    session().apis().inventory.secrets(
+        {.search = search}, {}, context,
+        m_secretCall.ending<Secrets>([this, search](const client::ApiResult<Secrets> &answer) {
+            if (answer)
+                m_filter->addSecrets(answer->items);
+            else if (!search.isEmpty())
+                tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+        }));
+}
+
 void AuditPage::offerKnownNames()
 {
     std::vector<api::AuditActor> actors;
@@ -257,8 +299,10 @@ void AuditPage::offerKnownNames()
 
 void AuditPage::fetchRelated()
 {
-    if (!m_areActorsKnown)
-        fetchActors();
+    if (m_areActorsKnown)
+        return;
+    fetchActors();
+    fetchSecrets({});
 }
 
 void AuditPage::received()

@@ -46,6 +46,8 @@ private:
     void fetchActors(const QString &cursor = {});
     /// Offers the users and agents that this user may list, for servers without a list of actors.
     void offerKnownNames();
+    void fetchSecrets(const QString &search);
+    void offerReports();
     void fillSearches();
     /// Selects the saved search that has the current filters, if there is one.
     void showSearch();
@@ -62,6 +64,7 @@ private:
     QComboBox *m_saved;
     QPointer<AuditExport> m_running;
     CallSlot m_actorCall{this};
+    CallSlot m_secretCall{this};
     bool m_areActorsKnown = false;
 };
 

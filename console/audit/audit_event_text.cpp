@@ -55,6 +55,8 @@ QString labelOf(const QString &member)
         {u"grace_seconds"_s, tr("Old secret valid for")},
         {u"is_default"_s, tr("Default")},
         {u"job_type"_s, tr("Action")},
+        {u"justification_hint"_s, tr("Hint for requesters")},
+        {u"justification_pattern"_s, tr("Ticket pattern")},
         {u"key_count"_s, tr("Keys")},
         {u"key_name"_s, tr("Key")},
         {u"kms_key_id"_s, tr("Encryption key ID")},

@@ -4,6 +4,7 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/texts/audit_action_text.h"
+#include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -58,7 +59,8 @@ QString objectText(const client::AuditFilter &filter)
 
 AuditFilterBar::AuditFilterBar(QWidget *parent)
     : QWidget(parent), m_actor(new ChoiceField(tr("Anyone"), this)),
-      m_action(new ChoiceField(tr("Any action"), this)), m_object(new QLineEdit(this)),
+      m_action(new ChoiceField(tr("Any action"), this)),
+      m_secret(new ChoiceField(tr("Any secret"), this)), m_object(new QLineEdit(this)),
       m_period(new QComboBox(this)), m_since(new QDateTimeEdit(this)),
       m_until(new QDateTimeEdit(this)), m_problem(makeLabel(TextRole::Body, {}, this))
 {
@@ -69,6 +71,9 @@ AuditFilterBar::AuditFilterBar(QWidget *parent)
     place(m_actor, 5, u"actor"_s, tr("Who"), tr("Type a part of a name or choose from the list"));
     place(m_action, 5, u"action"_s, tr("Action"),
           tr("Type a part of its name or choose from the list"));
+    place(m_secret, 4, u"secret"_s, tr("Secret"),
+          tr("Type a part of its path. Shows its own events and those of its requests"));
+    connect(m_secret->lineEdit(), &QLineEdit::textEdited, this, &AuditFilterBar::secretTyped);
     place(m_object, 3, u"object"_s, tr("Request or object"),
           tr("The ID of a request, or the type and the ID of any object, such as role:1f0c…"));
     m_action->setChoices(auditActions());
@@ -83,7 +88,7 @@ AuditFilterBar::AuditFilterBar(QWidget *parent)
     m_typing.setSingleShot(true);
     m_typing.setInterval(filterPause);
     connect(&m_typing, &QTimer::timeout, this, &AuditFilterBar::announce);
-    for (const ChoiceField *field : {m_actor, m_action})
+    for (const ChoiceField *field : {m_actor, m_action, m_secret})
         connect(field, &ChoiceField::valueChanged, this, &AuditFilterBar::announce);
     connect(m_object, &QLineEdit::textEdited, &m_typing, qOverload<>(&QTimer::start));
 }
@@ -148,6 +153,19 @@ void AuditFilterBar::addActors(const std::vector<api::AuditActor> &actors)
     m_actor->addChoices(choices);
 }
 
+void AuditFilterBar::addSecrets(const std::vector<api::DiscoveredSecret> &secrets)
+{
+    std::vector<ChoiceField::Choice> choices;
+    choices.reserve(secrets.size());
+    for (const api::DiscoveredSecret &secret : secrets) {
+        const QString store =
+            u"%1 %2 %3"_s.arg(secret.providerType, secret.clusterName, mountOf(secret));
+        choices.emplace_back(core::toText(secret.id),
+                             u"%1 (%2)"_s.arg(oneLine(secret.secretRef), store.simplified()));
+    }
+    m_secret->addChoices(choices);
+}
+
 void AuditFilterBar::announce()
 {
     m_typing.stop();
@@ -159,7 +177,8 @@ void AuditFilterBar::showProblem()
 {
     QStringList problems;
     for (const auto &[field, name] :
-         {std::pair{m_actor, tr("Who")}, std::pair{m_action, tr("Action")}}) {
+         {std::pair{m_actor, tr("Who")}, std::pair{m_action, tr("Action")},
+          std::pair{m_secret, tr("Secret")}}) {
         if (!field->problem().isEmpty())
             problems.append(u"%1: %2"_s.arg(name, field->problem()));
     }
@@ -182,7 +201,10 @@ client::AuditFilter AuditFilterBar::filter() const
     client::AuditFilter filter{.actor = m_actor->value(),
                                .action = m_action->value(),
                                .resource = wordIn(*m_object, isResource),
-                               .correlationId = wordIn(*m_object, isId)};
+                               .correlationId = wordIn(*m_object, isId),
+                               .secretId = m_secret->value()};
+    if (!filter.secretId.isEmpty())
+        filter.secretName = m_secret->itemText(m_secret->findData(filter.secretId));
     const int period = m_period->currentData().toInt();
     if (period == between) {
         filter.since = timestampOf(*m_since);
@@ -204,6 +226,7 @@ QString AuditFilterBar::summary() const
     };
     add(tr("Who"), filter.actor, m_actor->itemText(m_actor->findData(filter.actor)));
     add(tr("Action"), filter.action, auditActionText(filter.action));
+    add(tr("Secret"), filter.secretId, filter.secretName);
     add(tr("Object"), filter.resource, filter.resource);
     add(tr("Request"), filter.correlationId, filter.correlationId);
     if (m_period->currentData().toInt() == between)
@@ -239,6 +262,9 @@ void AuditFilterBar::setFilter(const client::AuditFilter &filter)
 {
     m_actor->setValue(filter.actor);
     m_action->setValue(filter.action);
+    if (!filter.secretId.isEmpty())
+        m_secret->addChoices({{filter.secretId, filter.secretName}});
+    m_secret->setValue(filter.secretId);
     m_object->setText(objectText(filter));
     const bool isBetween = filter.since || filter.until;
     const int last = m_period->findData(static_cast<int>(filter.lastSeconds));

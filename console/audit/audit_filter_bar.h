@@ -1,8 +1,9 @@
-// Filters of the audit trail. People, agents and actions are chosen by name. A filter applies after
-// a pause in typing. A value that no event can have is marked and does not filter.
+// Filters of the audit trail. People, agents, actions and secrets are chosen by name. A filter
+// applies after a pause in typing. A value that no event can have is marked and does not filter.
 #pragma once
 
 #include "console/forms/choice_field.h"
+#include "shared/api/discovered_secret.h"
 #include "shared/client/audit_event_api.h"
 
 #include <QDateTimeEdit>
@@ -20,6 +21,8 @@ public:
 
     /// Adds people and agents to the choice.
     void addActors(const std::vector<api::AuditActor> &actors);
+    /// Adds secrets to their choice.
+    void addSecrets(const std::vector<api::DiscoveredSecret> &secrets);
 
     [[nodiscard]] client::AuditFilter filter() const;
     void setFilter(const client::AuditFilter &filter);
@@ -38,6 +41,8 @@ public:
 
 Q_SIGNALS:
     void changed();
+    /// There are too many secrets to offer all, so the page searches for this text.
+    void secretTyped(const QString &text);
 
 private:
     void place(QWidget *field, int width, const QString &objectName, const QString &name,
@@ -49,6 +54,7 @@ private:
 
     ChoiceField *m_actor;
     ChoiceField *m_action;
+    ChoiceField *m_secret;
     /// Request ID, object, or both.
     QLineEdit *m_object;
     QComboBox *m_period;

@@ -78,7 +78,12 @@ std::vector<Fact> workflowFacts(const Workflow &workflow, const NameDirectory &n
         {tr("Used by"), areKnown && users.isEmpty() ? tr("No policy") : users.join(u", "_s)},
         {tr("Description"), workflow.description},
         {tr("Status"), workflow.enabled ? tr("Enabled") : tr("Disabled")},
-        {tr("Justification"), workflow.requireJustification ? tr("Required") : tr("Optional")},
+        {tr("Justification"),
+         workflow.requireJustification || !workflow.justificationPattern.isEmpty()
+             ? tr("Required")
+             : tr("Optional")},
+        {tr("Ticket pattern"), workflow.justificationPattern, true},
+        {tr("Hint for requesters"), workflow.justificationHint},
         {tr("Values deleted"),
          tr("%1 after the request, %2 after its approval, and no sooner than %3 after an agent "
             "has started")
@@ -120,6 +125,18 @@ Choices maxAccessChoices(const QVariant &chosen)
                                           : tr("Up to %1").arg(api::accessLengthText(seconds)),
                              seconds);
     return choices;
+}
+
+void addTicketRule(RecordForm<Workflow> &form)
+{
+    form.line(u"justification_pattern"_s, tr("Ticket pattern"), &Workflow::justificationPattern,
+              {.tip = tr("A regular expression. A request is refused unless its justification "
+                         "contains a match"),
+               .placeholder = tr("Optional, such as OPS-[0-9]+. Leave empty for any text.")});
+    form.line(
+        u"justification_hint"_s, tr("Hint for requesters"), &Workflow::justificationHint,
+        {.tip = tr("Requesters see it at the justification, and when a ticket number is missing"),
+         .placeholder = tr("Optional, such as: Name the ticket, like OPS-123")});
 }
 
 void addLongestAccess(RecordForm<Workflow> &form)
@@ -359,8 +376,10 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
     addChannels(*form);
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Workflow::enabled,
                 {.name = tr("Enabled")});
-    form->fold(tr("Shows reminders, emergencies, time limits, the longest access, and whether this "
+    form->fold(tr("Shows ticket numbers, reminders, emergencies, time limits, the longest access, "
+                  "and whether this "
                   "is the default workflow"));
+    addTicketRule(*form);
     addAbsence(*form, names);
     addTimeLimits(*form);
     addLongestAccess(*form);

@@ -1,6 +1,7 @@
 #include "console/session/saved_searches.h"
 
 #include <QDataStream>
+#include <QMap>
 
 namespace sb::console {
 
@@ -9,6 +10,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString view = u"audit/searches"_s;
+/// Apart from the searches, whose format older consoles read too.
+const QString secretsView = u"audit/secrets-of-searches"_s;
 
 /// Marks the end of a relative period. The start is then a number of seconds before now.
 constexpr qint64 countedBack = std::numeric_limits<qint64>::max();
@@ -31,6 +34,9 @@ std::optional<core::Timestamp> toTime(qint64 number)
 std::map<QString, client::AuditFilter> SavedSearches::all() const
 {
     std::map<QString, client::AuditFilter> searches;
+    QMap<QString, QStringList> secrets;
+    QDataStream secretsIn(m_store.layout(secretsView));
+    secretsIn >> secrets;
     QDataStream in(m_store.layout(view));
     while (!in.atEnd()) {
         QString name;
@@ -47,6 +53,8 @@ std::map<QString, client::AuditFilter> SavedSearches::all() const
             filter.since = toTime(since);
             filter.until = toTime(until);
         }
+        filter.secretId = secrets.value(name).value(0);
+        filter.secretName = secrets.value(name).value(1);
         searches.emplace(name, filter);
     }
     return searches;
@@ -70,7 +78,9 @@ void SavedSearches::write(const std::map<QString, client::AuditFilter> &searches
 {
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
+    QMap<QString, QStringList> secrets;
     for (const auto &[name, filter] : searches) {
+        secrets.insert(name, {filter.secretId, filter.secretName});
         out << name << filter.actor << filter.action << filter.resource << filter.correlationId;
         if (filter.lastSeconds > 0)
             out << qint64{filter.lastSeconds} << countedBack;
@@ -78,6 +88,10 @@ void SavedSearches::write(const std::map<QString, client::AuditFilter> &searches
             out << toNumber(filter.since) << toNumber(filter.until);
     }
     m_store.setLayout(view, bytes);
+    QByteArray secretBytes;
+    QDataStream secretsOut(&secretBytes, QIODevice::WriteOnly);
+    secretsOut << secrets;
+    m_store.setLayout(secretsView, secretBytes);
 }
 
 } // namespace sb::console

@@ -1,5 +1,7 @@
 #include "console/tables/table_text.h"
 
+#include "shared/codec/csv_text.h"
+
 #include <QJsonDocument>
 
 namespace sb::console {
@@ -11,18 +13,6 @@ namespace {
 QString cellOf(const TableFilterModel &model, int row, int column)
 {
     return model.index(row, column).data(TableModel::ExactRole).toString();
-}
-
-QString csvCell(QString text)
-{
-    // Spreadsheets in East Asian languages also treat the full-width characters as formulas.
-    static const QString dangerous = u"=+-@\t\r\n＝＋－＠"_s;
-    if (!text.isEmpty() && dangerous.contains(text.front()))
-        text.prepend(u'\'');
-    if (!text.contains(u'"') && !text.contains(u',') && !text.contains(u'\n') &&
-        !text.contains(u'\r'))
-        return text;
-    return u'"' + text.replace(u"\""_s, u"\"\""_s) + u'"';
 }
 
 } // namespace
@@ -57,9 +47,8 @@ QByteArray TableWriter::heading() const
         return {};
     QStringList cells;
     for (const int column : m_columns)
-        cells.append(csvCell(m_model.headerData(column, Qt::Horizontal).toString()));
-    // Without a byte order mark, Excel reads the file in the local code page.
-    return (QChar(QChar::ByteOrderMark) + cells.join(u',') + u"\r\n"_s).toUtf8();
+        cells.append(m_model.headerData(column, Qt::Horizontal).toString());
+    return codec::csvHeading(cells);
 }
 
 QByteArray TableWriter::rows(int first, int count) const
@@ -74,8 +63,8 @@ QByteArray TableWriter::rows(int first, int count) const
         }
         QStringList cells;
         for (const int column : m_columns)
-            cells.append(csvCell(cellOf(m_model, row, column)));
-        text += (cells.join(u',') + u"\r\n"_s).toUtf8();
+            cells.append(cellOf(m_model, row, column));
+        text += codec::csvRow(cells);
     }
     return text;
 }

@@ -66,6 +66,8 @@ constexpr NamedAction namedActions[] = {
     {"policy.update", "Edit policy"},
     {"project.create", "Create project"},
     {"project.update", "Edit project"},
+    {"report.access", "Export access report"},
+    {"report.requests", "Export request report"},
     {"request.approve", "Approve request"},
     {"request.call_emergency", "Call for an emergency approval"},
     {"request.cancel", "Withdraw request"},

@@ -13,5 +13,6 @@ class Routes;
 void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                     const services::UnitOfWork &unitOfWork,
                     const services::Authentication &authentication);
+void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 
 } // namespace sb::handlers

@@ -15,6 +15,7 @@
 #include "shared/api/overview.h"
 #include "shared/api/policy_approver.h"
 #include "shared/api/project.h"
+#include "shared/api/reports.h"
 #include "shared/api/role.h"
 #include "shared/api/scim_token.h"
 #include "shared/api/second_factor.h"
@@ -47,6 +48,8 @@ template <api::HasFields Object> QJsonObject answerWithSecretSchema()
 QJsonObject objectSchemas()
 {
     return {
+        {u"AccessReport"_s, answerSchema<api::Report<api::AccessReportRow>>()},
+        {u"AccessReportRow"_s, answerSchema<api::AccessReportRow>()},
         {u"AccessRequest"_s, answerSchema<api::AccessRequest>()},
         {u"Agent"_s, answerSchema<api::Agent>()},
         {u"AgentStore"_s, answerSchema<api::AgentStore>()},
@@ -111,6 +114,8 @@ QJsonObject objectSchemas()
         {u"RequestDraft"_s, creationSchema<api::RequestDraft>()},
         {u"RequestHistory"_s, answerSchema<api::RequestHistory>()},
         {u"RequestPreview"_s, answerSchema<api::RequestPreview>()},
+        {u"RequestReport"_s, answerSchema<api::Report<api::RequestReportRow>>()},
+        {u"RequestReportRow"_s, answerSchema<api::RequestReportRow>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedTokens>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},

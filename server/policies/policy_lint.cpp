@@ -6,6 +6,7 @@
 #include "server/platform/common/word_table.h"
 #include "server/policies/policy_resolution.h"
 #include "server/policies/selector_overlap.h"
+#include "server/policies/ticket_rules.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
@@ -483,7 +484,8 @@ private:
                (other.minApprovers > 0 &&
                 (one.maxAccessSeconds > other.maxAccessSeconds ||
                  (one.emergencyRoleId && one.emergencyRoleId != other.emergencyRoleId))) ||
-               (!one.requireJustification && other.requireJustification);
+               (!needsJustification(one) && needsJustification(other)) ||
+               (one.justificationPattern.isEmpty() && !other.justificationPattern.isEmpty());
     }
 
     const LintInput &m_input;

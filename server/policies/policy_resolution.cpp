@@ -2,6 +2,7 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/word_table.h"
+#include "server/policies/ticket_rules.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/word_list.h"
 #include "shared/core/json_pointer.h"
@@ -148,7 +149,9 @@ core::Result<Snapshot> snapshotOf(const Resolution &resolution)
                       .emergencyRoleId = workflow.emergencyRoleId,
                       .emergencyRoleName = workflow.emergencyRoleName,
                       .allowSelfApproval = workflow.allowSelfApproval,
-                      .requireJustification = workflow.requireJustification,
+                      .requireJustification = needsJustification(workflow),
+                      .justificationPattern = workflow.justificationPattern,
+                      .justificationHint = workflow.justificationHint,
                       .freshLoginSeconds = workflow.freshLoginSeconds,
                       .maxAccessSeconds = workflow.maxAccessSeconds,
                       .wrapTtlCreatedSeconds = workflow.wrapTtlCreatedSeconds,

@@ -22,7 +22,10 @@ struct Snapshot
     std::optional<QUuid> emergencyRoleId = {};
     QString emergencyRoleName = {};
     bool allowSelfApproval = false;
+    /// Always true with a pattern.
     bool requireJustification = true;
+    QString justificationPattern = {};
+    QString justificationHint = {};
     qint64 freshLoginSeconds = 0;
     qint64 maxAccessSeconds = 0;
     qint64 wrapTtlCreatedSeconds = 604800;
@@ -52,6 +55,8 @@ struct Snapshot
                               field("emergency_role_name", &S::emergencyRoleName),
                               field("allow_self_approval", &S::allowSelfApproval),
                               field("require_justification", &S::requireJustification),
+                              field("justification_pattern", &S::justificationPattern),
+                              field("justification_hint", &S::justificationHint),
                               field("fresh_login_seconds", &S::freshLoginSeconds),
                               field("max_access_seconds", &S::maxAccessSeconds),
                               field("wrap_ttl_created_seconds", &S::wrapTtlCreatedSeconds),

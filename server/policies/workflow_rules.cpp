@@ -2,6 +2,7 @@
 
 #include "server/platform/channels/notification_channel.h"
 #include "server/platform/common/name_rules.h"
+#include "server/policies/ticket_rules.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,6 +14,7 @@ using api::Workflow;
 namespace {
 
 constexpr qsizetype maxWorkflowDescription = 4000;
+constexpr qsizetype maxTicketRuleText = 200;
 /// With less, people could not finish what they confirm.
 constexpr std::int64_t minFreshLoginSeconds = 60;
 /// With less, the reminder would arrive together with the first message.
@@ -52,6 +54,22 @@ std::vector<core::ErrorDetail> validateGroups(const Workflow &workflow)
     return faults;
 }
 
+std::vector<core::ErrorDetail> validateTicketRule(const Workflow &workflow)
+{
+    std::vector<core::ErrorDetail> faults;
+    for (const auto &[pointer, text] :
+         {std::pair(u"/justification_pattern"_s, workflow.justificationPattern),
+          std::pair(u"/justification_hint"_s, workflow.justificationHint)}) {
+        if (characterCount(text) > maxTicketRuleText || containsControlCharacter(text))
+            faults.push_back(
+                {pointer, u"must be one line of at most %1 characters"_s.arg(maxTicketRuleText)});
+    }
+    if (const QString fault = validateTicketPattern(workflow.justificationPattern);
+        !fault.isEmpty())
+        faults.push_back({u"/justification_pattern"_s, fault});
+    return faults;
+}
+
 } // namespace
 
 core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &keptName)
@@ -78,6 +96,10 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
     judge(u"/min_approvers"_s, workflow.minApprovers >= 0 && workflow.minApprovers <= maxApprovers,
           u"must be from 0 to %1"_s.arg(maxApprovers));
     for (core::ErrorDetail &fault : validateGroups(workflow))
+        error.details.push_back(std::move(fault));
+    checked.justificationPattern = workflow.justificationPattern.trimmed();
+    checked.justificationHint = workflow.justificationHint.trimmed();
+    for (core::ErrorDetail &fault : validateTicketRule(checked))
         error.details.push_back(std::move(fault));
     for (const auto &[pointer, seconds] :
          {std::pair(u"/wrap_ttl_created_seconds"_s, workflow.wrapTtlCreatedSeconds),

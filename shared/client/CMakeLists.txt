@@ -24,6 +24,7 @@ sb_add_library(sb_client
         people_api.cpp
         project_api.cpp
         proxy_lookup.cpp
+        report_api.cpp
         request_api.cpp
         role_api.cpp
         rule_api.cpp

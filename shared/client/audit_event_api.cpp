@@ -17,6 +17,7 @@ AuditEventApi::AuditEventApi(const PeopleApi &people)
                                       {names::action, filter.action},
                                       {names::resource, filter.resource},
                                       {names::correlationId, filter.correlationId},
+                                      {names::secretId, filter.secretId},
                                       {names::since, textOf(filter.since)},
                                       {names::until, textOf(filter.until)}}));
            }),

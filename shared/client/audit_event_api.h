@@ -20,6 +20,10 @@ struct AuditFilter
     /// Set when `since` is relative: its distance from the current time in seconds, so that a
     /// refresh can move it. 0 when `since` is a fixed time. Not sent to the server.
     std::int64_t lastSeconds = 0;
+    /// The events of this secret and of its requests.
+    QString secretId = {};
+    /// For display. Not sent to the server.
+    QString secretName = {};
 
     bool operator==(const AuditFilter &) const = default;
 };

@@ -31,13 +31,20 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
     // Without the member, the server would keep the groups that it has.
     const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
     const bool dropsRole = !workflow.emergencyRoleId && hasSent(u"emergency_role_id"_s);
-    if (unknown.isEmpty() && !dropsGroups && !dropsRole)
+    QStringList emptied;
+    if (workflow.justificationPattern.isEmpty() && hasSent(u"justification_pattern"_s))
+        emptied.append(u"justification_pattern"_s);
+    if (workflow.justificationHint.isEmpty() && hasSent(u"justification_hint"_s))
+        emptied.append(u"justification_hint"_s);
+    if (unknown.isEmpty() && emptied.isEmpty() && !dropsGroups && !dropsRole)
         return body;
     QJsonObject members = QJsonDocument::fromJson(body).object();
     if (dropsGroups)
         members.insert(u"further_groups"_s, QJsonArray());
     if (dropsRole)
         members.insert(u"emergency_role_id"_s, api::noRoleId());
+    for (const QString &member : emptied)
+        members.insert(member, u""_s);
     for (const QString &member : unknown)
         members.remove(member);
     return QJsonDocument(members).toJson(QJsonDocument::Compact);

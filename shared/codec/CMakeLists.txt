@@ -1,5 +1,6 @@
 sb_add_library(sb_codec
     SOURCES
+        csv_text.cpp
         file_text.cpp
         json_fault.cpp
         json_reader.cpp

@@ -55,9 +55,16 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     using enum domain::TextPart;
     static const QString given =
         u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
-    // The request has a copy of the reason of a rejecting vote.
-    static const std::map<domain::TextPart, QString> statements{{Justification, uR"(
-            UPDATE access_requests SET justification = remark FROM given WHERE id = request RETURNING requester_id AS author)"_s},
+    // The request has a copy of the reason of a rejecting vote. Repeat reveals may have copies of
+    // its justification and ticket.
+    static const std::map<domain::TextPart, QString> statements{{Justification, uR"(,
+            copies AS (
+                UPDATE access_requests look
+                SET justification = CASE WHEN look.justification = f.justification THEN remark ELSE look.justification END,
+                    ticket = CASE WHEN look.ticket = f.ticket THEN '' ELSE look.ticket END
+                FROM given, access_requests f
+                WHERE f.id = request AND f.access_seconds IS NOT NULL AND look.id IN (SELECT sb_looks(request)) AND look.id <> request)
+            UPDATE access_requests SET justification = remark, ticket = '' FROM given WHERE id = request RETURNING requester_id AS author)"_s},
                                                                 {Comment, uR"(,
             said AS (UPDATE request_comments SET text = remark FROM given WHERE request_id = request AND id = comment_id RETURNING author_id),
             vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND id = comment_id RETURNING approver_id, decision),

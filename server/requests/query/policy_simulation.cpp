@@ -1,6 +1,7 @@
 #include "server/requests/query/policy_simulation.h"
 
 #include "server/policies/policy_voters.h"
+#include "server/policies/ticket_rules.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/key_rules.h"
@@ -63,7 +64,8 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
             explanation.warnings.append(u"quorum_unreachable"_s);
         if (!domain::checkAccessWish(request))
             explanation.warnings.append(u"access_not_allowed"_s);
-        if (snapshot->requireJustification && submission.justification.trimmed().isEmpty())
+        if ((snapshot->requireJustification && submission.justification.trimmed().isEmpty()) ||
+            !domain::ticketIn(submission.justification, *snapshot))
             explanation.warnings.append(u"justification_required"_s);
         return explanation;
     });

@@ -18,7 +18,8 @@ public:
     /// the errors of a submit that concern target, project and environment.
     ///
     /// Adds two warnings to those of an explanation. `no_workflow` means that a submit would fail
-    /// because no policy matches. `justification_required` means that the justification is missing.
+    /// because no policy matches. `justification_required` means that the justification or its
+    /// ticket number is missing.
     [[nodiscard]] core::Result<api::Explanation> simulate(const domain::CallContext &call,
                                                           const Submission &submission) const;
 

@@ -66,6 +66,8 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
                             .emergencyRoleName = rules.emergencyRoleName,
                             .allowSelfApproval = rules.allowSelfApproval,
                             .requireJustification = rules.requireJustification,
+                            .justificationPattern = rules.justificationPattern,
+                            .justificationHint = rules.justificationHint,
                             .revealTtlSeconds = domain::revealTtlSeconds(rules),
                             .maxAccessSeconds = rules.maxAccessSeconds};
     explanation.votes.required = api::approvalsNeeded(rules);

@@ -2,6 +2,7 @@
 
 #include "server/identity/users/user_repository.h"
 #include "server/inventory/automatic_discovery.h"
+#include "server/policies/ticket_rules.h"
 #include "server/policies/workflow_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
@@ -467,6 +468,11 @@ Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::
         storage::users::holdUnchanged(tx, call.actor.id);
     if (const auto lasts = domain::checkRightLasts(*request, call.actor); !lasts)
         return failure(lasts);
+    // A repeat reveal needs no ticket of its own. Without one, it keeps that of its access.
+    if (const auto ticket = domain::ticketIn(request->justification, request->snapshot))
+        request->ticket = *ticket;
+    else if (!request->accessRequestId)
+        return failure(ticket);
     const auto justified = domain::checkJustification(
         request->justification, request->snapshot.requireJustification, u"/justification"_s);
     if (!justified)

@@ -59,6 +59,7 @@ AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted)
     wanted.accessSeconds.reset();
     if (wanted.justification.trimmed().isEmpty())
         wanted.justification = first.justification;
+    wanted.ticket = first.ticket;
     wanted.snapshot = first.snapshot;
     wanted.snapshot.minApprovers = 0;
     wanted.snapshot.furtherGroups.clear();

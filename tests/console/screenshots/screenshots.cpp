@@ -239,6 +239,12 @@ public:
         test::Photographer::settle();
         audit->panel().view().selectSourceRow(1);
         shoot(u"audit-filtered"_s);
+        for (const QString &id : {u"access-report"_s, u"request-report"_s}) {
+            auto *report = m_fixture.page<console::ObjectPage>(id);
+            test::Photographer::settle();
+            report->panel().view().selectSourceRow(1);
+            shoot(id);
+        }
         m_fixture.session().signOut();
     }
 

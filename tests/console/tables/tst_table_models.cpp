@@ -2,6 +2,7 @@
 #include "console/agents/secret_page_columns.h"
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
+#include "console/audit/reports.h"
 #include "console/dashboard/dashboard_stats.h"
 #include "console/identity/known_values.h"
 #include "console/pages/records.h"
@@ -116,6 +117,12 @@ void liveOfRequests()
                              {aRequest(u"a"_s), aRequest(u"b"_s, u"executed"_s), aRequest(u"c"_s)});
     live<api::Agent>(columnsOfAgents(), {anAgent(u"one"_s), anAgent(u"two"_s)});
     live<api::AuditEvent>(auditEventColumns(), {anEvent(1), anEvent(2)});
+    live<api::AccessReportRow>(accessReportColumns(),
+                               {{.id = QUuid::createUuid(), .email = u"a"_s},
+                                {.id = QUuid::createUuid(), .email = u"b"_s}});
+    live<api::RequestReportRow>(requestReportColumns(),
+                                {{.id = QUuid::createUuid(), .secret = u"a"_s},
+                                 {.id = QUuid::createUuid(), .secret = u"b"_s}});
     live<api::ConsideredPolicy>(
         consideredPolicyColumns(),
         {{.policyId = QUuid::createUuid(), .name = u"p"_s, .outcome = api::PolicyOutcome::Matched},

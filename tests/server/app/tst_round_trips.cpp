@@ -98,6 +98,8 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/secrets", "", 7},
         {"/api/v1/audit-events", "", 5},
         {"/api/v1/audit-events/actors", "", 5},
+        {"/api/v1/reports/access", "", 9},
+        {"/api/v1/reports/requests", "", 9},
         {"/api/v1/overview", "", 8},
     };
     return table;

@@ -351,6 +351,7 @@ void TestArchive::fileHasWhatIsGoneAndNoSecret()
     const QJsonValue request = lines.at(1)[u"record"];
     QCOMPARE(request[u"id"].toString().toLatin1(), m_requests.at(u"done"_s));
     QCOMPARE(request[u"justification"].toString(), u"a\nb “c”"_s);
+    QVERIFY(request[u"ticket"].isString() && request[u"justification_pattern"].isString());
     QCOMPARE(request[u"wraps"][0][u"key_name"].toString(), u"KEY"_s);
     QCOMPARE(lines.at(1)[u"names"][request[u"approvals"][0][u"approver_id"].toString()].toString(),
              m_fixture.loginOf(u"approver"_s).first);
@@ -380,6 +381,17 @@ void TestArchive::readersGoOn()
 {
     for (const QString &list : {u"requests"_s, u"jobs"_s, u"audit-events"_s})
         QCOMPARE(m_fixture.call("GET", u"/api/v1/"_s + list, u"admin"_s).status, 200);
+    const auto noteOf = [&](const QString &report) {
+        return m_fixture.call("GET", u"/api/v1/reports/"_s + report, u"admin"_s)
+            .object()
+            .value("archive_note"_L1)
+            .toString();
+    };
+    QVERIFY(noteOf(u"access"_s).contains(u"were archived"));
+    const QString day =
+        value("SELECT metadata ->> 'before' FROM audit_events WHERE action = 'archive.create'");
+    QVERIFY(noteOf(u"requests?since="_s + day + u"T00:00:00%2B00:01"_s).contains(day));
+    QCOMPARE(noteOf(u"requests?since=%1T00:00:00Z"_s.arg(day)), QString());
     // The row of this cursor is gone.
     const QByteArray rest = exported(u"?cursor="_s + QString::fromLatin1(m_lastOldPosition));
     QCOMPARE(objectsIn(rest).front().value("action"_L1).toString(), u"late"_s);

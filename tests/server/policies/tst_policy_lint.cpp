@@ -230,6 +230,12 @@ private Q_SLOTS:
         row("an emergency role", alike, laxer);
         ofAll.emergencyRoleId = leadRole;
         row("the same emergency role", alike, {});
+        ofAll.justificationPattern = u"OPS-[0-9]+"_s;
+        row("no ticket", alike, laxer);
+        ofDev.justificationPattern = u"DEV-[0-9]+"_s;
+        ofDev.requireJustification = false;
+        row("another ticket, which needs a justification too", alike, {});
+        ofDev.requireJustification = true;
         ofAll = {.id = strict, .minApprovers = 0};
         row("nobody approves the others", alike, {});
     }

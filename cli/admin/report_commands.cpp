@@ -1,0 +1,264 @@
+// `sbctl report`. One page is in memory at a time.
+#include "cli/core/command_groups.h"
+#include "cli/core/listing.h"
+#include "cli/core/named_objects.h"
+#include "cli/terminal/table.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/object_json.h"
+#include "shared/client/report_api.h"
+#include "shared/codec/csv_text.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QTemporaryFile>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int rowsPerReportPage = 1000;
+
+QString utcText(core::Timestamp time)
+{
+    return QString::fromLatin1(core::toTextTs(time));
+}
+
+template <typename Value> QString reportCell(const Value &value)
+{
+    if constexpr (api::isOptional<Value>)
+        return value ? reportCell(*value) : QString();
+    else if constexpr (std::is_same_v<Value, bool>)
+        return value ? u"yes"_s : u"no"_s;
+    else if constexpr (std::is_same_v<Value, int>)
+        return QString::number(value);
+    else if constexpr (std::is_same_v<Value, QUuid>)
+        return core::toText(value);
+    else if constexpr (std::is_same_v<Value, core::Timestamp>)
+        return utcText(value);
+    else if constexpr (std::is_same_v<Value, QStringList>)
+        return value.join(", "_L1);
+    else if constexpr (api::isListOfObjects<Value>)
+        return client::votesText(value, utcText);
+    else
+        return value;
+}
+
+template <typename Row> QStringList reportMembers()
+{
+    QStringList names;
+    api::forEachField<Row>([&](const auto &field) { names.append(field.name); });
+    return names;
+}
+
+template <typename Row> QStringList reportCells(const Row &row)
+{
+    QStringList cells;
+    api::forEachField<Row>([&](const auto &field) { cells.append(reportCell(row.*field.member)); });
+    return cells;
+}
+
+template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool isFirst)
+{
+    const bool isTerminal = terminalWidth().has_value();
+    QByteArray text = isFirst ? codec::csvHeading(reportMembers<Row>()) : QByteArray();
+    for (const Row &row : rows) {
+        QStringList cells = reportCells(row);
+        if (isTerminal)
+            std::ranges::transform(cells, cells.begin(), harmless);
+        text += codec::csvRow(cells);
+    }
+    return text;
+}
+
+/// All pages together are one array, with a row on each line.
+template <typename Row>
+QByteArray pageAsJson(const std::vector<Row> &rows, bool isFirst, bool isLast)
+{
+    QByteArray text = isFirst ? "["_ba : QByteArray();
+    for (const Row &row : rows) {
+        codec::JsonWriter json;
+        api::writeObject(json, row);
+        text += (std::exchange(isFirst, false) ? "\n"_ba : ",\n"_ba) + json.take();
+    }
+    return isLast ? QByteArray(text + "\n]\n") : text;
+}
+
+/// The titles of `columns` are members. Each page has its own widths, and so its own heading.
+template <typename Row>
+QByteArray pageAsTable(const std::vector<Row> &rows, std::vector<TableColumn> columns)
+{
+    const QStringList members = reportMembers<Row>();
+    std::vector<QStringList> lines;
+    lines.reserve(rows.size());
+    for (const Row &row : rows) {
+        const QStringList cells = reportCells(row);
+        QStringList &line = lines.emplace_back();
+        for (const TableColumn &column : columns)
+            line.append(cells.at(members.indexOf(column.title)).simplified());
+    }
+    QStringList titles;
+    for (TableColumn &column : columns) {
+        column.title = column.title.toUpper().replace(u'_', u' ');
+        titles.append(column.title);
+    }
+    const auto width = terminalWidth();
+    return (width ? fittedTable(std::move(columns), lines, *width) : tableText(titles, lines))
+        .toUtf8();
+}
+
+/// Keeps a report until it is complete. Half of one would look like a whole one.
+class ReportSpool
+{
+public:
+    ReportSpool() { require(m_file.open()); }
+
+    void add(const QByteArray &text) { require(m_file.write(text) == text.size()); }
+
+    void print()
+    {
+        constexpr qint64 bytesAtOnce = 65'536;
+        require(m_file.flush() && m_file.seek(0));
+        for (bool isTaken = true; isTaken && !m_file.atEnd();) {
+            const QByteArray part = m_file.read(bytesAtOnce);
+            require(!part.isEmpty());
+            isTaken = writeOutput(part);
+        }
+    }
+
+private:
+    void require(bool hasWorked) const
+    {
+        if (!hasWorked)
+            stop(u"Cannot keep the report in a temporary file: %1. Set TMPDIR to another folder."_s
+                     .arg(m_file.errorString()),
+                 exit_codes::refused);
+    }
+
+    QTemporaryFile m_file;
+};
+
+client::Query reportQuery(Session &session, const Invocation &given)
+{
+    namespace names = contract::query_names;
+    client::Query query = periodQuery(given);
+    if (given.has(u"--project"_s))
+        query.emplace_back(names::projectId,
+                           lookUpId(session, projectRoutes, given.value(u"--project"_s)));
+    if (const QString type = given.value(u"--environment-type"_s); !type.isEmpty())
+        query.emplace_back(names::environmentType, type);
+    query.emplace_back(names::limit, QString::number(rowsPerReportPage));
+    return query;
+}
+
+/// Runs `meanwhile` once, while the server works on the page. Each of the two takes about half of
+/// the time of a report.
+client::DocumentResponse fetchReportPage(Session &session, const char *route, client::Query query,
+                                         const QString &cursor,
+                                         std::function<void()> meanwhile = {})
+{
+    if (!cursor.isEmpty())
+        query.emplace_back(contract::query_names::cursor, cursor);
+    return session.orStop(session.waitWithRetry<client::DocumentResponse>(
+        [&](QObject *context, client::PeopleCallback<client::DocumentResponse> done) {
+            session.api().exchange({.path = contract::pathOf(route) + client::queryText(query)},
+                                   context, std::move(done));
+            if (meanwhile)
+                std::exchange(meanwhile, {})();
+        }));
+}
+
+template <typename Row>
+int printReport(Session &session, const Invocation &given, const char *route,
+                const std::vector<TableColumn> &columns)
+{
+    session.requireLogin();
+    const client::Query query = reportQuery(session, given);
+    ReportSpool spool;
+    QString archiveNote;
+    bool isFirst = true;
+    client::DocumentResponse answer = fetchReportPage(session, route, query, {});
+    const auto keep = [&] {
+        if (!answer.document)
+            stop(u"The server has sent no report."_s, exit_codes::refused);
+        const auto page =
+            orStop(api::objectFrom<api::Report<Row>>(answer.document->root()), exit_codes::refused);
+        if (given.value(u"-o"_s) == "csv"_L1)
+            spool.add(pageAsCsv(page.items, isFirst));
+        else if (session.form() == OutputForm::Json)
+            spool.add(pageAsJson(page.items, isFirst, answer.nextCursor.isEmpty()));
+        else
+            spool.add(pageAsTable(page.items, columns));
+        archiveNote = page.archiveNote;
+        isFirst = false;
+    };
+    while (!answer.nextCursor.isEmpty())
+        answer = fetchReportPage(session, route, query, answer.nextCursor, keep);
+    keep();
+    spool.print();
+    if (!archiveNote.isEmpty())
+        printNote(harmless(archiveNote));
+    return exit_codes::done;
+}
+
+int reportAccess(Session &session, const Invocation &given)
+{
+    return printReport<api::AccessReportRow>(
+        session, given, contract::routes::accessReport,
+        {{.title = u"email"_s},
+         {.title = u"enabled"_s, .cut = Cut::Never},
+         {.title = u"role"_s},
+         {.title = u"scope"_s, .cut = Cut::Detail},
+         {.title = u"from_groups"_s, .isOptional = true},
+         {.title = u"ends_at"_s, .cut = Cut::Never, .isOptional = true},
+         {.title = u"last_login_at"_s, .cut = Cut::Never, .isOptional = true}});
+}
+
+int reportRequests(Session &session, const Invocation &given)
+{
+    return printReport<api::RequestReportRow>(session, given, contract::routes::requestsReport,
+                                              {{.title = u"created_at"_s, .cut = Cut::Never},
+                                               {.title = u"requester"_s},
+                                               {.title = u"type"_s, .cut = Cut::Never},
+                                               {.title = u"secret"_s, .cut = Cut::Path},
+                                               {.title = u"status"_s, .cut = Cut::Never},
+                                               {.title = u"ticket"_s, .isOptional = true},
+                                               {.title = u"emergency_by"_s, .isOptional = true},
+                                               {.title = u"votes"_s, .cut = Cut::Detail}});
+}
+
+} // namespace
+
+std::vector<Command> reportCommands()
+{
+    const Option form{u"-o"_s, u"table|json|csv"_s,
+                      u"Form of the report; only JSON and CSV have all columns (default: table)"_s};
+    const QString whole =
+        u"\n\nTimes are in UTC. The report is printed once it is complete, and its export is an audit event."_s;
+    return {
+        {.words = {u"report"_s, u"access"_s},
+         .options = {{u"--project"_s, u"PROJECT"_s,
+                      u"Only grants that can cover this project, also those without a scope"_s},
+                     form},
+         .help = u"Report who can do what, with a row for each grant"_s + whole,
+         .examples = {u"sbctl report access --project shop -o csv > access.csv"_s},
+         .run = reportAccess},
+        {.words = {u"report"_s, u"requests"_s},
+         .options = {{u"--since"_s, u"TIME"_s,
+                      u"Only requests since this time by your clock, such as 90d or 2026-07-01"_s},
+                     {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s},
+                     {u"--project"_s, u"PROJECT"_s, u"Only requests of this project"_s},
+                     {u"--environment-type"_s, api::allWords<api::EnvironmentType>().join(u'|'),
+                      u"Only requests in environments of this type"_s},
+                     form},
+         .help = u"Report who asked for what and who approved it, newest first"_s + whole,
+         .examples =
+             {u"sbctl report requests --since 2026-07-01 --until 2026-10-01 -o csv > requests.csv"_s},
+         .run = reportRequests}};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,355 @@
+#include "console/audit/reports.h"
+
+#include "console/forms/choice_field.h"
+#include "console/forms/date_field.h"
+#include "console/pages/records.h"
+#include "console/style/text_style.h"
+#include "console/tables/columns.h"
+#include "console/widgets/banner.h"
+#include "shared/client/report_api.h"
+#include "shared/contract/routes.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
+
+#include <QHideEvent>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessReportRow;
+using api::RequestReportRow;
+
+namespace {
+
+QString exactOr(const std::optional<core::Timestamp> &time, const QString &none = {})
+{
+    return time ? exactText(*time) : none;
+}
+
+QString reportedAccount(const AccessReportRow &row)
+{
+    const QString kind = row.kind == "service"_L1 ? tr("Service account") : tr("Person");
+    return row.enabled ? kind : tr("%1, disabled").arg(kind);
+}
+
+QString reportedFactor(const AccessReportRow &row)
+{
+    return row.secondFactor ? tr("Yes") : tr("No");
+}
+
+QString grantOriginText(const AccessReportRow &row)
+{
+    return row.fromGroups.isEmpty() ? row.grantedBy
+                                    : tr("Group %1").arg(row.fromGroups.join(u", "_s));
+}
+
+std::vector<Fact> grantReportFacts(const AccessReportRow &row)
+{
+    return {{tr("Permissions"), row.permissions.join(u", "_s)},
+            {tr("Scope"), row.scope},
+            {tr("Name"), row.name},
+            {tr("Account"), reportedAccount(row)},
+            {tr("Second factor"), reportedFactor(row)},
+            {tr("Granted by"), grantOriginText(row)},
+            {tr("Granted"), exactText(row.grantedAt)},
+            {tr("Ends"), exactOr(row.endsAt, tr("Never"))},
+            {tr("Last sign-in"), exactOr(row.lastLoginAt, tr("None"))},
+            {tr("Last request"), exactOr(row.lastRequestAt, tr("None"))},
+            {tr("Last vote"), exactOr(row.lastVoteAt, tr("None"))},
+            {tr("API tokens"), QString::number(row.tokens)},
+            {tr("Trusts"), QString::number(row.trusts)}};
+}
+
+QString reportedAction(const RequestReportRow &row)
+{
+    return valueOfBound(u"type"_s, row.type, {});
+}
+
+QString reportedStatus(const RequestReportRow &row)
+{
+    return row.status == "cancelled"_L1 ? tr("withdrawn") : row.status;
+}
+
+QString reportedVotes(const RequestReportRow &row)
+{
+    return client::votesText(row.votes, exactText);
+}
+
+/// Names what an auditor looks for first.
+QString reportedRemarks(const RequestReportRow &row)
+{
+    QStringList remarks;
+    if (!row.emergencyBy.isEmpty())
+        remarks.append(row.reviewedAt ? tr("Emergency") : tr("Emergency without review"));
+    if (row.selfApproved)
+        remarks.append(tr("Self-approval"));
+    if (row.noApprover)
+        remarks.append(tr("No approver"));
+    if (row.accessRequestId)
+        remarks.append(tr("Repeat reveal"));
+    return remarks.join(u", "_s);
+}
+
+std::vector<Fact> requestReportFacts(const RequestReportRow &row)
+{
+    const auto said = [](const QString &who, const QString &text) {
+        return who.isEmpty() ? QString() : u"%1: %2"_s.arg(who, text);
+    };
+    return {{tr("Justification"), row.justification},
+            {tr("Votes"), reportedVotes(row)},
+            {tr("Remarks"), reportedRemarks(row)},
+            {tr("Emergency"), said(row.emergencyBy, row.emergencyReason)},
+            {tr("Review"), said(row.reviewedBy, row.reviewComment)},
+            {tr("Keys"), row.allKeys ? tr("All keys") : row.keys.join(u", "_s)},
+            {tr("Removed keys"), row.removedKeys.join(u", "_s)},
+            {tr("Store"), u"%1 %2 %3"_s.arg(row.provider, row.store, row.kvMount).simplified()},
+            {tr("Project"), row.project},
+            {tr("Environment"), row.environment},
+            {tr("Workflow"), row.workflow},
+            {tr("Created"), exactText(row.createdAt)},
+            {tr("Outcome"), row.outcome},
+            {tr("Version before"), row.versionBefore},
+            {tr("Version after"), row.versionAfter},
+            {tr("Revealed"), exactOr(row.revealedAt)}};
+}
+
+template <typename Row> class ReportPage : public RecordPage<Row>
+{
+public:
+    using Fetch = client::Method<api::Report<Row>, client::Query, client::PageRequest>;
+
+    ReportPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage<Row>(info, context, parent), m_note(new Banner(this)),
+          m_project(new ChoiceField(tr("Any project"), this))
+    {}
+
+    /// Each export is an audit event, and each event refreshes the page. So it loads only when it
+    /// is opened, or when the user asks.
+    void refresh() override
+    {
+        if (!std::exchange(m_isLoaded, true) || this->model().state() == TableModel::State::Failed)
+            RecordPage<Row>::refresh();
+    }
+
+protected:
+    void showReport(Record<Row> record, const Fetch client::ReportApi::*method)
+    {
+        record.names = {NameDirectory::Kind::Projects};
+        record.list = [this, method](const client::PageRequest &page, QObject *caller,
+                                     const client::PeopleCallback<client::Page<Row>> &done) {
+            const client::ReportApi reports(this->session().apis().people);
+            (reports.*method)(query(), page, caller,
+                              [this, done](client::ApiResult<api::Report<Row>> report) {
+                                  if (!report)
+                                      return done(client::apiFailure(report));
+                                  m_archiveNote = report->archiveNote;
+                                  showNote();
+                                  done(client::Page<Row>{.items = std::move(report->items),
+                                                         .nextCursor = report->nextCursor});
+                              });
+        };
+        this->start(std::move(record));
+        m_note->setObjectName(u"reportNote"_s);
+        m_note->hide();
+        this->column().insertWidget(1, m_note);
+        this->column().insertLayout(1, m_filters);
+        m_filters->addStretch();
+        m_project->setMinimumContentsLength(16);
+        place(*m_project, u"project"_s, tr("Project"), tr("Shows only what concerns this project"));
+        QObject::connect(m_project, &ChoiceField::valueChanged, this, [this] { applyFilters(); });
+        QObject::connect(&this->names(), &NameDirectory::changed, this, [this] {
+            std::vector<ChoiceField::Choice> choices;
+            for (const auto &[id, name] : this->names().entries(NameDirectory::Kind::Projects))
+                choices.emplace_back(core::toText(id), name);
+            m_project->setChoices(choices);
+        });
+    }
+
+    void place(QWidget &field, const QString &name, const QString &title, const QString &what)
+    {
+        field.setObjectName(name);
+        field.setAccessibleName(title);
+        field.setToolTip(what);
+        m_filters->insertWidget(0, &field);
+    }
+
+    void applyFilters()
+    {
+        showNote();
+        this->startOver();
+    }
+
+    [[nodiscard]] virtual client::Query query() const
+    {
+        return {{contract::query_names::projectId, m_project->value()}};
+    }
+
+    /// Returns what is wrong with a filter.
+    [[nodiscard]] virtual QString problem() const { return m_project->problem(); }
+
+    void hideEvent(QHideEvent *event) override
+    {
+        m_isLoaded = m_isLoaded && event->spontaneous();
+        RecordPage<Row>::hideEvent(event);
+    }
+
+private:
+    void showNote()
+    {
+        if (!problem().isEmpty())
+            m_note->show(Tone::Bad, tr("%1 This filter is not used.").arg(problem()));
+        else if (!m_archiveNote.isEmpty())
+            m_note->show(Tone::Info, m_archiveNote);
+        else
+            m_note->hide();
+    }
+
+    /// A row of its own, because a small window has no room for them in the heading.
+    QHBoxLayout *m_filters = new QHBoxLayout;
+    Banner *m_note;
+    ChoiceField *m_project;
+    QString m_archiveNote;
+    bool m_isLoaded = false;
+};
+
+class AccessReportPage final : public ReportPage<AccessReportRow>
+{
+public:
+    AccessReportPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : ReportPage(info, context, parent)
+    {
+        showReport(
+            {.one = tr("grant"),
+             .many = tr("grants"),
+             .empty = {.title = tr("No grants"), .detail = tr("Nobody has a role here.")},
+             .columns = accessReportColumns(),
+             .title =
+                 [](const AccessReportRow &row) { return u"%1: %2"_s.arg(row.email, row.role); },
+             .facts = grantReportFacts},
+            &client::ReportApi::access);
+    }
+};
+
+class RequestReportPage final : public ReportPage<RequestReportRow>
+{
+public:
+    RequestReportPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : ReportPage(info, context, parent), m_type(new QComboBox(this)),
+          m_since(new DateField(this)), m_until(new DateField(this))
+    {
+        showReport(
+            {.one = tr("request"),
+             .many = tr("requests"),
+             .empty = {.title = tr("No requests"), .detail = tr("No request matches the filters.")},
+             .columns = requestReportColumns(),
+             .title =
+                 [](const RequestReportRow &row) {
+                     return u"%1: %2"_s.arg(row.requester, row.secret);
+                 },
+             .facts = requestReportFacts,
+             .actions = {{.name = u"openRequest"_s,
+                          .text = tr("Show &request"),
+                          .what = tr("Shows it in the list of requests, with its timeline"),
+                          .run =
+                              [this](const RequestReportRow &row) {
+                                  Q_EMIT pageWanted(u"requests"_s, core::toText(row.id));
+                              }}}},
+            &client::ReportApi::requests);
+        m_type->addItem(tr("Any environment"));
+        for (const auto &[label, word] : stages())
+            m_type->addItem(label, word);
+        place(*m_type, u"environmentType"_s, tr("Environment type"),
+              tr("Shows only environments of this type"));
+        connect(m_type, &QComboBox::currentIndexChanged, this, [this] { applyFilters(); });
+        addDay(*m_until, u"until"_s, tr("Before day"));
+        addDay(*m_since, u"since"_s, tr("From day"));
+    }
+
+private:
+    void addDay(DateField &field, const QString &name, const QString &title)
+    {
+        place(field, name, title, tr("Year, month and day, such as 2026-07-01"));
+        field.setPlaceholderText(title);
+        field.setFixedWidth(field.fontMetrics().horizontalAdvance(u"0000-00-00"_s) +
+                            spacing::three);
+        connect(&field, &QLineEdit::editingFinished, this, [this] { applyFilters(); });
+    }
+
+    [[nodiscard]] client::Query query() const override
+    {
+        namespace names = contract::query_names;
+        client::Query filters = ReportPage::query();
+        filters.emplace_back(names::environmentType, m_type->currentData().toString());
+        for (const auto &[name, day] :
+             {std::pair(names::since, m_since->date()), std::pair(names::until, m_until->date())}) {
+            if (day)
+                filters.emplace_back(name, QString::fromLatin1(core::toTextTs(*day)));
+        }
+        return filters;
+    }
+
+    [[nodiscard]] QString problem() const override
+    {
+        for (const DateField *field : {m_since, m_until}) {
+            if (!field->problem().isEmpty())
+                return u"%1: %2"_s.arg(field->accessibleName(), field->problem());
+        }
+        return ReportPage::problem();
+    }
+
+    QComboBox *m_type;
+    DateField *m_since;
+    DateField *m_until;
+};
+
+} // namespace
+
+std::vector<Column<AccessReportRow>> accessReportColumns()
+{
+    using Row = AccessReportRow;
+    return {nameColumn(u"email"_s, tr("User"), 200, &Row::email),
+            textColumn(u"role"_s, tr("Role"), 120, &Row::role),
+            textColumn(u"scope"_s, tr("Scope"), 176, &Row::scope),
+            textColumn(u"account"_s, tr("Account"), 136, reportedAccount),
+            textColumn(u"second_factor"_s, tr("Second factor"), 112, reportedFactor),
+            timeColumn(u"last_login"_s, tr("Last sign-in"), 128, &Row::lastLoginAt, tr("Never")),
+            textColumn(u"origin"_s, tr("Granted by"), 176, grantOriginText),
+            timeColumn(u"ends"_s, tr("Ends"), 128, &Row::endsAt),
+            idColumn<Row>()};
+}
+
+std::vector<Column<RequestReportRow>> requestReportColumns()
+{
+    using Row = RequestReportRow;
+    Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 176, &Row::secret);
+    secret.cut = Qt::ElideLeft;
+    return {timeColumn(u"created"_s, tr("Created"), 120, &Row::createdAt),
+            textColumn(u"requester"_s, tr("Requester"), 168, &Row::requester),
+            textColumn(u"type"_s, tr("Action"), 72, reportedAction),
+            secret,
+            textColumn(u"status"_s, tr("Status"), 96, reportedStatus),
+            textColumn(u"remarks"_s, tr("Remarks"), 128, reportedRemarks),
+            textColumn(u"ticket"_s, tr("Ticket"), 96, &Row::ticket),
+            textColumn(u"votes"_s, tr("Votes"), 216, reportedVotes),
+            idColumn<Row>()};
+}
+
+PageEntry accessReportPage()
+{
+    return pageOf<AccessReportPage>({.id = u"access-report"_s,
+                                     .title = tr("Access report"),
+                                     .icon = u"audit"_s,
+                                     .permission = model::permissions::auditRead,
+                                     .listId = u"audit"_s});
+}
+
+PageEntry requestReportPage()
+{
+    return pageOf<RequestReportPage>({.id = u"request-report"_s,
+                                      .title = tr("Request report"),
+                                      .icon = u"audit"_s,
+                                      .permission = model::permissions::requestReadAll,
+                                      .listId = u"audit"_s});
+}
+
+} // namespace sb::console

@@ -1,0 +1,16 @@
+// The pages of the two reports for auditors. The page Audit leads to them.
+#pragma once
+
+#include "console/pages/page.h"
+#include "console/tables/table_model.h"
+#include "shared/api/reports.h"
+
+namespace sb::console {
+
+[[nodiscard]] PageEntry accessReportPage();
+[[nodiscard]] PageEntry requestReportPage();
+
+[[nodiscard]] std::vector<Column<api::AccessReportRow>> accessReportColumns();
+[[nodiscard]] std::vector<Column<api::RequestReportRow>> requestReportColumns();
+
+} // namespace sb::console

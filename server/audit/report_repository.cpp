@@ -1,0 +1,149 @@
+#include "server/audit/report_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/platform/transactions/audit_event_repository.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Clients refuse answers of more than 32 MiB. Without this limit, requesters could write so much
+/// that nobody can export their requests.
+constexpr qsizetype maxCharactersOfPage = 2'000'000;
+
+qsizetype freeTextLength(const api::RequestReportRow &row)
+{
+    qsizetype length = row.secret.size() + row.justification.size() + row.ticket.size() +
+                       row.emergencyReason.size() + row.reviewComment.size();
+    for (const QString &key : row.keys + row.removedKeys)
+        length += key.size();
+    return length;
+}
+
+} // namespace
+
+domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
+                                                      const std::optional<QUuid> &projectId,
+                                                      const domain::KeyPageRequest &page)
+{
+    static const QString listGrants = uR"(
+        SELECT e.email, e.display_name AS name, e.kind, e.enabled, e.second_factor, r.name AS role, r.permissions,
+               coalesce((SELECT string_agg(coalesce('project=' || p.name, part.key || '=' || part.value), ', ' ORDER BY part.key)
+                         FROM jsonb_each_text(e.scope) part
+                         LEFT JOIN projects p ON p.id = CASE WHEN part.key = 'project_id' AND part.value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
+                                                             THEN part.value::uuid END), '') AS scope,
+               CASE WHEN e.from_group THEN to_jsonb(ARRAY(
+                   SELECT i.group_name FROM user_groups i JOIN group_roles given ON given.group_name = i.group_name
+                   WHERE i.user_id = e.user_id AND given.role_id = e.role_id AND given.scope = e.scope ORDER BY 1)) END AS from_groups,
+               coalesce(u.email, a.name, s.name, e.actor) AS granted_by, e.granted_at, e.ends_at, e.last_login_at,
+               (SELECT max(q.created_at) FROM access_requests q WHERE q.requester_id = e.user_id) AS last_request_at,
+               (SELECT max(v.created_at) FROM approvals v WHERE v.approver_id = e.user_id) AS last_vote_at,
+               (SELECT count(*) FROM api_tokens t WHERE t.user_id = e.user_id AND t.revoked_at IS NULL AND t.expires_at > now()) AS tokens,
+               (SELECT count(*) FROM user_trusts t WHERE t.user_id = e.user_id) AS trusts, e.id
+        FROM (SELECT g.*, g.granted_by AS actor, h.email, h.display_name, h.kind, h.enabled, h.second_factor, h.last_login_at
+              FROM held_roles g JOIN users h ON h.id = g.user_id
+              WHERE (:project::text IS NULL OR coalesce(g.scope ->> 'project_id', :project) = :project)
+                AND (:email::text IS NULL OR (h.email >= :email AND (h.email, g.id) > (:email, ?::uuid)))
+              ORDER BY h.email, g.id
+              LIMIT ?) e
+        JOIN roles r ON r.id = e.role_id)"_s +
+                                      joinActors + uR"(
+        ORDER BY e.email, e.id)"_s;
+
+    tx.planForTheseValues();
+    const auto email = page.after ? std::optional(page.after->at(0)) : std::nullopt;
+    const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
+    const auto rows =
+        tx.query(listGrants, {{"project", projectId}, {"email", email}, id, page.limit + 1});
+    return keyPageOf(objectsFrom<api::AccessReportRow>(rows), page.limit,
+                     [](const api::AccessReportRow &last) {
+                         return QStringList{last.email, core::toText(last.id)};
+                     });
+}
+
+domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const ReportFilter &filter,
+                                                      const domain::PageRequest &page)
+{
+    // Subqueries, because PostgreSQL may answer a join by reading a whole table, for every page.
+    static const QString listRequests = uR"(
+        SELECT r.id, r.created_at, (SELECT u.email FROM users u WHERE u.id = r.requester_id) AS requester, r.type,
+               coalesce((SELECT p.name FROM projects p WHERE p.id = r.project_id), r.project_id::text) AS project,
+               r.environment, r.environment_type, r.target_provider_type AS provider, r.cluster_name AS store, r.kv_mount,
+               r.effective_ref AS secret, r.target_keys AS keys,
+               (r.type = 'read' AND r.target_keys = '[]') OR r.target_provider_config @> '{"wholeValue": true}' AS all_keys,
+               nullif(r.removed_keys, '[]') AS removed_keys, r.justification, r.ticket, r.workflow_name AS workflow, v.votes, r.status, r.outcome,
+               r.decided_at, r.finished_at, r.version_before, r.version_after,
+               CASE WHEN r.type = 'read' THEN (SELECT min(w.consumed_at) FROM secret_wraps w
+                                               WHERE w.request_id = r.id AND w.consumed_by_user IS NOT NULL) END AS revealed_at,
+               r.access_request_id, r.min_approvers = 0 AND r.access_request_id IS NULL AS no_approver,
+               v.has_own OR m.user_id = r.requester_id AS self_approved,
+               m.emergency_by, m.reason AS emergency_reason, m.reviewed_by, m.reviewed_at, m.review_comment
+        FROM (SELECT * FROM access_requests
+              WHERE (:project::uuid IS NULL OR project_id = :project) AND (:type::text IS NULL OR environment_type = :type)
+                AND (:since::bigint IS NULL OR created_at >= sb_ts(:since))
+                AND (:until::bigint IS NULL OR created_at < sb_ts(:until))
+                AND (:after::bigint IS NULL OR (created_at, id) < (sb_ts(:after), ?::uuid))
+              ORDER BY created_at DESC, id DESC
+              LIMIT ?) r
+        CROSS JOIN LATERAL (
+            SELECT json_agg(json_build_object('voter', (SELECT u.email FROM users u WHERE u.id = a.approver_id), 'decision', a.decision,
+                                              'at', a.created_at, 'counts', a.counted) ORDER BY a.created_at, a.id) AS votes,
+                   bool_or(a.approver_id = r.requester_id AND a.decision = 'approve' AND a.counted) AS has_own
+            FROM approvals a WHERE a.request_id = r.id) v
+        LEFT JOIN LATERAL (
+            SELECT e.*, (SELECT u.email FROM users u WHERE u.id = e.user_id) AS emergency_by,
+                   (SELECT u.email FROM users u WHERE u.id = e.reviewer_id) AS reviewed_by
+            FROM emergencies e WHERE r.is_emergency AND e.request_id = r.id LIMIT 1) m ON true
+        ORDER BY r.created_at DESC, r.id DESC)"_s;
+
+    tx.planForTheseValues();
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    const auto rows = tx.query(listRequests, {{"project", filter.projectId},
+                                              {"type", filter.environmentType},
+                                              {"since", filter.since},
+                                              {"until", filter.until},
+                                              {"after", afterTime},
+                                              afterId,
+                                              page.limit + 1});
+    domain::Page<api::RequestReportRow> found;
+    found.items.reserve(rows.size());
+    qsizetype characters = 0;
+    for (const Row &row : rows) {
+        if (std::ssize(found.items) == page.limit || characters > maxCharactersOfPage) {
+            found.next = {found.items.back().createdAt, found.items.back().id};
+            break;
+        }
+        found.items.push_back(objectFrom<api::RequestReportRow>(row));
+        characters += freeTextLength(found.items.back());
+    }
+    return found;
+}
+
+QDate reports::archivedBefore(Transaction &tx)
+{
+    static const QString findLatest = uR"(
+        SELECT max(metadata ->> 'before') AS day FROM audit_events WHERE action = ? AND metadata -> 'requests' <> '0')"_s;
+
+    return QDate::fromString(tx.queryRow(findLatest, {archiveAction}).value().text("day"_L1),
+                             Qt::ISODate);
+}
+
+bool reports::hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
+                             const QJsonObject &filter)
+{
+    // The trail adds members of its own, such as the name of a token.
+    static const QString findEvent = uR"(
+        SELECT FROM audit_events
+        WHERE action = ? AND occurred_at > now() - interval '1 hour' AND actor = ? AND status = 'success'
+          AND (SELECT coalesce(jsonb_object_agg(key, value), '{}') FROM jsonb_each(metadata)
+               WHERE key IN ('project_id', 'environment_type', 'since', 'until')) = ?::jsonb
+        LIMIT 1)"_s;
+
+    return tx.queryRow(findEvent, {action, actor, jsonText(filter)}).has_value();
+}
+
+} // namespace sb::storage

@@ -1,0 +1,45 @@
+// The rows of the reports for auditors. A page takes one statement, which finds everything by
+// index.
+#pragma once
+
+#include "server/platform/common/key_page.h"
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/reports.h"
+
+#include <optional>
+
+#include <QDate>
+
+namespace sb::storage {
+
+/// Absent members match everything.
+struct ReportFilter
+{
+    std::optional<QUuid> projectId = {};
+    std::optional<QString> environmentType = {};
+    /// By the time of the submission. Inclusive.
+    std::optional<core::Timestamp> since = {};
+    /// Exclusive.
+    std::optional<core::Timestamp> until = {};
+};
+
+namespace reports {
+
+/// Lists the grants that hold now, by e-mail address and ID. With a project, leaves out only those
+/// whose scope names another one.
+[[nodiscard]] domain::KeyPage<api::AccessReportRow>
+grants(Transaction &tx, const std::optional<QUuid> &projectId, const domain::KeyPageRequest &page);
+/// Newest first. A page with very long texts has fewer rows than its limit.
+[[nodiscard]] domain::Page<api::RequestReportRow>
+requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest &page);
+
+/// Returns the latest day before which an archive has taken requests. Invalid if none has.
+[[nodiscard]] QDate archivedBefore(Transaction &tx);
+/// Returns whether the audit trail has an export with this filter from the last hour.
+[[nodiscard]] bool hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
+                                  const QJsonObject &filter);
+
+} // namespace reports
+
+} // namespace sb::storage

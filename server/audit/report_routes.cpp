@@ -1,0 +1,62 @@
+#include "server/audit/report_export.h"
+#include "server/audit/routes.h"
+#include "server/platform/rest/query_values.h"
+#include "server/platform/rest/routes.h"
+#include "shared/api/location.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+storage::ReportFilter reportFilterFrom(const Request &request)
+{
+    storage::ReportFilter filter{.projectId = orRefuse(uuidQuery(request, names::projectId)),
+                                 .environmentType = orRefuse(wordQuery<api::EnvironmentType>(
+                                     request, names::environmentType)),
+                                 .since = orRefuse(timeQuery(request, names::since)),
+                                 .until = orRefuse(timeQuery(request, names::until))};
+    // An empty report would look like a period in which nothing has happened.
+    if (filter.since && filter.until && *filter.until <= *filter.since)
+        http::refuse(core::ErrorCode::InvalidQuery, u"must be later than “since”"_s, names::until);
+    return filter;
+}
+
+template <typename Page> Response respondWithReport(const Request &request, const Page &page)
+{
+    Response response = respondWith(page.report);
+    addNextLink(response, request, page.next);
+    return response;
+}
+
+} // namespace
+
+void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
+{
+    const services::ReportExport reports(unitOfWork);
+
+    routes.get(paths::accessReport,
+               {.permission = permissions::auditRead,
+                .query = {names::projectId, names::limit, names::cursor}},
+               [reports](const Request &request) {
+                   const auto project = orRefuse(uuidQuery(request, names::projectId));
+                   const auto page = orRefuse(
+                       keyPageRequestOf(request, {domain::KeyKind::Text, domain::KeyKind::Uuid}));
+                   return respondWithReport(request,
+                                            orRefuse(reports.access(request.call, project, page)));
+               });
+
+    routes.get(paths::requestsReport,
+               {.permission = permissions::requestReadAll,
+                .query = {names::projectId, names::environmentType, names::since, names::until,
+                          names::limit, names::cursor}},
+               [reports](const Request &request) {
+                   const auto filter = reportFilterFrom(request);
+                   const auto page = orRefuse(pageRequestOf(request));
+                   return respondWithReport(request,
+                                            orRefuse(reports.requests(request.call, filter, page)));
+               });
+}
+
+} // namespace sb::handlers

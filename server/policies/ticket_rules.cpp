@@ -1,0 +1,56 @@
+#include "server/policies/ticket_rules.h"
+
+#include <QRegularExpression>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Requesters write the text, and a pattern such as `(a+)+b` could search it for years. PCRE2
+/// counts its steps anew for each start of a match. So there is only one start, and `\K` drops the
+/// text before the ticket. Compiled patterns would count differently, and know no limit of memory.
+QRegularExpression boundedSearch(const QString &pattern)
+{
+    return QRegularExpression(
+        uR"((*NO_JIT)(*LIMIT_MATCH=250000)(*LIMIT_HEAP=8192)(*NOTEMPTY)\A(?s:.*?)\K(?:)"_s +
+        pattern + u')');
+}
+
+QString ticketAdvice(const Snapshot &rules)
+{
+    const QString &hint = rules.justificationHint;
+    if (hint.isEmpty())
+        return u"Add one that matches “%1”."_s.arg(rules.justificationPattern);
+    return hint.back().isLetterOrNumber() ? QString(hint + u'.') : hint;
+}
+
+} // namespace
+
+QString validateTicketPattern(const QString &pattern)
+{
+    // The first keeps the pattern from closing the group that the second puts around it.
+    for (const QRegularExpression &search : {QRegularExpression(pattern), boundedSearch(pattern)}) {
+        if (!search.isValid())
+            return u"must be a regular expression: "_s + search.errorString();
+    }
+    return {};
+}
+
+core::Result<QString> ticketIn(const QString &justification, const Snapshot &rules)
+{
+    if (rules.justificationPattern.isEmpty())
+        return QString();
+    const auto match = boundedSearch(rules.justificationPattern).match(justification);
+    if (match.hasMatch())
+        return match.captured();
+    const QString fault =
+        match.isValid()
+            ? u"The justification has no ticket number. "_s
+            : u"The search for a ticket number took too long. Put it first in the justification. "_s;
+    return core::failure(core::ErrorCode::InvalidValue, fault + ticketAdvice(rules),
+                         u"/justification"_s);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,195 @@
+// The rows of the two reports for auditors. They have names instead of IDs. A user's name is their
+// e-mail address.
+#pragma once
+
+#include "shared/api/value_kinds.h"
+
+namespace sb::api {
+
+/// Reports have whole seconds.
+template <typename Row, typename Time>
+constexpr auto reportedTime(const char *name, Time Row::*time)
+{
+    return field(name, time).writtenAs(codec::TimeFormat::Ts);
+}
+
+/// A grant with its user.
+struct AccessReportRow
+{
+    QUuid id = {};
+    QString email = {};
+    QString name = {};
+    /// `person` or `service`.
+    QString kind = {};
+    bool enabled = false;
+    bool secondFactor = false;
+    QString role = {};
+    /// Those of the role that take effect in this scope.
+    QStringList permissions = {};
+    /// Such as `environment=prod, project=shop`, or `everywhere`.
+    QString scope = {};
+    /// The groups of the identity provider that give the role. Empty for a grant by hand.
+    QStringList fromGroups = {};
+    QString grantedBy = {};
+    core::Timestamp grantedAt = {};
+    std::optional<core::Timestamp> endsAt = {};
+    std::optional<core::Timestamp> lastLoginAt = {};
+    std::optional<core::Timestamp> lastRequestAt = {};
+    std::optional<core::Timestamp> lastVoteAt = {};
+    /// API tokens that are neither revoked nor expired.
+    int tokens = 0;
+    int trusts = 0;
+
+    bool operator==(const AccessReportRow &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"AccessReportRow"};
+
+    static constexpr auto fields()
+    {
+        using R = AccessReportRow;
+        return FieldList{field("email", &R::email).readable(),
+                         field("name", &R::name).readableIfSet(),
+                         field("kind", &R::kind).readable(),
+                         field("enabled", &R::enabled).readable(),
+                         field("second_factor", &R::secondFactor).readable(),
+                         field("role", &R::role).readable(),
+                         field("permissions", &R::permissions).readable(),
+                         field("scope", &R::scope).readable(),
+                         field("from_groups", &R::fromGroups).readableIfSet(),
+                         field("granted_by", &R::grantedBy).readableIfSet(),
+                         reportedTime("granted_at", &R::grantedAt).readable(),
+                         reportedTime("ends_at", &R::endsAt).readableIfSet(),
+                         reportedTime("last_login_at", &R::lastLoginAt).readableIfSet(),
+                         reportedTime("last_request_at", &R::lastRequestAt).readableIfSet(),
+                         reportedTime("last_vote_at", &R::lastVoteAt).readableIfSet(),
+                         field("tokens", &R::tokens).readable(),
+                         field("trusts", &R::trusts).readable(),
+                         field("id", &R::id).readable()};
+    }
+};
+
+struct ReportedVote
+{
+    QString voter = {};
+    /// `approve` or `reject`.
+    QString decision = {};
+    core::Timestamp at = {};
+    /// False if the voter had lost the right to vote when the request was decided.
+    bool counts = true;
+
+    bool operator==(const ReportedVote &) const = default;
+
+    static constexpr bool isStoredAsJson = true;
+
+    static constexpr auto fields()
+    {
+        using V = ReportedVote;
+        return FieldList{
+            field("voter", &V::voter).readable(), field("decision", &V::decision).readable(),
+            reportedTime("at", &V::at).readable(), field("counts", &V::counts).readable()};
+    }
+};
+
+struct RequestReportRow
+{
+    QUuid id = {};
+    core::Timestamp createdAt = {};
+    QString requester = {};
+    QString type = {};
+    QString project = {};
+    QString environment = {};
+    QString environmentType = {};
+    QString provider = {};
+    QString store = {};
+    QString kvMount = {};
+    QString secret = {};
+    QStringList keys = {};
+    /// A read of every key, or a change that replaces the whole secret.
+    bool allKeys = false;
+    QStringList removedKeys = {};
+    QString justification = {};
+    QString ticket = {};
+    QString workflow = {};
+    /// Oldest first.
+    std::vector<ReportedVote> votes = {};
+    QString status = {};
+    QString outcome = {};
+    std::optional<core::Timestamp> decidedAt = {};
+    std::optional<core::Timestamp> finishedAt = {};
+    QString versionBefore = {};
+    QString versionAfter = {};
+    /// When the requester first saw a value.
+    std::optional<core::Timestamp> revealedAt = {};
+    /// For a repeat reveal: the request whose approval covers it.
+    std::optional<QUuid> accessRequestId = {};
+    /// The workflow approves without anybody.
+    bool noApprover = false;
+    /// By the requester's own vote, or in their own emergency.
+    bool selfApproved = false;
+    /// Who has approved without votes.
+    QString emergencyBy = {};
+    QString emergencyReason = {};
+    QString reviewedBy = {};
+    std::optional<core::Timestamp> reviewedAt = {};
+    QString reviewComment = {};
+
+    bool operator==(const RequestReportRow &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"RequestReportRow"};
+
+    static constexpr auto fields()
+    {
+        using R = RequestReportRow;
+        return FieldList{field("id", &R::id).readable(),
+                         reportedTime("created_at", &R::createdAt).readable(),
+                         field("requester", &R::requester).readable(),
+                         field("type", &R::type).readable(),
+                         field("project", &R::project).readableIfSet(),
+                         field("environment", &R::environment).readableIfSet(),
+                         field("environment_type", &R::environmentType).readableIfSet(),
+                         field("provider", &R::provider).readable(),
+                         field("store", &R::store).readableIfSet(),
+                         field("kv_mount", &R::kvMount).readableIfSet(),
+                         field("secret", &R::secret).readable(),
+                         field("keys", &R::keys).readable(),
+                         field("all_keys", &R::allKeys).readable(),
+                         field("removed_keys", &R::removedKeys).readableIfSet(),
+                         field("justification", &R::justification).readableIfSet(),
+                         field("ticket", &R::ticket).readableIfSet(),
+                         field("workflow", &R::workflow).readable(),
+                         field("votes", &R::votes).readable(),
+                         field("status", &R::status).readable(),
+                         field("outcome", &R::outcome).readableIfSet(),
+                         reportedTime("decided_at", &R::decidedAt).readableIfSet(),
+                         reportedTime("finished_at", &R::finishedAt).readableIfSet(),
+                         field("version_before", &R::versionBefore).readableIfSet(),
+                         field("version_after", &R::versionAfter).readableIfSet(),
+                         reportedTime("revealed_at", &R::revealedAt).readableIfSet(),
+                         field("access_request_id", &R::accessRequestId).readableIfSet(),
+                         field("no_approver", &R::noApprover).readable(),
+                         field("self_approved", &R::selfApproved).readable(),
+                         field("emergency_by", &R::emergencyBy).readableIfSet(),
+                         field("emergency_reason", &R::emergencyReason).readableIfSet(),
+                         field("reviewed_by", &R::reviewedBy).readableIfSet(),
+                         reportedTime("reviewed_at", &R::reviewedAt).readableIfSet(),
+                         field("review_comment", &R::reviewComment).readableIfSet()};
+    }
+};
+
+/// One page of a report.
+template <typename Row> struct Report
+{
+    std::vector<Row> items = {};
+    /// Says what the report lacks because it was archived. Empty if it lacks nothing.
+    QString archiveNote = {};
+    /// From the Link header, in a client. Empty on the last page.
+    QString nextCursor = {};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("items", &Report::items).readable(),
+                         field("archive_note", &Report::archiveNote).readableIfSet()};
+    }
+};
+
+} // namespace sb::api

@@ -1,0 +1,46 @@
+#include "shared/client/report_api.h"
+
+#include "shared/client/typed_method.h"
+
+namespace sb::client {
+
+using namespace Qt::StringLiterals;
+
+template <typename Row> struct Conversion<api::Report<Row>>
+{
+    static ApiResult<api::Report<Row>> of(const ApiResult<DocumentResponse> &answer)
+    {
+        auto report = objectIn<api::Report<Row>>(answer, api::objectFrom<api::Report<Row>>);
+        if (report)
+            report->nextCursor = answer->nextCursor;
+        return report;
+    }
+};
+
+namespace {
+
+auto reportAt(const char *route)
+{
+    return [route](const Query &query, const PageRequest &page) {
+        return pageOf(contract::pathOf(route), page, filters(query));
+    };
+}
+
+} // namespace
+
+ReportApi::ReportApi(const PeopleApi &people)
+    : access(people, reportAt(contract::routes::accessReport)),
+      requests(people, reportAt(contract::routes::requestsReport))
+{}
+
+QString votesText(const std::vector<api::ReportedVote> &votes, QString (*timeText)(core::Timestamp))
+{
+    QStringList texts;
+    for (const api::ReportedVote &vote : votes)
+        texts.append(vote.voter +
+                     (vote.decision == "approve"_L1 ? " approved "_L1 : " rejected "_L1) +
+                     timeText(vote.at) + (vote.counts ? ""_L1 : " (did not count)"_L1));
+    return texts.join(", "_L1);
+}
+
+} // namespace sb::client

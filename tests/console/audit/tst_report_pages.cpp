@@ -1,0 +1,136 @@
+// The reports for auditors, the filter by secret, and ticket numbers in the form of a workflow.
+#include "console/audit/audit.h"
+#include "console/widgets/banner.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
+
+#include <QMenu>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::ConsoleFixture;
+
+namespace {
+
+/// Opens a report as a user does.
+console::ObjectPage *openReport(ConsoleFixture &fixture, int place)
+{
+    QMenu *menu = ConsoleFixture::child<QPushButton>(fixture.page<console::AuditPage>(u"audit"_s),
+                                                     u"reports"_s)
+                      ->menu();
+    Q_EMIT menu->aboutToShow();
+    menu->actions().at(place)->trigger();
+    return qobject_cast<console::ObjectPage *>(fixture.window().currentPage());
+}
+
+bool getsRows(console::TablePage *page, int count)
+{
+    return ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == count; });
+}
+
+} // namespace
+
+class TestReportPages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void anAuditorSeesWhoCanDoWhat()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"auditor"_s);
+        console::ObjectPage *page = openReport(fixture, 0);
+        QVERIFY(getsRows(page, fixture.broker.count("user_roles")));
+        test::chooseRow(page, u"approver@example.org"_s);
+        QVERIFY(test::factIn(page, u"Permissions"_s).contains(u"secret.approve"));
+        // Its own event, like any other, makes the window refresh the page.
+        const auto exports = [&] {
+            return fixture.broker.count("audit_events WHERE action = 'report.access'");
+        };
+        page->refresh();
+        test::settle(fixture.session());
+        QCOMPARE(exports(), 1);
+        openReport(fixture, 0);
+        QVERIFY(ConsoleFixture::waitFor([&] { return exports() == 2; }));
+    }
+
+    void aPeriodThatReachesIntoAnArchiveSaysSo()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.submitRead();
+        fixture.broker.sql(R"(UPDATE access_requests SET created_at = '2021-01-01T00:00:00Z';
+            INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
+            VALUES ('system', 'archive.create', 'archive:1', 'success', gen_random_uuid(), '{"before": "2020-01-01", "requests": 3}'))");
+        fixture.broker.approve(fixture.broker.submitPatch());
+        fixture.signIn(u"auditor"_s);
+        console::ObjectPage *page = openReport(fixture, 1);
+        QVERIFY(getsRows(page, 2));
+        test::chooseRow(page, u"change"_s);
+        QVERIFY(test::factIn(page, u"Votes"_s).startsWith(u"approver@example.org approved"));
+        const auto *note = ConsoleFixture::child<console::Banner>(page, u"reportNote"_s);
+        QVERIFY(note->isVisible() && note->text().contains(u"before 2020-01-01"));
+        const auto from = [&](const QString &day) {
+            auto *field = ConsoleFixture::child<QLineEdit>(page, u"since"_s);
+            field->setText(day);
+            QTest::keyClick(field, Qt::Key_Return);
+        };
+        from(u"2022-01-01"_s);
+        QVERIFY(getsRows(page, 1));
+        QVERIFY(!note->isVisible());
+        from(u"July"_s);
+        QVERIFY(note->isVisible() && note->text().contains(u"This is no date"));
+    }
+
+    void theTrailIsFilteredByASecret()
+    {
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitRead();
+        fixture.broker.approve(id);
+        // The secret is not among those that the field offers at first.
+        fixture.broker.sql(
+            "UPDATE secrets SET status = 'present'; INSERT INTO secrets (cluster_name, "
+            "provider_type, secret_ref, status) "
+            "SELECT '', 'file', 'aaa/' || n, 'present' FROM generate_series(1, 150) n");
+        fixture.signIn(u"auditor"_s);
+        auto *page = fixture.page<console::AuditPage>(u"audit"_s);
+        auto *secret = ConsoleFixture::child<console::ChoiceField>(page, u"secret"_s);
+        QTest::keyClicks(secret, u"app/d"_s);
+        const int events =
+            fixture.broker.count("audit_events WHERE correlation_id = '" + id.toUtf8() + "'");
+        QVERIFY(ConsoleFixture::waitFor([&] { return !secret->value().isEmpty(); }));
+        QVERIFY(getsRows(page, events));
+        console::SavedSearches searches(fixture.store());
+        searches.save(u"db"_s, page->findChild<console::AuditFilterBar *>()->filter());
+        page->search({});
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() > events; }));
+        page->search(searches.all().at(u"db"_s));
+        QVERIFY(getsRows(page, events));
+        QCOMPARE(secret->currentText(), u"app/db (file)"_s);
+    }
+
+    void aWorkflowGetsAndLosesItsPattern()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
+        for (const QString &pattern : {u"OPS-[0-9]+"_s, u""_s}) {
+            test::chooseRow(page, u"standard"_s);
+            test::clickOn(page, u"editWorkflow"_s);
+            auto *dialog = fixture.dialog<console::FormDialog>(u"editWorkflowDialog"_s);
+            test::settle(fixture.session());
+            ConsoleFixture::child<QLineEdit>(dialog, u"justification_pattern"_s)->setText(pattern);
+            const QPointer<QDialog> open(dialog);
+            test::clickOn(dialog, u"send"_s);
+            test::waitUntilClosed(open);
+            QCOMPARE(fixture.broker.value(
+                         "SELECT justification_pattern FROM workflow_definitions WHERE is_default"),
+                     pattern);
+        }
+    }
+};
+
+QTEST_MAIN(TestReportPages)
+#include "tst_report_pages.moc"
