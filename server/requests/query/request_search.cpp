@@ -180,6 +180,9 @@ std::vector<SqlValue> valuesOf(const Reach &reach)
 }
 
 /// `tables` has `r`. The rows are sorted by `time` and `id`.
+///
+/// CASE hides a condition from the planner. It would expect a single row, and check the rights for
+/// all pending requests instead of stopping when the page is full.
 QString searchStatement(const QString &tables, const QString &time, const QString &id)
 {
     return uR"(
@@ -195,11 +198,11 @@ QString searchStatement(const QString &tables, const QString &time, const QStrin
               AND (:secret::uuid IS NULL OR r.secret_id = :secret)
               AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
               AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-              AND (NOT ?::boolean OR %5)
+              AND (NOT ?::boolean OR CASE WHEN %5 THEN true END)
               AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
               AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, :viewer::uuid)))
-              AND (NOT ?::boolean OR (r.emergency_role_id = ANY (ARRAY(SELECT role_id FROM held_roles WHERE user_id = :viewer))
-                   AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_use_emergency(r, :viewer)))
+              AND (NOT ?::boolean OR CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
+                   SELECT FROM held_roles g WHERE g.user_id = :viewer AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r)) END)
               AND (NOT ?::boolean OR %6)
             ORDER BY 2 DESC, 1 DESC
             LIMIT :most::bigint) AS newest) AS numbered

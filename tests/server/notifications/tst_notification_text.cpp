@@ -266,7 +266,6 @@ private Q_SLOTS:
         }
         QCOMPARE(notify::subjectOf(told), subject);
         const QString mail = notify::mailTextOf(told, withPages);
-        qInfo().noquote() << mail;
         QVERIFY(mail.startsWith(subject + u'.'));
         for (const QString &text : {mail, notify::mailHtmlOf(told, withPages),
                                     QString::fromUtf8(notify::slackBodyOf(told, withPages)),

@@ -82,7 +82,7 @@ private Q_SLOTS:
                 !request[u"may_correct"].toBool());
         const QByteArray events = m_fixture->get(path() + u"/timeline"_s, u"developer"_s).body;
         QCOMPARE(events.count("request.comment"), 2);
-        QVERIFY(!events.contains("leak"));
+        QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%leak%'"), 0);
     }
 
     void commentsHaveLimits()
