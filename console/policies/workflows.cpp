@@ -5,6 +5,7 @@
 #include "console/tables/columns.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
+#include "shared/client/usual_channels.h"
 #include "shared/model/permission.h"
 
 #include <set>
@@ -160,9 +161,15 @@ api::Role approverRoleOf(const Session &session)
     return {.permissions = permissions};
 }
 
-void addChannels(RecordForm<Workflow> &form)
+void addChannels(RecordForm<Workflow> &form, Session &session, bool isNew)
 {
     auto *editor = new ChannelsEditor(&form);
+    // Without an answer, as from an older server, the form shows that nobody is told.
+    if (isNew)
+        client::askForUsualChannels(session.apis().people, editor, [editor](const auto &usual) {
+            if (usual && !usual->isEmpty() && editor->value().isEmpty())
+                editor->setValue(*usual);
+        });
     form.add(u"notification_channels"_s, tr("No&tify"), editor, &ChannelsEditor::edited, {},
              {.fill = [=](const Workflow &each) { editor->setValue(each.notificationChannels); },
               .read = [=](Workflow &each) { each.notificationChannels = editor->value(); },
@@ -373,7 +380,7 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
         freshLogins,
         {.tip = tr("Who decides a request or reveals a value must have signed in within this "
                    "time")});
-    addChannels(*form);
+    addChannels(*form, session, isNew);
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Workflow::enabled,
                 {.name = tr("Enabled")});
     form->fold(tr("Shows ticket numbers, reminders, emergencies, time limits, the longest access, "

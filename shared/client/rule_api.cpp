@@ -2,6 +2,7 @@
 
 #include "shared/api/no_role.h"
 #include "shared/client/typed_method.h"
+#include "shared/client/usual_channels.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -50,18 +51,23 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
     return QJsonDocument(members).toJson(QJsonDocument::Compact);
 }
 
-ApiCall trialOf(const api::Policy &policy)
+ApiCall dryRunOf(const QString &method, const QString &path, const QJsonObject &body)
 {
-    const bool isNew = policy.id.isNull();
-    const QByteArray body = isNew ? api::creationBody(policy) : api::changeBody(policy);
-    const QJsonObject call{{u"method"_s, isNew ? u"POST"_s : u"PUT"_s},
-                           {u"path"_s, isNew ? contract::pathOf(routes::policies)
-                                             : contract::pathOf(routes::policy, policy.id)},
-                           {u"body"_s, QJsonDocument::fromJson(body).object()}};
+    const QJsonObject call{{u"method"_s, method}, {u"path"_s, path}, {u"body"_s, body}};
     return {.method = "POST",
             .path = contract::pathOf(routes::dryRun),
             .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}})
                         .toJson(QJsonDocument::Compact)};
+}
+
+ApiCall trialOf(const api::Policy &policy)
+{
+    const bool isNew = policy.id.isNull();
+    const QByteArray body = isNew ? api::creationBody(policy) : api::changeBody(policy);
+    return dryRunOf(isNew ? u"POST"_s : u"PUT"_s,
+                    isNew ? contract::pathOf(routes::policies)
+                          : contract::pathOf(routes::policy, policy.id),
+                    QJsonDocument::fromJson(body).object());
 }
 
 } // namespace
@@ -98,5 +104,19 @@ RuleApi::RuleApi(const PeopleApi &people)
                          .body = json.take()};
       })
 {}
+
+void askForUsualChannels(const PeopleApi &people, QObject *context,
+                         const PeopleCallback<QStringList> &callback)
+{
+    const auto take = [callback](const ApiResult<api::DryRun> &trial) {
+        if (!trial)
+            return callback(apiFailure(trial));
+        const QJsonObject made = trial->answers.empty() ? QJsonObject() : trial->answers[0].body;
+        callback(made.value(u"notification_channels").toVariant().toStringList());
+    };
+    people.exchange(dryRunOf(u"POST"_s, contract::pathOf(routes::workflows),
+                             {{u"name"_s, QUuid::createUuid().toString()}}),
+                    context, converted<api::DryRun>(take));
+}
 
 } // namespace sb::client

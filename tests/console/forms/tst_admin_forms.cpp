@@ -158,6 +158,20 @@ private Q_SLOTS:
         QVERIFY(comesToSay(policy, u"from the role “security”"_s));
     }
 
+    void withAMailServerANewWorkflowTellsPeople()
+    {
+        ConsoleFixture fixture([](config::ServerConfig &config) {
+            config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
+            config.notifications.mail.from = u"sb@example.org"_s;
+        });
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"workflows"_s), u"newWorkflow"_s);
+        auto *dialog = fixture.dialog<FormDialog>();
+        for (const QString &channel : {u"email:approvers"_s, u"email:requester"_s})
+            QTRY_VERIFY(ConsoleFixture::child<QCheckBox>(dialog, channel)->isChecked());
+        QCOMPARE(fixture.broker.count("workflow_definitions"), 1);
+    }
+
     void aWorkflowNeedsNeitherScrollingNorASyntax()
     {
         ConsoleFixture fixture;
