@@ -1,5 +1,5 @@
 // Access for some hours: its words, as in shared/api/access_text.h, and its field.
-import {h, tag} from './dom.js';
+import {h, say, tag, update} from './dom.js';
 import {field} from './forms.js';
 import {secondsUntil} from './time.js';
 import {counted} from './words.js';
@@ -41,13 +41,21 @@ export function accessText(request) {
 
 /** @param {number} [first] */
 export function accessField(first = 0) {
-  const lengths = [...new Set([0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first])].sort((one, other) => one - other);
-  const input = h('select', {name: 'access'}, ...lengths.map((seconds) =>
-    h('option', {value: String(seconds), selected: seconds === first}, seconds ? `${lengthText(seconds)} from the first reveal` : 'One reveal')));
-  return {
-    input,
-    element: h('div', {class: 'for-reads'},
-      field('Access', input, 'During this time, you can reveal the values again without a new approval. The workflow sets the limit.')),
-    read: () => Number(input.value) || undefined,
-  };
+  const input = h('select', {name: 'access'});
+  const hint = h('span');
+  let wanted = first;
+  input.addEventListener('change', () => wanted = Number(input.value));
+
+  /** @param {number} [max] That of the workflow, once it is known. */
+  function limitTo(max) {
+    const all = [0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first, max ?? 0];
+    const lengths = [...new Set(all)].filter((seconds) => seconds <= (max ?? Infinity)).sort((one, other) => one - other);
+    update(input, ...lengths.map((value) => h('option', {value}, value ? `${lengthText(value)} from the first reveal` : 'One reveal')));
+    input.value = String(lengths.filter((seconds) => seconds <= wanted).pop());
+    say(hint, max === 0 ? 'The workflow allows only one reveal.' : 'During this time, you can reveal the values again without a new approval. ' +
+      (max ? `The workflow allows up to ${lengthText(max)}.` : 'The workflow sets the limit.'));
+  }
+  limitTo();
+
+  return {input, element: h('div', {class: 'for-reads'}, field('Access', input, hint)), limitTo, read: () => Number(input.value) || undefined};
 }

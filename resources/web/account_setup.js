@@ -1,4 +1,4 @@
-// What the server requires of a new colleague: an own password, and maybe a second factor.
+// The steps for a new password and a second factor. The server may require them of a new colleague.
 import {call, isProblem} from './api.js';
 import {copy} from './clipboard.js';
 import {button, h, say} from './dom.js';
@@ -12,8 +12,14 @@ import {counted} from './words.js';
  * @typedef {object} Newcomer
  * @property {User} user
  * @property {string} password Empty unless it was just typed.
- * @property {() => unknown} signOut
+ * @property {() => unknown} [signOut] Only if the step is required. Otherwise the person can cancel it.
  */
+
+/**
+ * @param {Newcomer['signOut']} signOut
+ * @param {() => unknown} cancel
+ */
+const wayOut = (signOut, cancel) => signOut ? button('Sign out', signOut) : button('Cancel', cancel);
 
 /**
  * @param {string} path
@@ -29,19 +35,19 @@ function post(path, body) {
 
 /**
  * @param {Newcomer} newcomer
- * @returns {Promise<string>} The new password.
+ * @returns {Promise<string>} The new password, or nothing if the person has cancelled.
  */
 export function choosePassword({user, password, signOut}) {
   const current = passwordInput(true);
   const wanted = h('input', {type: 'password', name: 'new', autocomplete: 'new-password', autofocus: true});
   const again = h('input', {type: 'password', name: 'again', autocomplete: 'new-password'});
   return new Promise((resolve) => showGate('Choose your password',
-    h('p', {}, 'Somebody else has set your password. Replace it with one that only you know.'),
+    h('p', {}, signOut ? 'Somebody else has set your password. Replace it with one that only you know.' : 'The change ends your other sessions.'),
     form({
       fields: [accountInput(user.email), !password && field('Current password', current),
         field('New password', wanted, 'At least 12 characters.'), field('New password again', again)],
       submit: 'Change password',
-      others: [button('Sign out', signOut)],
+      others: [wayOut(signOut, () => resolve(''))],
       action: async () => {
         if ([...wanted.value].length < 12) throw new Slip(wanted, 'The new password is too short. Use at least 12 characters.');
         if (wanted.value !== again.value) throw new Slip(again, 'The two new passwords differ. Type them again.');
@@ -75,19 +81,23 @@ function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
     form({fields: [told], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
 }
 
-/** @param {Newcomer} newcomer */
+/**
+ * @param {Newcomer} newcomer
+ * @returns {Promise<boolean>} False if the person has cancelled.
+ */
 export async function setUpSecondFactor({user, password, signOut}) {
   const title = 'Set up your second factor';
   const typed = passwordInput(true);
-  /** @type {{secret: string, url: string, qr_code?: string[]}} */
+  /** @type {{secret: string, url: string, qr_code?: string[]} | undefined} */
   const key = await new Promise((resolve) => showGate(title,
-    h('p', {}, 'This server requires a second factor. You need an authenticator app, such as Aegis, Google Authenticator or 1Password.'),
+    h('p', {}, signOut && 'This server requires a second factor. ', 'You need an authenticator app, such as Aegis, Google Authenticator or 1Password.'),
     form({
       fields: [accountInput(user.email), !password && field('Password', typed)],
       submit: 'Continue',
-      others: [button('Sign out', signOut)],
+      others: [wayOut(signOut, () => resolve(undefined))],
       action: async () => resolve(await post('auth/second-factor', {password: password || typed.value})),
     })));
+  if (!key) return false;
   const code = h('input', {...verbatim, name: 'code', inputmode: 'numeric', autocomplete: 'one-time-code'});
   await showRecoveryCodes(await new Promise((resolve) => showGate(title,
     h('p', {}, 'Scan this with your authenticator app, ', h('a', {href: key.url}, 'open it in an app on this device'), ', or type the key.'),
@@ -96,7 +106,8 @@ export async function setUpSecondFactor({user, password, signOut}) {
     form({
       fields: [field('Code', code, 'The six digits that the app shows.')],
       submit: 'Enable second factor',
-      others: [button('Start again', () => location.reload())],
+      others: [button(signOut ? 'Start again' : 'Cancel', () => location.reload())],
       action: async () => resolve(await post('auth/second-factor/confirm', {code: code.value.trim()})),
     }))));
+  return true;
 }

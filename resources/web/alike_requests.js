@@ -1,5 +1,4 @@
 // Decides several requests with one confirmation. Each gets a vote of its own.
-import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
 import {h, say, update} from './dom.js';
 import {Cancelled, Slip, ask, field, messageOf} from './forms.js';
@@ -7,7 +6,7 @@ import {prose} from './links.js';
 import {follow} from './notices.js';
 import {projectName} from './project_names.js';
 import {factsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, historyText, isProduction, laterTag, progressText, secretText} from './request_text.js';
+import {actionText, approvalEffect, historyText, isProduction, laterTag, placeText, progressText, secretText} from './request_text.js';
 import {me} from './session.js';
 import {counted, personText, storeText, visible} from './words.js';
 
@@ -15,46 +14,35 @@ import {counted, personText, storeText, visible} from './words.js';
 const maxAtOnce = 50;
 
 /**
- * Returns a text that is the same for requests that may be decided together. Empty if it must be decided alone.
+ * Returns the page of the request's set. It is the same for requests that may be decided together, and empty if it must be decided alone.
  * @param {AccessRequest} request
  */
-export function likeness(request) {
+export function alikePath(request) {
   const {project_id: project, environment, environment_type: type} = request.target_scope;
   const isPossible = request.status === 'pending' && request.may_decide && project && environment && type && !isProduction(request);
-  return isPossible ? `${request.requester_id} ${project} ${environment}` : '';
+  return isPossible ? `?${new URLSearchParams({alike: request.requester_id, project, environment})}` : '';
 }
 
 /**
- * @param {AccessRequest[]} waiting The oldest first, so that a newer value is written last.
- * @returns {Map<string, AccessRequest[]>} By their likeness.
+ * @param {AccessRequest[]} waiting
+ * @returns {Map<string, AccessRequest[]>} By their pages. Only routine requests are in a set.
  */
-export function alikeSets(waiting) {
+export function setsOf(waiting) {
   /** @type {Map<string, AccessRequest[]>} */
   const sets = new Map();
-  for (const request of waiting.filter(likeness)) {
-    const alike = sets.get(likeness(request)) ?? [];
-    if (alike.length < maxAtOnce) sets.set(likeness(request), [...alike, request]);
+  for (const request of waiting.filter((each) => alikePath(each) && each.summary.is_routine)) {
+    sets.set(alikePath(request), [...sets.get(alikePath(request)) ?? [], request]);
   }
   return new Map([...sets].filter(([, alike]) => alike.length > 1));
 }
 
-/**
- * From shared/api/alike_requests.cpp.
- * @param {AccessRequest} request
- * @returns {[string, string]} A noun, and what follows it.
- */
-function kindOf(request) {
-  if (request.undoes_id) return ['undo', ''];
-  if (request.target_provider_config?.wholeValue) return ['replacement', ' of a whole secret'];
-  if (request.type === 'patch') return [request.removed_keys?.length ? 'removal' : 'write', ''];
-  return ['read', (request.target_keys.length === 0 ? ' of all keys' : '') + (request.access_seconds ? ' with access for some time' : '')];
-}
-
-/** @param {AccessRequest[]} requests Counts each kind, because the list is longer than the screen. */
-function totalText(requests) {
-  const kinds = requests.map(kindOf);
-  const sums = kinds.map((kind) => counted(kinds.filter((each) => String(each) === String(kind)).length, kind[0]) + kind[1]);
-  return requests.length > 0 ? `In total: ${[...new Set(sums)].join(', ')}.` : '';
+/** @param {AccessRequest[]} waiting Returns the requests of each row. A set stands where its first request does. */
+export function withSets(waiting) {
+  const sets = setsOf(waiting);
+  return waiting.flatMap((request) => {
+    const members = request.summary.is_routine && sets.get(alikePath(request)) || [request];
+    return members[0] === request ? [members] : [];
+  });
 }
 
 /** One request of the confirmation. */
@@ -68,11 +56,16 @@ class Entry {
     this.verb = verb;
     this.post = poster();
     this.hasVote = false;
+    this.isDifferent = false;
     this.tick = h('input', {type: 'checkbox', checked: true});
     this.facts = h('div');
     this.result = h('p');
-    this.element = h('li', {}, h('label', {class: 'choice'}, this.tick, h('strong', {}, secretText(request))), this.facts, this.result);
+    this.element = h('li', {}, h('label', {class: 'choice'}, this.tick, h('strong', {}, placeText(request))), this.facts, this.result);
     this.show(request);
+  }
+
+  get isRefreshing() {
+    return Boolean(this.request.key_changes?.is_refreshing) && !this.tick.disabled;
   }
 
   get isTicked() {
@@ -84,13 +77,31 @@ class Entry {
     this.request = request;
     const history = historyText(request);
     update(this.facts, ...factsToDecide(request, `${actionText(request)} (${storeText(request.location)})`),
-      Boolean(request.access_seconds) && h('p', {}, accessTag(request)),
       laterTag(request) && h('p', {}, laterTag(request)),
       Boolean(request.comment_count) && h('p', {class: 'hint'}, `Its page has ${counted(request.comment_count ?? 0, 'comment')}.`),
       request.justification && prose(request.justification),
       history && h('p', {class: 'hint'}, history),
       this.verb === 'approve' && h('p', {class: 'hint'}, approvalEffect(request)));
-    if (!likeness(request)) this.end(false, `Left out. ${request.status === 'pending' ? 'It does not wait for your vote.' : progressText(request)}`);
+    if (!alikePath(request)) {
+      this.end(false, `Left out. ${request.status === 'pending' ? 'It does not wait for your vote.' : progressText(request)}`);
+    } else if (this.verb === 'approve' && !request.summary.is_routine && !this.isDifferent) {
+      // Only once, because the person may tick it again.
+      this.isDifferent = true;
+      this.tick.checked = false;
+      this.element.parentElement?.prepend(this.element);
+    }
+    this.facts.setAttribute('aria-busy', String(this.isRefreshing));
+  }
+
+  /** After a failure, the entry goes on saying what it knows. */
+  async lookAgain() {
+    const before = this.request;
+    /** @type {AccessRequest} */
+    const found = await get(`requests/${before.id}`).catch(() => before);
+    if (this.request !== before || this.tick.disabled) return;
+    // The effect that the person reads must not change unnoticed. The vote tells of other approvals.
+    const {approve_count: count, approval_effect: effect} = before;
+    this.show({...found, approve_count: count, approval_effect: effect});
   }
 
   /**
@@ -109,6 +120,7 @@ class Entry {
   end(hasVote, text) {
     this.hasVote = this.tick.checked = hasVote;
     this.tick.disabled = this.facts.hidden = true;
+    this.facts.removeAttribute('aria-busy');
     this.tell(text, hasVote ? 'good' : 'bad');
   }
 
@@ -123,7 +135,7 @@ class Entry {
     try {
       /** @type {AccessRequest} */
       const decided = await this.post(`requests/${id}/${this.verb}`, {approver_id: me().id, ...body});
-      follow(decided);
+      follow(decided, true);
       this.end(true, (decided.status === 'pending' ? 'Approved. ' : '') + progressText(decided));
       return true;
     } catch (error) {
@@ -159,43 +171,65 @@ class Entry {
 async function voteOnEach(confirmed, text) {
   for (const entry of confirmed) entry.tell('Not sent yet.', 'plain');
   for (const entry of confirmed) {
-    if (!await entry.vote(text)) return;
+    if (entry.tick.disabled) continue;
+    if (!entry.isTicked) entry.tell('Not sent, because it has got a warning meanwhile.', 'bad');
+    else if (!await entry.vote(text)) return;
   }
 }
 
 /**
- * @param {AccessRequest[]} alike No other request gets a vote.
+ * An agent may report the keys, and so cause a warning, while the dialog is open. One call at a time, because there may be 50.
+ * @param {Entry[]} entries
+ * @param {() => void} changed
+ */
+async function followReports(entries, changed) {
+  while (entries.some((entry) => entry.isRefreshing)) {
+    const waiting = entries.filter((entry) => entry.isRefreshing);
+    for (const entry of waiting) {
+      await new Promise((resolve) => setTimeout(resolve, Math.max(1000 / waiting.length, 100)));
+      if (!entry.element.isConnected) return;
+      await entry.lookAgain();
+      changed();
+    }
+  }
+}
+
+/**
+ * @param {AccessRequest[]} alike The oldest first, so that a newer value is written last. No other request gets a vote.
  * @param {'approve' | 'reject'} verb
- * @returns {Promise<number>} The number of votes.
+ * @returns {Promise<AccessRequest[]>} Those that have got a vote.
  */
 export async function decideAlike(alike, verb) {
   const [first] = alike;
   const isApproval = verb === 'approve';
   const project = await projectName(first.target_scope.project_id);
-  const entries = await Promise.all(alike.map(async ({id}) => new Entry(await get(`requests/${id}`), verb)));
+  const entries = await Promise.all(alike.slice(0, maxAtOnce).map(async ({id}) => new Entry(await get(`requests/${id}`), verb)));
   const ticked = () => entries.filter((entry) => entry.isTicked);
+  const different = () => entries.filter((entry) => entry.isDifferent && !entry.tick.disabled);
   const label = () => `${isApproval ? 'Approve' : 'Reject'} ${counted(ticked().length, 'request')}`;
-  const list = h('ul', {class: 'alike'}, ...entries.map((entry) => entry.element));
+  const list = h('ul', {class: 'alike'}, ...[...new Set([...different(), ...entries])].map((entry) => entry.element));
   const buttons = () => [...list.closest('form')?.querySelectorAll('.buttons button') ?? []];
-  const sum = () => totalText(ticked().map((entry) => entry.request));
-  const total = h('p', {class: 'note plain total', role: 'status'}, sum());
+  const oddText = () => different().length === 0 ? ''
+    : `${counted(different().length, 'request')} at the top ${different().length === 1 ? 'has' : 'have'} a warning. Tick only what you have checked.`;
+  const odd = h('p', {class: 'note bad total', role: 'status'}, oddText());
   const recount = () => {
-    say(total, sum());
+    if (!list.isConnected) return;
+    say(odd, oddText());
     say(buttons()[1], label());
     buttons()[1].toggleAttribute('hidden', ticked().length === 0);
   };
   list.addEventListener('change', recount);
-  const warned = ticked().filter((entry) => entry.request.warnings.length > 0).length;
   const text = h('textarea', {name: isApproval ? 'comment' : 'reason', rows: 2, maxlength: 4000, required: !isApproval});
   const fields = [
     h('p', {}, `${personText(first.requester_name, first.requester_email)} asks for these in `,
       h('strong', {}, visible(`${project}/${first.target_scope.environment}`)), '.'),
-    total,
-    warned > 0 && h('p', {class: 'remark bad'}, `${counted(warned, 'request')} below ${warned === 1 ? 'has' : 'have'} a warning.`),
+    alike.length > maxAtOnce && h('p', {}, `These are the oldest ${maxAtOnce} of ${alike.length}.`),
+    odd,
     // Above the list, so that its focus does not scroll past the requests.
     isApproval ? field('Comment', text, 'Optional. It is kept with each vote.')
       : field('Reason', text, 'One rejection ends a request. The requester sees your reason.'),
     list];
+  followReports(entries, recount);
   await ask({title: `${isApproval ? 'Approve' : 'Reject'} these requests?`, submit: label(), isDangerous: !isApproval, fields, action: async () => {
     const confirmed = ticked();
     if (confirmed.length === 0) throw new Error('No request is ticked.');
@@ -211,5 +245,5 @@ export async function decideAlike(alike, verb) {
     throw new Error(`You have ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
       `The list says what has happened to ${named}.`);
   }});
-  return entries.filter((entry) => entry.hasVote).length;
+  return entries.filter((entry) => entry.hasVote).map((entry) => entry.request);
 }

@@ -2,7 +2,7 @@
 import {setServerTime} from './time.js';
 
 /** The address of the start page. It has the path of SB_PUBLIC_URL, if any. */
-export const root = new URL('..', import.meta.url);
+export const root = new URL('../..', import.meta.url);
 
 /** An error of the API (docs/errors.md), or `offline` if there was no answer. */
 export class Problem extends Error {
@@ -34,7 +34,7 @@ export function isProblem(error, ...codes) {
   return error instanceof Problem && codes.includes(error.code);
 }
 
-/** @typedef {{method?: string, body?: unknown, key?: string, signal?: AbortSignal}} Options */
+/** @typedef {{method?: string, body?: unknown, key?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
 
 const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
 const apiFailure = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
@@ -104,6 +104,7 @@ export async function send(path, {method = 'GET', body, key, signal = timeoutSig
  */
 export async function call(path, options = {}) {
   const reply = await send(path, options);
+  options.seeHeaders?.(reply.headers);
   return reply.status === 204 ? undefined : reply.json().catch(() => Promise.reject(apiFailure()));
 }
 
@@ -138,11 +139,33 @@ export function get(path, query) {
 }
 
 /**
+ * Gets the first items of a list. The server ends a page early if a search has looked at many rows.
+ * @param {string} path
+ * @param {Record<string, string>} query
+ * @param {{limit: number, maxPages: number}} bounds
+ * @returns {Promise<{items: any[], hasMore: boolean}>}
+ */
+export async function getFirst(path, query, {limit, maxPages}) {
+  const items = [];
+  let cursor = '';
+  const seeHeaders = (/** @type {Headers} */ headers) => cursor = decodeURIComponent(/[?&]cursor=([^&>]+)/.exec(headers.get('Link') ?? '')?.[1] ?? '');
+  for (let page = 0; page === 0 || cursor && page < maxPages && items.length < limit; ++page) {
+    items.push(...await callSignedIn(`${path}?${new URLSearchParams({...query, limit: String(limit - items.length), ...cursor && {cursor}})}`, {seeHeaders}));
+  }
+  return {items, hasMore: Boolean(cursor)};
+}
+
+/**
  * @param {string} path
  * @param {unknown} body
  */
 export function put(path, body) {
   return callSignedIn(path, {method: 'PUT', body});
+}
+
+/** @param {string} path */
+export function remove(path) {
+  return callSignedIn(path, {method: 'DELETE'});
 }
 
 /**

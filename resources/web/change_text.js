@@ -11,11 +11,6 @@ export function changeText(request) {
   return `${others > 0 ? `Write ${counted(others, 'value')} and remove` : 'Remove'} ${counted(removed, 'key')}`;
 }
 
-/** @param {AccessRequest} request Those that are removed come first, so that a list that is cut off still has them. */
-export function markedKeys({target_keys: keys, removed_keys: removed = []}) {
-  return [...removed.map((key) => `${visible(key)} (remove)`), ...keys.filter((key) => !removed.includes(key)).map(visible)];
-}
-
 /** @param {string} [versionBefore] That of the undone change. */
 export function undoEffect(versionBefore) {
   if (!versionBefore || versionBefore === '0') return 'The change has created the secret, so its keys are removed. The secret stays.';

@@ -6,14 +6,14 @@ import {h, say, update} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {factsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText,
-  requesterName, secretText} from './request_text.js';
+import {actionText, approvalEffect, isOwn, isProduction, laterTag, placeText, productionTag, progressText,
+  requesterName, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} ${changeText(request) ? 'in' : 'of'} `, h('strong', {}, secretText(request)), ' ',
+  return h('p', {}, `${actionText(request)} ${changeText(request) ? 'in' : 'of'} `, h('strong', {}, placeText(request)), ' ',
     productionTag(request), ' ', laterTag(request), accessTag(request));
 }
 
@@ -107,6 +107,12 @@ export async function addComment(request) {
     if (!text.value.trim()) throw new Slip(text, 'Enter a comment.');
     return post('comments', {text: text.value.trim()});
   });
+}
+
+/** @param {AccessRequest} request */
+export function callEmergency(request) {
+  const effect = `${withLocalTimes(request.reminders?.emergency_text ?? '')} They get a message now. Use this only if the request cannot wait.`;
+  return confirm(request, {title: 'Call for an emergency approval?', submit: 'Send message', fields: [h('p', {}, effect)]}, (post) => post('call-emergency'));
 }
 
 const noValue = 'Everyone who can see the request reads it. Do not put a value here.';

@@ -88,6 +88,7 @@ export function runner(fault, area) {
       say(fault, messageOf(error));
       if (error instanceof Slip) {
         error.control.setAttribute('aria-invalid', 'true');
+        error.control.closest('details')?.setAttribute('open', '');
         error.control.focus();
       }
       fault.scrollIntoView({block: 'nearest'});
@@ -126,7 +127,7 @@ export function form({fields = [], submit, isDangerous = false, others = [], act
 }
 
 /**
- * Asks in a dialog. It stays open if the action fails.
+ * Asks in a dialog. It stays open if the action fails. With an empty `cancel`, it has only one button.
  * @param {Omit<FormParts, 'others' | 'action'> & {title: string, cancel?: string, action?: () => unknown}} parts
  * @returns {Promise<boolean>} Whether the action has succeeded.
  */
@@ -142,19 +143,23 @@ export function ask({title, cancel = 'Cancel', action, ...parts}) {
     };
     // What is on its way to the server cannot be cancelled.
     const giveUp = () => dialog.querySelector('.busy') || end(false);
-    dialog.append(form({...parts, others: [button(cancel, giveUp)], action: async () => {
+    dialog.append(form({...parts, others: [cancel && button(cancel, giveUp)], action: async () => {
       await action?.();
       end(true);
     }}));
     dialog.addEventListener('cancel', (event) => dialog.querySelector('.busy') && event.preventDefault());
     dialog.addEventListener('close', () => end(false));
-    // The second half of the double click that opened the dialog must not answer it.
-    const openedAt = performance.now();
+    // Neither the second half of the double click that opened the dialog nor a key that was typed blindly may answer it.
+    setTimeout(() => dialog.classList.add('settled'), 600);
     dialog.addEventListener('click', (event) => {
-      if (event.detail < 2 || performance.now() - openedAt > 600) return;
+      if (event.detail < 2 || dialog.classList.contains('settled')) return;
       event.preventDefault();
       event.stopPropagation();
     }, true);
+    top.addEventListener('keydown', (event) => {
+      const confirms = event.key === 'Enter' && !event.repeat && (!parts.isDangerous || event.ctrlKey || event.metaKey);
+      if (confirms && dialog.classList.contains('settled')) dialog.querySelector('form')?.requestSubmit();
+    });
     document.body.append(dialog);
     dialog.showModal();
     /** @type {HTMLElement | null} */ (dialog.querySelector('[required]') ?? top)?.focus();

@@ -1,6 +1,5 @@
 // The gate covers the whole page while the person signs in. The page waits behind it as it was, with
 // everything that was typed.
-import {root} from './api.js';
 import {fill, h, heading} from './dom.js';
 
 const card = h('div', {class: 'card'});
@@ -13,7 +12,7 @@ gate.addEventListener('cancel', (event) => event.preventDefault());
 gate.addEventListener('close', () => isNeeded && !gate.open && gate.showModal());
 
 export function brand() {
-  return h('span', {class: 'brand'}, h('img', {src: new URL('web/icon.svg', root).href, alt: ''}), h('span', {}, 'Secret Broker'));
+  return h('span', {class: 'brand'}, h('img', {src: new URL('icon.svg', import.meta.url).href, alt: ''}), h('span', {}, 'Secret Broker'));
 }
 
 /**

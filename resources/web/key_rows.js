@@ -11,79 +11,78 @@ export const maxKeys = 100;
 /** The field of a key offers all of them. */
 const maxKeyButtons = 12;
 
+const kinds = {type: 'Type', random: 'Random', ask: 'Ask', remove: 'Remove'};
+
+/** @param {DraftKey} draft */
+function kindOf({random, ask: asked, isRemoved}) {
+  return isRemoved ? 'remove' : random !== undefined ? 'random' : asked ? 'ask' : 'type';
+}
+
 /**
  * @param {DraftKey} first
  * @param {HTMLDataListElement} known The keys of the secret.
- * @param {() => void} remove
+ * @param {() => void} drop Takes the row out of the form.
  */
-function keyRow(first, known, remove) {
-  const key = h('input', {...verbatim, name: 'key', class: 'secret', list: known.id, value: first.key});
+function keyRow(first, known, drop) {
+  const key = h('input', {...verbatim, name: 'key', class: 'secret', list: known.id, value: first.key, placeholder: 'Key'});
   const state = h('span');
   // A key of the secret may really end with a space.
   const keyName = () => [...known.options].some((each) => each.value === key.value) ? key.value : key.value.trim();
+  const kind = h('select', {name: 'kind'}, ...Object.entries(kinds).map(([value, label]) => h('option', {value, selected: value === kindOf(first)}, label)));
   const value = valueField(first);
-  value.tools.classList.add('for-values');
   const isKept = () => Boolean(first.isKept) && !first.ask && key.value === first.key;
-  const followKey = () => value.input.placeholder = isKept() ? 'As in the first request' : '';
+  const followKey = () => value.input.placeholder = isKept() ? 'Unchanged' : 'Value';
   followKey();
   key.addEventListener('input', followKey);
   const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
-  const isRandom = h('input', {type: 'checkbox', name: 'random', checked: first.random !== undefined});
-  const isRemoved = h('input', {type: 'checkbox', name: 'remove', checked: Boolean(first.isRemoved)});
-  const removedNote = h('p', {class: 'hint'}, 'An agent removes this key and its value from the secret.');
-  const randomField = field('Length', length, `An agent creates the value from ${alphabetText(first.alphabet)}. Nobody sees it.`);
-  const isAsked = h('input', {type: 'checkbox', name: 'ask', checked: first.ask !== undefined});
-  const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email});
-  const note = h('input', {name: 'note', maxlength: 500, autocomplete: 'off', value: first.ask?.note});
-  const askFields = h('div', {class: 'fields'},
-    field('Colleague', email, 'Their e-mail address. Leave empty for a link, which works without an account.'),
-    field('Note', note, 'Optional. What to enter. That person does not see the justification.'));
-  const valuePart = h('div', {class: 'for-values'}, value.element, randomField, askFields, removedNote);
-
-  function followKind() {
-    value.element.hidden = value.tools.hidden = isRandom.checked || isAsked.checked || isRemoved.checked;
-    removedNote.hidden = !isRemoved.checked;
-    askFields.hidden = !isAsked.checked;
-    randomField.hidden = !isRandom.checked;
-  }
+  const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email, placeholder: 'E-mail of a colleague'});
+  const note = h('input', {name: 'note', maxlength: 500, autocomplete: 'off', value: first.ask?.note, placeholder: 'Note: what to enter (optional)'});
+  const parts = {
+    type: h('div', {}, value.element, value.tools),
+    random: h('div', {}, field('Length', length), h('p', {class: 'hint beside'}, `characters of ${alphabetText(first.alphabet)}, which nobody sees`)),
+    ask: h('div', {}, field('Colleague', email),
+      field('Note', note, 'Without an address, you get a link that works without an account. That person does not see the justification.')),
+    remove: h('div', {}, h('p', {class: 'hint beside'}, 'An agent removes this key and its value from the secret.')),
+  };
+  const followKind = () => Object.entries(parts).forEach(([name, element]) => element.hidden = name !== kind.value);
   followKind();
-  const kinds = [isRandom, isAsked, isRemoved];
-  for (const kind of kinds) {
-    kind.addEventListener('change', () => {
-      for (const other of kinds) other.checked = other === kind && kind.checked;
-      followKind();
-    });
+  kind.addEventListener('change', followKind);
+
+  /**
+   * @param {string} name
+   * @returns {DraftKey}
+   */
+  function readValue(name) {
+    if (kind.value === 'remove') return {key: name, isRemoved: true};
+    if (kind.value === 'random' && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
+    if (kind.value === 'random') return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
+    // The server then keeps a value that has arrived while the form was open.
+    const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
+    if (kind.value === 'ask') return isSameAsk ? {key: first.key, isKept: true} : {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
+    if (value.isEmpty() && isKept()) return {key: first.key, isKept: true};
+    if (value.isEmpty()) throw new Slip(value.input, `The key “${visible(name)}” has no value. Enter one, or leave the key out.`);
+    return {key: name, ...value.read()};
   }
 
   return {
     key,
     keyName,
     state,
-    isRemoved: () => isRemoved.checked,
+    isRemoved: () => kind.value === 'remove',
     hide: value.hide,
     hasValue: () => !value.isEmpty(),
-    element: h('li', {}, field('Key', key, state), valuePart, h('div', {class: 'tools'},
-      h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isAsked, 'Ask somebody'),
-      h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
-      value.tools, button('Remove row', remove, {class: 'quiet'}))),
+    element: h('li', {}, h('div', {class: 'key-line'}, field('Key', key, state),
+      button('×', drop, {'class': 'quiet drop', 'aria-label': 'Leave this key out', 'title': 'Leave this key out'})),
+      h('div', {class: 'for-values'}, field('Source of the value', kind), ...Object.values(parts))),
     /**
      * @param {boolean} withValue
      * @returns {DraftKey | undefined} Nothing for an empty row.
      */
     read(withValue) {
       const name = keyName();
-      if (!name && withValue && (!value.isEmpty() || kinds.some((kind) => kind.checked))) throw new Slip(key, 'A value has no key. Enter its name.');
-      if (!name || !withValue) return name ? {key: name} : undefined;
-      if (isRemoved.checked) return {key: name, isRemoved: true};
-      if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
-      if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
-      // The server then keeps a value that has arrived while the form was open.
-      const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
-      if (isAsked.checked && isSameAsk) return {key: first.key, isKept: true};
-      if (isAsked.checked) return {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
-      if (value.isEmpty() && isKept()) return {key: first.key, isKept: true};
-      if (value.isEmpty()) throw new Slip(value.input, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);
-      return {key: name, ...value.read()};
+      if (!name && withValue && (!value.isEmpty() || kind.value !== 'type')) throw new Slip(key, 'A value has no key. Enter its name.');
+      if (!name) return undefined;
+      return withValue ? readValue(name) : {key: name};
     },
   };
 }
@@ -111,7 +110,7 @@ export function keyRows(first, changed) {
   function add(draft) {
     const row = keyRow(draft, known, async () => {
       const fields = [h('p', {}, 'The value that you have entered is lost.')];
-      if (row.hasValue() && !await ask({title: 'Remove this key?', fields, submit: 'Remove key', isDangerous: true})) return;
+      if (row.hasValue() && !await ask({title: 'Leave this key out?', fields, submit: 'Leave out', isDangerous: true})) return;
       drop(row);
       addButton.focus();
       changed();

@@ -1,18 +1,20 @@
 // Starts the pages: the sign-in, the frame around every page, and the live updates.
+import {accountPage} from './account_page.js';
+import {alikePage} from './alike_page.js';
 import {showLinkPage} from './asked_values.js';
 import {button, fill, h, part, say} from './dom.js';
 import {watchRequests} from './events.js';
-import {ask, form, messageOf} from './forms.js';
+import {form, messageOf} from './forms.js';
 import {brand, showGate} from './gate.js';
-import {listPage} from './list_page.js';
+import {drawInbox, listPage, refreshInbox, startInbox, tabs} from './inbox.js';
 import {newPage} from './new_page.js';
 import {refreshNotices} from './notices.js';
 import {requestPage} from './request_page.js';
-import {addressOf, currentPath, discardPage, mayLeave, refreshPage, startRouter} from './router.js';
+import {addressOf, currentPath, discardPage, refreshPage, startRouter} from './router.js';
 import {secretPage} from './secret_page.js';
 import {secretsPage, startsAtSecrets} from './secrets_page.js';
-import {me, signOut, startSession} from './session.js';
-import {personText} from './words.js';
+import {holds, me, startSession} from './session.js';
+import {followShortcut, showShortcuts} from './shortcuts.js';
 
 /** @param {string} path The server knows the same pages, in shared/contract/browser_routes.h. */
 function pageAt(path) {
@@ -21,54 +23,52 @@ function pageAt(path) {
   if (path === 'secrets') return secretsPage();
   if (path.startsWith('secrets/')) return secretPage(path.slice('secrets/'.length));
   if (path === 'login') history.replaceState(null, '', addressOf(''));
-  return listPage();
+  const query = new URLSearchParams(location.search);
+  if (query.get('view') === 'account') return accountPage();
+  return query.has('alike') ? alikePage() : listPage();
 }
 
 function showHeader() {
-  const link = (/** @type {string} */ path, /** @type {Child[]} */ ...label) =>
-    h('a', {'href': addressOf(path), 'aria-current': currentPath() === path && 'page'}, ...label);
-  const account = () => ask({
-    title: 'Your account',
-    fields: [h('p', {}, `You are signed in as ${personText(me().display_name, me().email)}.`)],
-    submit: 'Sign out',
-    cancel: 'Close',
-    action: async () => await mayLeave() && signOut(),
-  });
-  fill(part('header'), h('div', {}, brand(),
-    h('nav', {'aria-label': 'Pages'}, me().permissions.includes('secret.list') && link('secrets', 'Secrets'), link('', 'Requests'),
-      me().permissions.includes('secret.request') && link('new', 'Create', h('span', {class: 'wide'}, ' request'))),
-    button('Account', account, {class: 'quiet', title: me().email})));
+  fill(part('header'), brand(), tabs,
+    holds('secret.request') && h('a', {'class': 'button quiet', 'href': addressOf('new'), 'aria-keyshortcuts': 'N'}, 'Create request'),
+    h('a', {class: 'button quiet', href: addressOf('?view=account'), title: me().email}, 'Account'),
+    button('?', showShortcuts, {'class': 'quiet with-desktop help', 'aria-label': 'Keyboard shortcuts', 'title': 'Keyboard shortcuts'}));
 }
 
 let isLoading = false;
-let isStale = false;
+/** @type {Set<() => unknown>} What is to be loaded. */
+const stale = new Set();
 
-/** Loads what the page and the notices show. Many changes at once lead to one more load. */
-async function refresh() {
-  isStale = true;
+/** @param {...() => unknown} parts Many changes at once lead to one more load. */
+async function refresh(...parts) {
+  for (const each of parts) stale.add(each);
   if (isLoading || document.hidden) return;
   isLoading = true;
-  while (isStale) {
-    isStale = false;
-    await load();
+  while (stale.size > 0) {
+    const wanted = [...stale];
+    stale.clear();
+    await load(...wanted);
     await new Promise((resolve) => setTimeout(resolve, 250));
   }
   isLoading = false;
 }
 
-async function load() {
+const refreshAll = () => refresh(refreshPage, refreshNotices, refreshInbox);
+
+/** @param {...() => unknown} parts */
+async function load(...parts) {
   try {
-    await Promise.all([refreshPage(), refreshNotices()]);
+    await Promise.all(parts.map((each) => each()));
     say(part('connection'), '');
   } catch (error) {
     say(part('connection'), `This page may be out of date. ${messageOf(error)}`);
   }
 }
 
-/** False for somebody who has chosen “Requests”, and reloads it or opens it in a new tab. */
+/** False for somebody who has chosen a list, and reloads it or opens it in a new tab. */
 function hasJustArrived() {
   const [{type}] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  return currentPath() === 'login' || currentPath() === '' && type === 'navigate' && !document.referrer.startsWith(addressOf(''));
+  return currentPath() === 'login' || location.href === addressOf('') && type === 'navigate' && !document.referrer.startsWith(addressOf(''));
 }
 
 async function start() {
@@ -82,21 +82,26 @@ async function start() {
   }
   await startSession();
   if (hasJustArrived() && await startsAtSecrets()) history.replaceState(null, '', addressOf('secrets'));
+  showHeader();
+  startInbox();
   window.addEventListener('pagechange', () => {
-    showHeader();
-    load();
+    drawInbox();
+    load(refreshPage, refreshNotices);
   });
+  window.addEventListener('stale', refreshAll);
+  window.addEventListener('stalepage', () => refresh(refreshPage));
+  document.addEventListener('keydown', followShortcut);
   startRouter(pageAt);
-  window.addEventListener('stale', refresh);
-  watchRequests(refresh);
+  watchRequests(refreshAll);
   // Keeps texts such as “5 minutes left” true.
-  setInterval(refresh, 30000);
+  setInterval(refreshAll, 30000);
 }
 
 // A browser may keep a page that was left, and show it again after a sign-out.
 window.addEventListener('pagehide', () => {
   discardPage();
   fill(part('notices'));
+  fill(part('inbox'));
 });
 window.addEventListener('pageshow', (event) => event.persisted && location.reload());
 

@@ -12,7 +12,8 @@ import {previewer} from './preview.js';
 import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {secretPicker} from './secret_picker.js';
-import {me} from './session.js';
+import {holds, me} from './session.js';
+import {typesWithValueKey} from './words.js';
 
 /** @param {{email?: string, note?: string}} ask */
 function askOf({email, note}) {
@@ -53,13 +54,17 @@ function bodyOf({type, ref, place, keys, isWhole, justification, accessSeconds, 
 export function newPage() {
   const first = firstDraft();
   const title = first.corrects ? 'Correct request' : 'Create request';
-  if (!me().permissions.includes('secret.request')) {
+  if (!holds('secret.request')) {
     return {title, content: [heading(title), h('p', {class: 'empty'}, 'You may not create requests. Ask an administrator for a role.')]};
   }
   const whole = h('input', {type: 'checkbox', name: 'whole', checked: Boolean(first.isWhole)});
   const wholeField = h('div', {class: 'for-values'},
     h('label', {class: 'choice'}, whole, 'Replace the whole secret with the value of the key “value”'));
-  const place = placeFields(first.place, (provider) => wholeField.toggleAttribute('hidden', provider !== 'aws-sm'));
+  const valueKeyNote = h('p', {class: 'hint'}, 'In this store, the key “value” is the whole content of the secret. Other keys are members of a JSON object.');
+  const place = placeFields(first.place, (provider) => {
+    wholeField.hidden = provider !== 'aws-sm';
+    valueKeyNote.hidden = !typesWithValueKey.includes(provider);
+  });
   // A place that came with a secret does not belong to another path.
   let isPlaceOfSecret = place.hasProvider();
   const picker = secretPicker(first.ref, {
@@ -76,9 +81,10 @@ export function newPage() {
   const [write, read] = ['patch', 'read'].map((value) => h('input', {type: 'radio', name: 'type', value, checked: first.type === value}));
   const keys = keyRows(first.keys, () => preview.check());
   const isWhole = () => write.checked && whole.checked && !wholeField.hidden;
-  const preview = previewer(peek, keys.show);
+  const preview = previewer(peek, showPreview);
+  const demand = h('strong');
   const linkFault = faultLine();
-  const justification = h('textarea', {name: 'justification', rows: 3, maxlength: 4000, autocomplete: 'off'}, first.justification);
+  const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
   const later = laterField(first.notBefore);
   const due = dueField(first.dueAt, 'Optional. When the secret must be changed again. Leave empty to keep its date or rule.');
   const access = accessField(first.accessSeconds);
@@ -90,8 +96,16 @@ export function newPage() {
     const ref = picker.input.value.trim();
     const namesOf = (/** @type {DraftKey[]} */ rows) => [...new Set(rows.map(({key}) => key))];
     return {target: ref && place.hasProvider() ? targetOf({ref, place: place.peek(), isWhole: isWhole()}) : undefined,
+      namesEnvironment: Boolean(place.peek().project || place.peek().environment),
       keys: {type: read.checked ? 'read' : 'patch', target_keys: namesOf(keys.peek()),
         removed_keys: namesOf(keys.peek().filter((each) => write.checked && each.isRemoved))}};
+  }
+
+  /** @type {Parameters<typeof previewer>[1]} */
+  function showPreview(found, rules) {
+    keys.show(found);
+    access.limitTo(rules?.max_access_seconds);
+    say(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
   }
 
   /** @param {string} id */
@@ -135,14 +149,15 @@ export function newPage() {
   const element = form({submit: title, action: submit, fields: [
     linkFault,
     first.corrects && h('p', {class: 'note plain'}, 'A new request replaces the first one, and needs its own approvals.'),
-    h('fieldset', {}, h('legend', {}, 'Action'), h('div', {class: 'switch'},
+    h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Write values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),
     keys.element,
     wholeField,
-    field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'),
-    later.element,
-    due.element,
+    valueKeyNote,
+    field('Justification', justification, h('span', {}, demand, 'Approvers and the audit trail see it. Do not put a value here.')),
+    h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, 'Time and due date'),
+      h('div', {class: 'fields'}, later.element, due.element)),
     access.element,
     preview.element,
   ]});

@@ -8,6 +8,8 @@ import {addressOf, currentPath} from './router.js';
 const followed = new Map();
 /** @type {Map<string, AccessRequest>} Those with a value in their justification. Only the answer to a submission says so. */
 const exposed = new Map();
+/** @type {Set<string>} Members of sets. Their page shows them, so only a failure gets a notice. */
+const quiet = new Set();
 /** More would take too much of a phone's screen. The others go on, and return if they fail. */
 const maxShown = 2;
 /** Each costs a call whenever anything changes. */
@@ -17,7 +19,8 @@ const maxFollowed = 10;
 const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
 
 /** @param {AccessRequest} request */
-export function follow(request) {
+export function follow(request, isQuiet = false) {
+  if (isQuiet) quiet.add(request.id);
   if (request.warnings.includes('value_in_justification')) exposed.set(request.id, request);
   for (const each of followed.values()) {
     if (!isOpen(each) && !hasGoneWrong(each)) followed.delete(each.id);
@@ -52,7 +55,7 @@ function notice(request, from, tone, text) {
 
 function draw() {
   // On a phone, the page of a request may have its result out of sight.
-  const others = [...followed.values()].filter((each) => hasGoneWrong(each) || currentPath() !== `requests/${each.id}`);
+  const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && currentPath() !== `requests/${each.id}`);
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
     ...others.slice(-maxShown).map((each) => notice(each, followed, resultTone(each),

@@ -1,18 +1,18 @@
-// Asks the server what a request would do with the keys of its secret, while its form is filled in. Sending never waits for that.
+// Asks the server what a request would do with the keys of its secret, and who must approve it. Sending never waits for that.
 import {call, isProblem} from './api.js';
 import {h, update} from './dom.js';
 import {messageOf} from './forms.js';
 import {withLocalTimes} from './request_text.js';
-import {me} from './session.js';
+import {holds} from './session.js';
 
 /** The person may not list the secret, or sending will say what is wrong. */
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
 
 /**
- * @param {() => {target?: object, keys: object}} read The members of the body. Without a secret, there is no target.
- * @param {(preview?: RequestPreview) => void} showKeys
+ * @param {() => {target?: object, keys: object, namesEnvironment: boolean}} read The members of the body. Without a secret, there is no target.
+ * @param {(preview?: RequestPreview, rules?: RequestPreview) => void} show
  */
-export function previewer(read, showKeys) {
+export function previewer(read, show) {
   const element = h('div', {class: 'remarks', role: 'status'});
   /** @type {RequestPreview | undefined} */
   let preview;
@@ -21,9 +21,12 @@ export function previewer(read, showKeys) {
 
   /** @param {string} [fault] */
   function draw(fault) {
-    showKeys(preview);
+    // The preview knows only the environment that owns the secret. One that the person names may have other rules.
+    const hasRules = Boolean(preview?.approval_text) && (!read().namesEnvironment || Boolean(preview?.is_production));
+    show(preview, hasRules ? preview : undefined);
     update(element, fault && h('p', {class: 'hint'}, `The keys were not checked. ${fault}`),
-      ...(preview?.warning_texts ?? []).map((text) => h('p', {class: 'remark bad'}, withLocalTimes(text))));
+      ...(preview?.warning_texts ?? []).map((text) => h('p', {class: 'remark bad'}, withLocalTimes(text))),
+      hasRules && preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)));
   }
 
   /** @param {object} body */
@@ -43,9 +46,9 @@ export function previewer(read, showKeys) {
 
   /** Asks only if the secret or the keys differ, because each question can make an agent read the secret. */
   function check() {
-    const {target, keys} = read();
-    const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify(keys)};
-    if (!me().permissions.includes('secret.list') || question.target === asked.target && question.keys === asked.keys) return;
+    const {target, keys, namesEnvironment} = read();
+    const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify([keys, namesEnvironment])};
+    if (!holds('secret.list') || question.target === asked.target && question.keys === asked.keys) return;
     if (question.target !== asked.target) preview = undefined;
     asked = question;
     draw();

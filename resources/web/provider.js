@@ -19,8 +19,8 @@ const randomText = () => toBase64Url(crypto.getRandomValues(new Uint8Array(32)))
 function currentPage() {
   const path = `/${location.pathname.slice(root.pathname.length)}`;
   const query = String(new URLSearchParams(location.search));
-  if (!/^\/(new|secrets|(requests|secrets)\/[0-9a-f-]{36})$/i.test(path)) return '/';
-  return ['/new', '/secrets'].includes(path) && query && query.length < 2000 ? `${path}?${query}` : path;
+  if (!/^\/(|new|secrets|(requests|secrets)\/[0-9a-f-]{36})$/i.test(path)) return '/';
+  return ['/', '/new', '/secrets'].includes(path) && query && query.length < 2000 ? `${path}?${query}` : path;
 }
 
 /**

@@ -1,30 +1,32 @@
-// One request: what, where, who and why, its votes, and what the person can do. Opening it changes nothing.
-import {accessLeft, accessTag} from './access.js';
+// One request: a sentence, the change, its thread, and what the person can do. Opening it changes nothing.
+import {accessLeft} from './access.js';
+import {alikePath} from './alike_requests.js';
 import {get, isProblem, poster} from './api.js';
 import {createLink} from './asked_values.js';
 import {copy} from './clipboard.js';
-import {addComment, approve, approveInEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
-import {button, fill, h, heading, part, say, update} from './dom.js';
+import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
+import {button, fill, h, heading, say, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
 import {faultLine, messageOf, runner} from './forms.js';
-import {loadWaiting} from './list_page.js';
+import {followInbox, onwardLink, showListOf, sizeOfSet} from './inbox.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
-import {comments, facts, votes} from './request_facts.js';
-import {emergencyTag, historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, resultTone, reviewText,
-  secretText, statusTag, warningText} from './request_text.js';
+import {change, details} from './request_facts.js';
+import {historyText, isOpen, isOwn, missedTimeText, placeText, progressText, resultTone, reviewText, secretText, statusTag,
+  summaryTags, warningText, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
-import {addressOf, navigate, reloadData, reloadSoon, setTitle} from './router.js';
+import {addressOf, navigate, reloadData, reloadSoon, scrollToTop, setTitle} from './router.js';
 import {me} from './session.js';
+import {threadItems} from './thread.js';
 import {undo, undoAgain} from './undo.js';
-import {counted, nameText, visible} from './words.js';
+import {counted, visible} from './words.js';
 
 /** @param {AccessRequest} request */
 async function approverNames(request) {
   if (request.status !== 'pending' || request.quorum) return [];
   /** @type {{eligible_approvers: {display_name: string}[]}} */
   const explanation = await get(`requests/${request.id}/explain`);
-  return explanation.eligible_approvers.map((each) => nameText(each.display_name));
+  return explanation.eligible_approvers.map((each) => each.display_name);
 }
 
 /** @param {AccessRequest} request */
@@ -40,7 +42,7 @@ function remarks(request) {
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
     link(request.undoes_id, 'Show the change that this undoes'), link(request.undo?.request_id, 'Show the undo'),
-    ...texts('accent', [historyText(request), request.note, commentNote]),
+    ...texts('accent', [historyText(request), request.note]), commentNote && h('p', {class: 'remark accent for-phones'}, commentNote),
     ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
 }
 
@@ -51,10 +53,22 @@ function linkOffers(request) {
     button('Create link…', () => createLink(request.id, key), {'data-key': `link ${key}`})));
 }
 
+/** @param {AccessRequest} request The secret in its sentence leads to its page. */
+function sentence(request) {
+  const text = visible(request.summary.sentence);
+  const place = placeText(request);
+  const at = text.lastIndexOf(place);
+  const link = {'href': addressOf(`secrets/${request.secret_id}`), 'title': 'Show the secret', 'data-key': 'secret', 'aria-keyshortcuts': 'S'};
+  return request.may_see_secret && at >= 0 ? h('span', {}, text.slice(0, at), h('a', link, place), text.slice(at + place.length)) : h('span', {}, text);
+}
+
 /** @param {AccessRequest} request */
-function secretName(request) {
-  const link = {'href': addressOf(`secrets/${request.secret_id}`), 'title': 'Show the secret', 'data-key': 'secret'};
-  return request.may_see_secret ? h('a', link, secretText(request)) : h('span', {}, secretText(request));
+function setOffer(request) {
+  const size = sizeOfSet(request);
+  const offer = (/** @type {string} */ label, /** @type {string} */ state) =>
+    button(label, () => navigate(alikePath(request), {state}), {'class': 'quiet', 'aria-keyshortcuts': `Shift+${label[0]}`});
+  return size > 1 && h('p', {class: 'remark accent'}, `This is one of ${size} alike requests. `,
+    offer('Approve all…', 'approve'), offer('Reject all…', 'reject'));
 }
 
 /** @param {() => AccessRequest} current */
@@ -73,8 +87,6 @@ function links(current) {
 export function requestPage(id) {
   /** @type {AccessRequest} */
   let request;
-  /** @type {AccessRequest | undefined} Another request that waits for the person. */
-  let next;
   let hasVoted = false;
   let isClosed = false;
   let lastLoad = 0;
@@ -82,13 +94,16 @@ export function requestPage(id) {
   const tags = h('p', {class: 'tags'});
   const progress = h('p', {class: 'note', role: 'status'});
   const notes = h('div', {class: 'remarks'});
-  const factList = h('dl', {class: 'card facts'});
-  const voteCard = h('section', {class: 'card'});
-  const commentCard = h('section', {class: 'card comments', hidden: true});
-  const aside = h('div', {}, voteCard, commentCard);
-  const values = revealedValues(id);
+  const changeList = h('dl', {class: 'card change'});
+  const thread = h('ol', {'class': 'thread', 'aria-label': 'Thread'});
+  const reminders = h('div', {'class': 'reminders', 'aria-live': 'polite'});
+  const setLine = h('div', {class: 'remarks'});
+  const detailList = h('dl', {class: 'facts'});
+  const json = h('pre', {translate: 'no'});
+  const values = revealedValues(id, () => drawState());
   const fault = faultLine();
-  const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, h('div', {class: 'columns'}, factList, aside));
+  const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, changeList, thread, reminders, setLine,
+    h('details', {class: 'details'}, h('summary', {}, 'Details'), detailList, h('details', {}, h('summary', {}, 'JSON'), json)));
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
   const post = poster();
@@ -104,7 +119,7 @@ export function requestPage(id) {
       request = {...decided, may_decide: false, may_cancel: false, may_reject: false, may_correct: false, may_use_emergency: false};
       drawState();
       // The result stands at the top.
-      if (!isClosed) part('scroller').scrollTop = 0;
+      if (!isClosed) scrollToTop();
     }
     reloadData();
   }
@@ -122,25 +137,40 @@ export function requestPage(id) {
 
   const again = () => request.undoes_id ? undoAgain(request) : openForm(draftOf(request));
 
+  function drawReminders() {
+    const {may_remind: mayRemind, remind_text: reminded, may_call_emergency: mayCall, emergency_text: onCall} = request.reminders ?? {};
+    const line = (/** @type {string | undefined} */ text, /** @type {Child} */ offer) =>
+      Boolean(text || offer) && h('p', {}, offer, withLocalTimes(text ?? ''));
+    update(reminders, line('', request.may_comment && button('Comment…', comment, {'aria-keyshortcuts': 'C'})),
+      line(reminded, mayRemind && button('Remind approvers', () => run(() => post(`requests/${id}/remind`).finally(reloadData)))),
+      line(onCall, mayCall && button('This is urgent…', () => callEmergency(request).then(reloadData))));
+  }
+
   function drawState() {
-    const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
-      next ? 'Next request' : 'All requests');
-    update(tags, productionTag(request), statusTag(request), laterTag(request), accessTag(request), emergencyTag(request));
-    progress.className = `note ${resultTone(request)}`;
-    say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request) + reviewText(request));
+    update(tags, ...summaryTags(request), statusTag(request));
+    // The server has no value left then, but the person has.
+    const isBelow = values.hasAny() && !isOpen(request);
+    progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
+    say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
+      (isBelow ? 'Your values are below. Copy or save them before you leave.' : progressText(request)) + reviewText(request));
+    drawActions();
+  }
+
+  function drawActions() {
+    update(setLine, request.may_decide && setOffer(request));
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     update(actions,
       request.may_correct && button('Correct…', again),
       request.may_cancel && button('Withdraw…', () => decide(withdraw)),
-      request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
+      request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject), {'aria-keyshortcuts': 'R'}),
       request.may_use_emergency && button('Emergency…', () => decide(approveInEmergency)),
       request.may_review && button('Review…', () => decide(closeReview), {class: 'primary'}),
-      request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
+      request.may_decide && button('Approve…', () => decide(approve), {'class': 'primary', 'aria-keyshortcuts': 'A'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
       revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
       request.may_undo && button('Undo…', () => undo(request)),
       isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && button('Request again', again),
-      hasVoted && !request.may_decide && onward);
+      hasVoted && !request.may_decide && onwardLink());
   }
 
   function showMissing() {
@@ -160,27 +190,33 @@ export function requestPage(id) {
       return;
     }
     const hasValues = isOwn(found) && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
-    const [project, approvers, waiting, said] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
-      hasVoted ? loadWaiting() : [], found.comment_count ? get(`requests/${id}/comments`) : [], hasValues && values.load()]);
+    const [project, approvers, events] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
+      get(`requests/${id}/timeline`), hasValues && values.load()]);
     if (isClosed || load !== lastLoad) return;
+    const isFirstLoad = !request;
     request = found;
-    next = waiting.find((each) => Date.parse(each.created_at) >= Date.parse(found.created_at)) ?? waiting[0];
     seen(request);
-    if (aside.children.length === 2) aside.append(links(() => request));
+    if (isFirstLoad) {
+      body.append(links(() => request));
+      showListOf(request);
+      followInbox(() => body.hidden || drawActions());
+    }
     body.hidden = false;
     setTitle(secretText(request));
-    update(title, secretName(request));
+    update(title, sentence(request));
     if (request.key_changes?.is_refreshing) reloadSoon();
     update(notes, ...linkOffers(request), ...remarks(request));
-    update(factList, ...facts(request, project));
-    update(voteCard, ...votes(request, approvers));
-    commentCard.hidden = said.length === 0 && !request.may_comment;
-    update(commentCard, h('h2', {}, 'Comments'), comments(said), request.may_comment && button('Comment…', comment));
+    update(changeList, ...change(request));
+    update(thread, ...threadItems(request, events, approvers));
+    update(detailList, ...details(request, project, events));
+    say(json, JSON.stringify(request, null, 2));
+    drawReminders();
     drawState();
   }
 
   return {
     title: 'Request',
+    layout: 'beside',
     content: [h('div', {class: 'title'}, title, tags), body],
     actions,
     refresh,
@@ -189,6 +225,7 @@ export function requestPage(id) {
     conceal: values.conceal,
     close() {
       isClosed = true;
+      followInbox(undefined);
       values.close();
     },
   };

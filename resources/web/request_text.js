@@ -1,9 +1,10 @@
 // What the pages say about a request. Its progress, warnings and the effect of an approval come from the server.
+import {accessLeft, accessTag} from './access.js';
 import {changeText} from './change_text.js';
 import {tag} from './dom.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil} from './time.js';
-import {counted, nameText, personText, visible, withoutDirections} from './words.js';
+import {nameText, personText, visible, withoutDirections} from './words.js';
 
 /** @param {AccessRequest} request */
 export const isOwn = (request) => request.requester_id === me().id;
@@ -15,13 +16,14 @@ export const isReadyToReveal = (request) => request.status === 'executed' && Boo
 export const isOpen = (request) => ['pending', 'approved'].includes(request.status) || isReadyToReveal(request);
 /** @param {AccessRequest} request */
 export const secretText = (request) => visible(request.location.effective_ref);
+/** @param {AccessRequest} request The secret with its mount and store. */
+export const placeText = (request) => visible(request.summary.place);
 /** @param {AccessRequest} request */
 export const requesterName = (request) => nameText(request.requester_name ?? 'the requester');
 
 /** @param {AccessRequest} request */
 export function actionText(request) {
-  const keys = request.target_keys.length === 0 ? 'all keys' : counted(request.target_keys.length, 'key');
-  return changeText(request) || `${request.type === 'patch' ? 'Write' : 'Read'} ${keys}`;
+  return changeText(request) || request.summary.action.replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /** @type {Record<string, Tone | undefined>} */
@@ -31,7 +33,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
  * @param {AccessRequest} request
  * @returns {Tone}
  */
-export function toneOf(request) {
+function toneOf(request) {
   if (request.outcome === 'unknown') return 'bad';
   if (request.undo) return 'muted';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
@@ -42,12 +44,12 @@ export const reviewText = ({emergency}) => emergency && !emergency.reviewed_at ?
 /** @param {AccessRequest} request An emergency is no success until somebody has reviewed it. */
 export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(request);
 
-/** @param {AccessRequest} request */
+/** @param {AccessRequest} request Unless its votes, its access or another tag say the same. */
 export function statusTag(request) {
-  if (request.undo) return tag('undone', toneOf(request));
+  if (request.status === 'pending' || request.undo) return false;
+  if (accessLeft(request)) return accessTag(request);
   const word = request.status === 'cancelled' ? 'withdrawn' : request.status;
-  const unclear = request.outcome === 'unknown' ? ', unclear' : '';
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : word + unclear, toneOf(request));
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : word, resultTone(request));
 }
 
 /** @param {AccessRequest} request */
@@ -55,9 +57,12 @@ export function productionTag(request) {
   return isProduction(request) && tag('Production', 'production');
 }
 
-/** @param {AccessRequest} request */
-export function emergencyTag({emergency}) {
-  return emergency && (emergency.reviewed_at ? tag('Emergency', 'muted') : tag('Emergency, to review', 'bad'));
+/** @type {Record<string, Tone | undefined>} */
+const levels = {warning: 'bad', danger: 'bad'};
+
+/** @param {AccessRequest} request What is unusual about it. */
+export function summaryTags({summary}) {
+  return summary.tags.map(({text, level}) => tag(text, text === 'Production' ? 'production' : levels[level] ?? 'plain'));
 }
 
 /** @param {AccessRequest} request Returns its time if that still lies ahead. */

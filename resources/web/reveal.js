@@ -37,8 +37,11 @@ function stateText({isCopied, isSaved, isBinary, text}) {
   return state + (isBinary ? ' The value is not text. Show and Copy give its base64, and Save gives its bytes.' : '') + (text ? '' : ' The value is empty.');
 }
 
-/** @param {string} requestId */
-export function revealedValues(requestId) {
+/**
+ * @param {string} requestId
+ * @param {() => void} wiped
+ */
+export function revealedValues(requestId, wiped) {
   /** @type {Wrap[]} */
   let wraps = [];
   /** @type {Map<string, Held>} By the ID of the wrap. */
@@ -55,12 +58,15 @@ export function revealedValues(requestId) {
     list, fault, told, all);
   const run = runner(fault, element);
   const listening = new AbortController();
+  /** False once the person has turned away, so that a late answer stays hidden. */
+  let isWatched = false;
 
   const nameOf = (/** @type {Wrap} */ wrap) => visible(wrap.key_name ?? 'Value');
   const waits = (/** @type {Wrap} */ wrap) => !held.has(wrap.id) && (asked.has(wrap.id) || !wrap.consumed && secondsUntil(wrap.expires_at) > 0);
 
   /** @param {Wrap[]} wanted */
   async function reveal(wanted) {
+    isWatched = true;
     for (const wrap of wanted) {
       // A value would be lost on a page that the person has left.
       if (listening.signal.aborted) return;
@@ -71,10 +77,10 @@ export function revealedValues(requestId) {
         if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) asked.delete(wrap.id);
         throw error;
       });
-      held.set(wrap.id, heldFrom(value));
+      held.set(wrap.id, {...heldFrom(value), isShown: isWatched});
       asked.delete(wrap.id);
       wrap.consumed = true;
-      say(told, `${nameOf(wrap)} is revealed. You can show or copy it.`);
+      say(told, `${nameOf(wrap)} is revealed. You can copy or save it.`);
       draw();
     }
     reloadData();
@@ -105,14 +111,28 @@ export function revealedValues(requestId) {
     mark(true);
   }
 
-  async function copyAsEnv() {
+  /**
+   * @param {string} name
+   * @param {Uint8Array} bytes
+   * @param {string[]} ids Of the values in the file.
+   */
+  function save(name, bytes, ids) {
+    download(name, bytes);
+    for (const [id, value] of held) value.isSaved = value.isSaved || ids.includes(id);
+    draw();
+  }
+
+  /** @param {'Copied' | 'Saved'} verb */
+  async function takeAsEnv(verb) {
     const lines = wraps.map((wrap) => {
       const value = held.get(wrap.id);
       return {wrap, line: value && !value.isBinary && envLine(wrap.key_name ?? '', value.text)};
     });
     const exact = lines.filter(({line}) => line);
-    if (exact.length > 0) await copyValues(exact.map(({line}) => line).join(''), exact.map(({wrap}) => wrap.id));
-    const result = `Copied ${exact.length} of ${counted(wraps.length, 'value')}.`;
+    const text = exact.map(({line}) => line).join('');
+    if (text && verb === 'Copied') await copyValues(text, exact.map(({wrap}) => wrap.id));
+    if (text && verb === 'Saved') save('values.env', new TextEncoder().encode(text), exact.map(({wrap}) => wrap.id));
+    const result = `${verb} ${exact.length} of ${counted(wraps.length, 'value')}.`;
     if (exact.length === wraps.length) return say(told, result);
     const names = (/** @type {boolean} */ isHeld) =>
       lines.filter(({wrap, line}) => !line && held.has(wrap.id) === isHeld).map(({wrap}) => nameOf(wrap)).join(', ');
@@ -132,13 +152,9 @@ export function revealedValues(requestId) {
       await copyValues(now.text, [wrap.id]);
       say(told, `${nameOf(wrap)} is copied.`);
     };
-    const save = (/** @type {Held} */ now) => {
-      download(wrap.key_name ?? 'value', now.bytes);
-      now.isSaved = true;
-    };
     return h('li', {}, name,
       control(value.isShown ? 'Hide' : 'Show', 'show', () => withValue(wrap, (now) => now.isShown = !now.isShown)),
-      control('Save…', 'save', () => withValue(wrap, save)),
+      control('Save…', 'save', () => withValue(wrap, (now) => save(wrap.key_name ?? 'value', now.bytes, [wrap.id]))),
       control('Copy', 'take', () => withValue(wrap, copyValue), 'primary'),
       value.isShown ? h('pre', {translate: 'no'}, value.text) : h('pre', {'aria-hidden': 'true'}, '••••••••••••'),
       h('span', {class: 'hint'}, stateText(value)));
@@ -148,10 +164,12 @@ export function revealedValues(requestId) {
     element.hidden = wraps.length === 0;
     update(list, ...wraps.map(row));
     update(all, wraps.filter(waits).length > 1 && button('Reveal all', () => run(() => reveal(wraps.filter(waits)))),
-      held.size > 1 && !wraps.some(waits) && button('Copy all as .env', () => run(copyAsEnv)));
+      ...held.size > 1 && !wraps.some(waits)
+        ? [button('Save all as .env…', () => run(() => takeAsEnv('Saved'))), button('Copy all as .env', () => run(() => takeAsEnv('Copied')))] : []);
   }
 
   function hideAll() {
+    isWatched = false;
     for (const value of held.values()) value.isShown = false;
     draw();
   }
@@ -164,16 +182,19 @@ export function revealedValues(requestId) {
       wraps = await get(`requests/${requestId}/wraps`);
       draw();
     },
+    hasAny: () => held.size > 0,
     loss() {
       const count = [...held.values()].filter((value) => !value.isCopied && !value.isSaved).length + asked.size;
       return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. Seeing ${count === 1 ? 'it' : 'them'} again needs a new request.`;
     },
     /** A value that the clipboard does not have stays in memory, because nobody can be asked now. A download may have been cancelled. */
     conceal() {
+      const before = held.size;
       for (const [id, value] of held) {
         if (value.isCopied) held.delete(id);
       }
       hideAll();
+      if (held.size < before) wiped();
     },
     close() {
       listening.abort();

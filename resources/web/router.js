@@ -19,19 +19,33 @@ export function currentPath() {
   return location.pathname.slice(root.pathname.length);
 }
 
+export function currentLayout() {
+  return page?.layout;
+}
+
 export function refreshPage() {
   return page?.refresh?.();
 }
 
-/** Has the data of the page loaded again, as after a change on the server. */
+/** Has the page and the list of requests loaded again, as after a change on the server. */
 export function reloadData() {
   window.dispatchEvent(new Event('stale'));
+}
+
+/** The same without the list. */
+export function reloadPage() {
+  window.dispatchEvent(new Event('stalepage'));
+}
+
+/** On a wide screen, the page scrolls by itself. */
+export function scrollToTop() {
+  part('scroller').scrollTop = part('page').scrollTop = 0;
 }
 
 /** For data that an agent is about to report. No event tells of that. */
 export function reloadSoon() {
   clearTimeout(reloadTimer);
-  reloadTimer = setTimeout(reloadData, 1500);
+  reloadTimer = setTimeout(reloadPage, 1500);
 }
 
 export function concealPage() {
@@ -59,7 +73,8 @@ function show() {
   setTitle(page.title);
   fill(part('page'), ...page.content);
   fill(part('actions'), page.actions);
-  part('scroller').scrollTop = 0;
+  document.body.dataset.layout = page.layout ?? 'alone';
+  scrollToTop();
   part('page').querySelector('h1')?.focus({preventScroll: true});
   page.opened?.();
   window.dispatchEvent(new Event('pagechange'));
@@ -72,12 +87,12 @@ export async function mayLeave() {
 
 /**
  * @param {string} path
- * @param {{replace?: boolean}} how With `replace`, Back does not lead to the current page.
+ * @param {{replace?: boolean, state?: string}} how With `replace`, Back does not lead to the current page.
  */
-export async function navigate(path, {replace = false} = {}) {
+export async function navigate(path, {replace = false, state} = {}) {
   if (!await mayLeave()) return;
-  if (replace || addressOf(path) === location.href) history.replaceState(null, '', addressOf(path));
-  else history.pushState(null, '', addressOf(path));
+  if (replace || addressOf(path) === location.href) history.replaceState(state, '', addressOf(path));
+  else history.pushState(state, '', addressOf(path));
   show();
 }
 

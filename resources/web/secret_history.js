@@ -3,8 +3,8 @@ import {get} from './api.js';
 import {button, h, update} from './dom.js';
 import {choices, faultLine, runner} from './forms.js';
 import {prose} from './links.js';
-import {maxListSize} from './list_page.js';
-import {addressOf, reloadData} from './router.js';
+import {maxListSize} from './request_rows.js';
+import {addressOf, reloadPage} from './router.js';
 import {ago, exact} from './time.js';
 import {undo} from './undo.js';
 import {visible} from './words.js';
@@ -17,18 +17,18 @@ const tones = {changed: 'good', undone: 'good', read: 'accent'};
 /** @param {string} id Of the secret. */
 export function secretHistory(id) {
   const filter = choices('Show in the history', {all: 'All', patch: 'Changes', read: 'Reads'});
-  const list = h('ul', {class: 'votes'});
+  const list = h('ol', {class: 'thread'});
   const below = h('div', {class: 'below'});
   const fault = faultLine();
   const element = h('section', {class: 'card history'}, h('div', {class: 'title'}, h('h2', {}, 'History'), filter.element), fault, list, below);
   const run = runner(fault, element);
   let limit = step;
   let lastLoad = 0;
-  filter.element.addEventListener('change', reloadData);
+  filter.element.addEventListener('change', reloadPage);
 
   function showOlder() {
     limit = Math.min(limit + step, maxListSize);
-    reloadData();
+    reloadPage();
   }
 
   /** @param {HistoryEntry} entry */

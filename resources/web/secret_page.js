@@ -1,14 +1,14 @@
 // One secret: where it is, its keys, who must approve, what is open, and its history. Never its values.
 import {get, isProblem, poster} from './api.js';
 import {button, fill, h, heading, say, tag, update} from './dom.js';
-import {maxListSize, row, section} from './list_page.js';
+import {maxListSize, row, section} from './request_rows.js';
 import {fact} from './request_facts.js';
 import {withLocalTimes} from './request_text.js';
-import {addressOf, reloadData, reloadSoon, setTitle} from './router.js';
+import {addressOf, reloadPage, reloadSoon, setTitle} from './router.js';
 import {rotate, setDue, switchWatch} from './secret_dialogs.js';
 import {secretHistory} from './secret_history.js';
 import {secretTags} from './secret_text.js';
-import {me} from './session.js';
+import {holds, me} from './session.js';
 import {ago, exact} from './time.js';
 import {counted, storeText, visible} from './words.js';
 
@@ -22,7 +22,7 @@ const fewKeys = 8;
  * @returns {Promise<SecretDetails | undefined>}
  */
 export async function findSecret(id, asksAgent = false) {
-  if (!/^[0-9a-f-]{36}$/i.test(id) || !me().permissions.includes('secret.list')) return undefined;
+  if (!/^[0-9a-f-]{36}$/i.test(id) || !holds('secret.list')) return undefined;
   return (asksAgent ? poster()(`secrets/${id}/refresh`) : get(`secrets/${id}/details`))
     .catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error));
 }
@@ -63,7 +63,8 @@ function keyItem({name, last_set_at: time}) {
 export function secretPage(id) {
   /** @type {SecretDetails} */
   let secret;
-  let hasAsked = false;
+  /** @type {Promise<unknown> | undefined} */
+  let asking;
   let showsAllKeys = false;
   let isClosed = false;
   let lastLoad = 0;
@@ -97,10 +98,10 @@ export function secretPage(id) {
     say(title, name);
     fill(tags, secret.environment_type === 'prod' && tag('Production', 'production'), ...secretTags(secret, secret.state));
     update(notes, ...remarks(secret));
-    update(factList, ...facts(secret, (label, dialog) => secret.may_edit && button(label, () => dialog(secret).then(reloadData), {class: 'quiet'})));
+    update(factList, ...facts(secret, (label, dialog) => secret.may_edit && button(label, () => dialog(secret).then(reloadPage), {class: 'quiet'})));
     drawKeys();
     for (const part of [open, running]) {
-      const rows = requests.filter((each) => Boolean(each.access_is_running) === (part === running)).map((each) => row(each, part === open));
+      const rows = requests.filter((each) => Boolean(each.access_is_running) === (part === running)).map((each) => row(each));
       part.element.hidden = rows.length === 0;
       update(part.list, ...rows);
     }
@@ -112,8 +113,13 @@ export function secretPage(id) {
   async function refresh() {
     const load = ++lastLoad;
     // Only once, or a page that stays open would have the secret read every minute.
-    const found = await findSecret(id, !hasAsked);
-    hasAsked = true;
+    // A load beside that call would not learn that an agent is asked, so it waits.
+    asking = asking ?? findSecret(id, true).catch((error) => {
+      asking = undefined;
+      throw error;
+    });
+    await asking;
+    const found = await findSecret(id);
     const [requests] = found ? await Promise.all([get('requests', {secret_id: found.id, open: 'true', limit: String(maxListSize)}), past.load()]) : [];
     if (isClosed || load !== lastLoad) return;
     if (!found) {

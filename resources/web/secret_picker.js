@@ -3,7 +3,7 @@ import {get} from './api.js';
 import {fill, h, say} from './dom.js';
 import {field, messageOf, newId, verbatim} from './forms.js';
 import {placeText} from './secret_text.js';
-import {me} from './session.js';
+import {holds} from './session.js';
 import {visible} from './words.js';
 
 const maxOffered = 6;
@@ -13,7 +13,7 @@ const maxOffered = 6;
  * @param {{chosen: (secret: KnownSecret) => void, edited: () => void}} then
  */
 export function secretPicker(ref, {chosen, edited}) {
-  const maySearch = me().permissions.includes('secret.list');
+  const maySearch = holds('secret.list');
   const list = h('ul', {'id': newId(), 'class': 'offers', 'role': 'listbox', 'aria-label': 'Known secrets', 'hidden': true});
   const combobox = {'role': 'combobox', 'aria-autocomplete': 'list', 'aria-controls': list.id, 'aria-expanded': 'false'};
   const input = h('input', {...verbatim, ...maySearch ? combobox : {}, name: 'ref', value: ref});

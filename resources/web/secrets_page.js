@@ -2,10 +2,10 @@
 import {get} from './api.js';
 import {button, h, heading, say, update} from './dom.js';
 import {choices, field, verbatim} from './forms.js';
-import {maxListSize} from './list_page.js';
-import {addressOf, reloadData} from './router.js';
+import {maxListSize} from './request_rows.js';
+import {addressOf, reloadPage} from './router.js';
 import {dueSoonSeconds, placeText, secretTags} from './secret_text.js';
-import {me} from './session.js';
+import {holds} from './session.js';
 import {ago} from './time.js';
 import {counted, visible} from './words.js';
 
@@ -23,7 +23,6 @@ function row(secret) {
 
 /** Developers start at their secrets. But the mail that asks for a value leads to the start page. */
 export async function startsAtSecrets() {
-  const holds = (/** @type {string} */ permission) => me().permissions.includes(permission);
   if (!holds('secret.request') || !holds('secret.list') || holds('secret.approve')) return false;
   const [secrets, wanted] = await Promise.all([get('secrets', {limit: '1'}), get('wanted-values')]);
   return secrets.total > 0 && wanted.length === 0;
@@ -32,11 +31,11 @@ export async function startsAtSecrets() {
 /** @returns {Page} */
 export function secretsPage() {
   const title = 'Secrets';
-  if (!me().permissions.includes('secret.list')) {
+  if (!holds('secret.list')) {
     return {title, content: [heading(title), h('p', {class: 'empty'}, 'You may not list secrets. Ask an administrator for a role.')]};
   }
   const first = new URLSearchParams(location.search);
-  const search = h('input', {...verbatim, type: 'search', name: 'search', maxlength: 200, value: first.get('search') ?? ''});
+  const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'maxlength': 200, 'value': first.get('search') ?? '', 'aria-keyshortcuts': '/'});
   const filter = choices('Show', {all: 'All', due: 'Due', outside: 'Changed outside'}, first.get('show'));
   const controls = h('div', {class: 'search', role: 'search'}, field('Search by name or key', search), filter.element);
   const count = h('p', {class: 'hint', role: 'status'});
@@ -49,12 +48,12 @@ export function secretsPage() {
     limit = step;
     // Back then leads from a secret to the same search.
     history.replaceState(null, '', `?${new URLSearchParams({search: search.value, show: filter.read()})}`);
-    reloadData();
+    reloadPage();
   });
 
   function showMore() {
     limit = Math.min(limit + step, maxListSize);
-    reloadData();
+    reloadPage();
   }
 
   async function refresh() {

@@ -1,7 +1,7 @@
 // Who is signed in, and what happens when the server wants a sign-in.
 import {choosePassword, setUpSecondFactor} from './account_setup.js';
 import {call, isProblem, recoverWith, root} from './api.js';
-import {h} from './dom.js';
+import {fill, h, part} from './dom.js';
 import {form, messageOf} from './forms.js';
 import {closeGate, showGate} from './gate.js';
 import {takeResponse} from './provider.js';
@@ -20,6 +20,11 @@ export function me() {
   return /** @type {User} */ (user);
 }
 
+/** @param {string} permission In any scope. */
+export function holds(permission) {
+  return me().permissions.includes(permission);
+}
+
 /** @returns {Promise<User | undefined>} */
 function findSession() {
   return call('users/me').catch((error) => isProblem(error, 'unauthenticated') ? undefined : Promise.reject(error));
@@ -32,6 +37,7 @@ function findSession() {
  */
 function startOver(address) {
   discardPage();
+  fill(part('inbox'));
   if (address) history.replaceState(null, '', new URL(address, root));
   location.reload();
   return new Promise(() => {});
@@ -47,6 +53,8 @@ export async function signOut() {
 function faultNote(text) {
   return text && h('p', {class: 'note bad', role: 'alert'}, text);
 }
+
+const changedNote = () => h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one.');
 
 /**
  * Shows every step that is missing until the person can work.
@@ -65,7 +73,7 @@ async function establish(note) {
       await startOver();
     } else if (found.must_change_password) {
       password = await choosePassword({user: found, password, signOut: giveUp});
-      note = h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one.');
+      note = changedNote();
     } else if (found.must_set_up_second_factor) {
       await setUpSecondFactor({user: found, password, signOut: giveUp});
     } else {
@@ -102,6 +110,18 @@ function shareGate(steps) {
   });
   return recovery;
 }
+
+/** Calls wait meanwhile, because the change ends the session. Returns whether the password is changed. */
+export async function changePassword() {
+  let isChanged = false;
+  await shareGate(async () => {
+    isChanged = Boolean(await choosePassword({user: me(), password: ''}));
+    await establish(isChanged && changedNote());
+  });
+  return isChanged;
+}
+
+export const addSecondFactor = () => setUpSecondFactor({user: me(), password: ''}).finally(closeGate);
 
 /**
  * Finishes a login if the browser comes from the identity provider.

@@ -34,6 +34,14 @@ export function ago(time) {
   return seconds < 60 ? 'just now' : `${span(seconds)} ago`;
 }
 
+/** @param {string} time For a narrow column. */
+export function shortAge(time) {
+  const minutes = Math.floor(-secondsUntil(time) / 60);
+  if (minutes >= 1440) return `${Math.floor(minutes / 1440)} d`;
+  if (minutes >= 60) return `${Math.floor(minutes / 60)} h`;
+  return minutes < 1 ? 'now' : `${minutes} min`;
+}
+
 /** @param {string} time */
 export function exact(time) {
   return new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});

@@ -2,6 +2,7 @@
 
 type Child = Node | string | false | null | undefined;
 type Tone = 'plain' | 'accent' | 'good' | 'bad' | 'muted';
+type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 
 /** TypeScript 4.8 does not know this function yet. */
 type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number): AbortSignal};
@@ -9,6 +10,8 @@ type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number
 interface Page {
   title: string;
   content: Child[];
+  /** The list of requests is the whole page, or stands beside it on a wide screen. Unset: there is no list. */
+  layout?: 'list' | 'beside';
   /** Stands below the page, always at the same place. */
   actions?: HTMLElement;
   /** Loads the data: at first, and whenever a request may have changed. */
@@ -38,13 +41,21 @@ interface LoginMethods {
   public_url?: string;
 }
 
-interface Approval {
-  approver_name?: string;
-  approver_email?: string;
-  decision: string;
-  comment?: string;
-  counts?: boolean;
+interface UserSession {
+  id: string;
+  program?: string;
+  host?: string;
+  address?: string;
+  is_current: boolean;
   created_at: string;
+  last_used_at?: string;
+}
+
+interface SecondFactor {
+  enabled: boolean;
+  required: boolean;
+  recovery_codes: number;
+  security_keys: number;
 }
 
 interface GroupVotes {
@@ -56,21 +67,18 @@ interface GroupVotes {
   has_more_approvers: boolean;
 }
 
-interface RequestComment {
-  author_name: string;
-  author_email: string;
-  text: string;
-  created_at: string;
+interface TimelineEvent {
+  type: string;
+  status: string;
+  at: string;
+  text?: string;
+  quote?: string;
 }
 
 interface Emergency {
   user_name: string;
   user_email: string;
   reason: string;
-  created_at: string;
-  reviewer_name?: string;
-  reviewer_email?: string;
-  review_comment?: string;
   reviewed_at?: string;
   reviewers?: string[];
 }
@@ -154,7 +162,7 @@ interface AccessRequest {
   required_approvals: number;
   approve_count: number;
   quorum?: {groups: GroupVotes[]; missing: number; waits_for?: string; warning?: string};
-  approvals?: Approval[];
+  approvals?: {approver_id: string}[];
   may_decide: boolean;
   may_cancel?: boolean;
   may_reject?: boolean;
@@ -174,6 +182,10 @@ interface AccessRequest {
   corrects_id?: string;
   corrected_by_id?: string;
   comment_count?: number;
+  ticket?: string;
+  pipeline_text?: string;
+  summary: {action: string; place: string; sentence: string; tags: {text: string; level: string}[]; urgency: number; is_routine: boolean};
+  reminders?: {may_remind: boolean; may_call_emergency: boolean; remind_text?: string; emergency_text?: string};
   warnings: string[];
   warning_texts?: string[];
   progress_text?: string;
@@ -247,6 +259,10 @@ interface RequestPreview {
   secret_keys: string[];
   key_changes: KeyChanges;
   warning_texts: string[];
+  approval_text?: string;
+  is_production: boolean;
+  max_access_seconds: number;
+  justification_hint?: string;
 }
 
 /** Where a secret is. Empty members are left to the server. */

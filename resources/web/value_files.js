@@ -1,6 +1,6 @@
 // Values that come from a file or go to one, byte for byte.
 import {textOf} from './bytes.js';
-import {button, h} from './dom.js';
+import {h} from './dom.js';
 import {messageOf} from './forms.js';
 import {visible} from './words.js';
 
@@ -29,7 +29,8 @@ export function fileButton(take, refuse, maxKiB = largestValue) {
     // Otherwise, the same file could not be chosen again.
     input.value = '';
   });
-  return h('span', {}, button('Load file…', () => input.click(), {class: 'quiet'}), input);
+  return h('span', {}, h('button', {'type': 'button', 'class': 'quiet', 'aria-label': 'Load file…', 'onclick': () => input.click()},
+    h('span', {class: 'long'}, 'Load file…'), h('span', {class: 'short'}, 'File…')), input);
 }
 
 /**

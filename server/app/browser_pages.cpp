@@ -9,7 +9,7 @@
 
 #include <QDir>
 #include <QFile>
-#include <QHash>
+#include <QMap>
 #include <QUrl>
 
 // Qt wants this outside of all namespaces.
@@ -38,6 +38,9 @@ QByteArray contentOfWebFile(const QString &name)
     return file.readAll();
 }
 
+/// A file below its version never changes, so browsers keep it without asking again.
+constexpr char versionedFile[] = "/web/{version}/{file}";
+
 http::Response webResponse(const QByteArray &body, const QByteArray &type)
 {
     // A 304 does not renew the policy that a browser has stored.
@@ -50,26 +53,65 @@ http::Response webResponse(const QByteArray &body, const QByteArray &type)
                         {"X-Content-Type-Options", "nosniff"}}};
 }
 
-QHash<QString, http::Response> webFiles()
+struct WebFile
 {
-    QHash<QString, http::Response> files;
+    http::Response plain;
+    http::Response deflated;
+};
+
+WebFile webFile(const QByteArray &content, const QByteArray &type)
+{
+    // Qt puts four bytes of its own before the format of RFC 1950.
+    WebFile file{.plain = webResponse(content, type),
+                 .deflated = webResponse(qCompress(content).sliced(4), type)};
+    file.deflated.headers.emplace_back("Content-Encoding", "deflate");
+    for (http::Response *each : {&file.plain, &file.deflated})
+        each->headers.emplace_back("Vary", "Accept-Encoding");
+    return file;
+}
+
+QMap<QString, WebFile> webFiles()
+{
+    QMap<QString, WebFile> files;
     for (const auto &[pattern, type] :
          {std::pair(u"*.js"_s, "text/javascript"_ba), std::pair(u"*.css"_s, "text/css"_ba),
           std::pair(u"*.svg"_s, "image/svg+xml"_ba)}) {
         for (const QString &name : QDir(u":/web"_s).entryList({pattern}))
-            files.insert(name, webResponse(contentOfWebFile(name), type));
+            files.insert(name, webFile(contentOfWebFile(name), type));
     }
     return files;
 }
 
+/// A digest, because two builds with one version number may have different files.
+QString versionOf(const QMap<QString, WebFile> &files)
+{
+    QByteArray all;
+    for (const auto &[name, file] : files.asKeyValueRange())
+        all += name.toLatin1() + file.plain.body;
+    return QString::fromLatin1(crypto::sha256(all).toHex().first(16));
+}
+
+core::Result<http::Response> fileFor(const http::Request &request,
+                                     const QMap<QString, WebFile> &files)
+{
+    const auto found = files.constFind(request.pathText(u"file"));
+    if (found == files.constEnd())
+        return core::failure(core::ErrorCode::NotFound, u"The pages have no such file."_s);
+    // Browsers give no weights. Whoever does gets the plain file, which is always right.
+    QByteArray codings = request.header("accept-encoding").value_or(QByteArray());
+    return codings.replace(' ', "").split(',').contains("deflate") ? found->deflated : found->plain;
+}
+
 /// All pages are one document. Its script shows what the address names.
-QByteArray webDocument()
+QByteArray webDocument(const QString &version)
 {
     // Otherwise the browser learns of each module only from the one that imports it.
     QByteArray modules;
     for (const QString &name : QDir(u":/web"_s).entryList({u"*.js"_s}))
-        modules += R"(<link rel="modulepreload" href="@root@web/)" + name.toLatin1() + "\">\n";
-    return contentOfWebFile(u"index.html"_s).replace("<!-- modules -->\n", modules);
+        modules += R"(<link rel="modulepreload" href="@files@)" + name.toLatin1() + "\">\n";
+    return contentOfWebFile(u"index.html"_s)
+        .replace("<!-- modules -->\n", modules)
+        .replace("@files@", QByteArray("@root@web/" + version.toLatin1() + '/'));
 }
 
 } // namespace
@@ -85,8 +127,9 @@ http::SessionCookie sessionCookieFrom(const config::ServerConfig &config)
 void addPages(handlers::Routes &routes)
 {
     initWebFiles();
-    static const QByteArray document = webDocument();
-    static const QHash<QString, http::Response> files = webFiles();
+    static const QMap<QString, WebFile> files = webFiles();
+    static const QString version = versionOf(files);
+    static const QByteArray document = webDocument(version);
     const http::Route anyone{.auth = http::AuthClass::Public,
                              .workerPool = http::WorkerPool::Loop,
                              .bodyLimit = 0,
@@ -104,12 +147,17 @@ void addPages(handlers::Routes &routes)
     routes.get(contract::routes::enterPage, anyone, page);
 
     routes.get(contract::routes::pageFile, anyone,
+               [](const http::Request &request) { return fileFor(request, files); });
+    http::Route kept = anyone;
+    kept.cacheControl = "public, max-age=31536000, immutable";
+    routes.get(versionedFile, kept,
                [](const http::Request &request) -> core::Result<http::Response> {
-                   const auto found = files.constFind(request.pathText(u"file"));
-                   if (found == files.constEnd())
+                   // During an upgrade, the page may come from another server. A file of this one
+                   // would stay in caches under the wrong version.
+                   if (request.pathText(u"version") != version)
                        return core::failure(core::ErrorCode::NotFound,
-                                            u"The pages have no such file."_s);
-                   return *found;
+                                            u"The pages have changed. Reload the page."_s);
+                   return fileFor(request, files);
                });
 }
 

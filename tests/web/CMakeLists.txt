@@ -1,7 +1,10 @@
 # The pages of resources/web in Chromium, with a real server and agent.
 sb_add_test(tst_web_pages SOURCES played_store.cpp scenes.cpp secret_scenes.cpp value_scenes.cpp visitor.cpp web_fixture.cpp
     ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
-add_dependencies(tst_web_pages sb-agent)
+sb_add_test(tst_web_inbox SOURCES company.cpp played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
+    LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_firefox SOURCES firefox.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS all-only)
+sb_tests_start(sb-agent)
 
 # A build with sanitizers would test nothing more.
 if(NOT SB_SANITIZE)
@@ -9,6 +12,8 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_web_sources PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77)
 
     add_test(NAME test_web_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_pages)
+    add_test(NAME test_web_inbox_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_inbox)
     get_test_property(tst_web_pages ENVIRONMENT environment)
-    set_tests_properties(test_web_accessibility PROPERTIES LABELS all-only TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
+    set_tests_properties(test_web_accessibility test_web_inbox_accessibility
+        PROPERTIES LABELS all-only TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
 endif()

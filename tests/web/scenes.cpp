@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
 {
-    person.see(u"Comments"_s);
+    person.see(u"created the request"_s);
     QCOMPARE(broker
                  .post(u"/api/v1/requests/%1/comments"_s.arg(id), u"approver"_s,
                        R"({"text":"<b>During</b> the sale?"})")
@@ -24,9 +24,10 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
     person.type(u"Comment"_s, u"I will move it."_s);
     person.look(u"comment"_s);
     person.press(u"Add comment"_s);
-    person.expect(u"document.querySelectorAll('.comments li').length === 2"_s);
+    person.expect(u"document.querySelectorAll('.thread .prose').length === 2"_s);
     person.look(u"comments"_s);
     person.press(u"Correct…"_s);
+    person.press(u"Time and due date"_s);
     person.see(u"Not before"_s);
     const auto enter = [&](int days) {
         person.browser.evaluate(
@@ -55,17 +56,21 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
 
 void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
 {
+    person.see(u"The workflow allows only one reveal."_s);
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 28800");
+    person.browser.evaluate(u"location.reload()"_s);
+    person.see(u"The workflow allows up to 8 hours."_s);
+    person.expect(u"front.querySelector('[name=access]').lastChild.value === '28800'"_s);
+    // The limit sinks while the form is open.
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
-    person.see(u"The workflow sets the limit."_s);
-    const auto askFor = [&](int seconds) {
-        person.browser.evaluate(
-            u"document.querySelector('[name=access]').value = '%1'"_s.arg(seconds));
+    const auto askFor = [&](int hours) {
+        person.select(u"Access"_s, u"%1 hours from the first reveal"_s.arg(hours));
         person.press(u"Create request"_s);
     };
-    askFor(28'800);
+    askFor(8);
     person.see(u"at most 4 hours"_s);
     person.look(u"access-form"_s);
-    askFor(7'200);
+    askFor(2);
     person.see(u"Access for 2 hours, from the first reveal."_s);
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
     person.press(u"Reveal PASSWORD"_s);
@@ -76,8 +81,9 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.press(u"Copy PASSWORD"_s);
     person.see(u"Copied."_s);
     person.look(u"access-running"_s);
-    person.press(u"Requests"_s);
-    person.expect(u"/Running access\\s+shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
+    person.press(u"Mine"_s);
+    person.expect(
+        u"/Running access\\s+Read 1 key shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
     person.look(u"access-list"_s);
     person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
@@ -99,8 +105,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
         return broker.value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
     };
     person.press(u"Correct…"_s);
-    person.see(u"Remove from secret"_s);
-    person.browser.evaluate(u"document.querySelector('[name=remove]').click()"_s);
+    person.select(u"Source of the value"_s, u"Remove"_s);
     person.see(u"An agent removes this key"_s);
     person.look(u"removal-form"_s);
     person.press(u"Correct request"_s);
@@ -150,12 +155,13 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.see(u"The review is open"_s);
     person.miss(u"Review…"_s);
     person.open(listUrl);
-    person.see(u"Emergency, to review"_s);
+    person.see(u"emergency to review"_s);
     person.look(u"emergency-inbox"_s);
     person.open(listUrl + u"requests/"_s + other);
     person.see(u"<b>No</b> mail leaves."_s);
     person.expect(
         u"front.querySelector('.note.bad[role=status]')?.innerText.includes('Nobody has reviewed')"_s);
+    person.expect(u"all('#page .good').length === 0"_s);
     person.look(u"emergency-request"_s);
     person.press(u"Review…"_s);
     person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
@@ -163,13 +169,13 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.type(u"Comment"_s, u"It was needed."_s);
     person.look(u"emergency-review"_s);
     person.press(u"Close review"_s);
-    person.see(u"Closed the review"_s);
+    person.see(u"reviewed the emergency"_s);
     person.expect(u"!front.querySelector('.note.bad[role=status]')"_s);
 }
 
 static void askThroughALink(Visitor &person)
 {
-    person.press(u"Ask somebody"_s);
+    person.select(u"Source of the value"_s, u"Ask"_s);
     person.type(u"Note"_s, u"The <b>live</b> certificate"_s);
     person.look(u"ask"_s);
     person.press(u"Create request"_s);
@@ -296,33 +302,36 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     BrokerFixture &broker = *fixture.broker;
     const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
+    fixture.addSecrets({u"shop/staging/a"_s, u"shop/staging/b"_s, u"shop/staging/c"_s,
+                        u"shop/staging/d"_s, u"shop/staging/e"_s, u"shop/staging/late"_s});
     QStringList ids;
-    for (const char *ref :
-         {"staging/a", "staging/b", "staging/c", "staging/c", "staging/d", "prod/a", "prod/b"})
+    for (const char *ref : {"staging/a", "staging/b", "staging/c", "staging/d", "staging/e",
+                            "staging/e", "prod/a", "prod/b"})
         ids.append(fixture.submit(u"developer"_s, u"shop/"_s + QLatin1StringView(ref), oneValue));
     visit(u"approver"_s, u"/"_s);
-    person.see(u"Waiting for you (7)"_s);
-    person.miss(u"are for “prod”"_s);
+    person.see(u"Waiting 8"_s);
+    person.see(u"2 are different"_s);
+    person.expect(u"all('.row').length === 5 && all('.set').length === 1"_s);
     person.look(u"alike-list"_s);
-    person.press(u"Approve 5 alike…"_s);
-    person.see(u"Another open request changes the same key."_s);
+    person.press(u"Approve 4…"_s);
+    person.see(u"Approve 4 requests"_s);
     person.look(u"alike"_s);
-    person.see(u"In total: 5 writes."_s);
     person.press(u"shop/staging/d"_s);
-    person.see(u"In total: 4 writes."_s);
     ids.append(fixture.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(ids[1]), u"developer"_s).status, 200);
-    person.press(u"Approve 4 requests"_s);
+    person.press(u"Approve 3 requests"_s);
     person.see(
-        u"You have approved 3 requests. The list says what has happened to shop/staging/b."_s);
+        u"You have approved 2 requests. The list says what has happened to shop/staging/b."_s);
     person.see(u"Left out. Withdrawn by "_s);
     person.look(u"alike-results"_s);
     person.press(u"Close"_s);
-    person.press(u"Reject 2 alike…"_s);
+    person.see(u"asks to change 2 secrets in shop/staging."_s);
+    person.see(u"Decided\nSven Okafor"_s);
+    person.press(u"Reject all…"_s);
     person.type(u"Reason"_s, u"not now"_s);
     person.press(u"Reject 2 requests"_s);
     person.see(u"You have rejected 2 requests."_s);
-    QCOMPARE(broker.statusOf(ids[4]) + broker.statusOf(ids[7]) + broker.statusOf(ids[5]),
+    QCOMPARE(broker.statusOf(ids[3]) + broker.statusOf(ids[8]) + broker.statusOf(ids[4]),
              u"rejectedrejectedpending"_s);
 }
 
@@ -363,14 +372,17 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
         fixture.submit(u"developer"_s, u"shop/prod/db"_s, QJsonObject{{u"PASSWORD"_s, u"new"_s}});
     QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     visit(u"approver"_s, u"/"_s);
-    person.see(u"1 of 2 approvals, waits for “security”"_s);
+    person.see(u"1/2"_s);
+    person.expect(
+        u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
     person.look(u"groups-list"_s);
     person.press(u"shop/prod/db"_s);
     person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
     person.look(u"groups-nobody"_s);
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);
-    person.see(u"Open. Can approve: sam"_s);
+    person.see(u"Can approve: sam"_s);
+    person.see(u"admin approved"_s);
     person.look(u"groups"_s);
     person.press(u"Approve…"_s);
     person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);
@@ -429,14 +441,14 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
     const QStringList ofRead{u"Access for 4 hours"_s, u"again and again"_s};
     const QStringList ofChange{u"OLD remove"_s, u"A value came through a link."_s};
     visit(u"approver"_s, u"/"_s);
-    const QStringList sum{u"In total: 1 read with access for some time, 1 removal."_s};
-    read(u"Approve 2 alike…"_s, sum + ofRead + ofChange, u"alike-access"_s);
+    // Neither a read nor a removal shares a row.
+    person.expect(u"all('.row').length === 2 && all('.set').length === 0"_s);
     for (const auto &[name, texts] :
          {std::pair(u"read"_s, ofRead), std::pair(u"change"_s, ofChange)}) {
         person.press(u"shop/staging/"_s + name);
         read(u"Approve…"_s, texts, u"approve-"_s + name);
         read(u"Emergency…"_s, texts, u"emergency-"_s + name);
-        person.press(u"Requests"_s);
+        person.press(u"Waiting"_s);
     }
 }
 
@@ -464,7 +476,7 @@ static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QSt
     person.see(u"Justification"_s);
     person.expect(u"!front.querySelector('[name=whole]').checkVisibility()"_s);
     person.open(url + u"/new?ref=shop/key&provider=aws-sm&key=value&justification=j"_s);
-    person.press(u"Random"_s);
+    person.select(u"Source of the value"_s, u"Random"_s);
     person.press(choice);
     person.look(u"whole-secret"_s);
     person.press(u"Create request"_s);
@@ -485,7 +497,7 @@ void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visi
     visit(u"developer"_s, u"/requests/"_s + id);
     person.see(u"8 characters of “0123456789”"_s);
     person.press(u"Correct…"_s);
-    person.see(u"creates the value from “0123456789”"_s);
+    person.see(u"characters of “0123456789”, which nobody sees"_s);
     person.press(u"Correct request"_s);
     person.see(u"8 characters of “0123456789”"_s);
     person.open(fixture.directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);

@@ -90,8 +90,8 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.press(u"Create request"_s);
     expectKeyStates(person, keyWithMarkup + u" replaced, DB_PASSWORD replaced"_s);
     person.see(u"random, 32 characters"_s);
-    person.press(u"pay/db"_s);
-    person.expect(u"/Open requests\\s+pay.db[^]*Write 2 keys/.test(front.innerText)"_s);
+    person.press(u"kv/pay/db"_s);
+    person.expect(u"/Open requests\\s+Rotate 2 keys kv.pay.db/.test(front.innerText)"_s);
     person.look(u"secret-open"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString change = newestRequest(broker);
@@ -110,12 +110,13 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     store.work();
     person.press(u"Show the change that this undoes"_s);
     person.see(u"That was undone on "_s);
-    person.expect(u"all('.tags .tag').pop().innerText === 'undone' && !all('.note.good').length"_s);
+    person.expect(
+        u"all('.title .tag').pop().innerText === 'undone' && !all('.note.good').length"_s);
     person.miss(u"Undo…"_s);
     person.look(u"undone"_s);
     person.press(u"Show the undo"_s);
     person.expect(u"location.pathname.endsWith('%1')"_s.arg(undo));
-    person.press(u"pay/db"_s);
+    person.press(u"kv/pay/db"_s);
     person.see(u"Sven Okafor undid a change of "_s);
     person.see(u"Undone on "_s);
 }
@@ -177,6 +178,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.look(u"new-keys"_s);
     person.type(u"Value"_s, u"new"_s);
     person.type(u"Justification"_s, u"move"_s);
+    person.press(u"Time and due date"_s);
     enterDueDate(person, QDate::currentDate().addDays(-1));
     person.press(u"Create request"_s);
     person.see(u"The due date must come after the change."_s);
@@ -245,7 +247,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.press(u"Read"_s);
     person.press(u"Add DB_USER"_s);
     person.type(u"Justification"_s, u"INC-7: logins fail"_s);
-    person.expect(u"front.querySelector('[name=access]').value = '3600'"_s);
+    person.select(u"Access"_s, u"1 hour from the first reveal"_s);
     person.press(u"Create request"_s);
     expectKeyStates(person, u"DB_USER present"_s);
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
@@ -259,7 +261,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     visit(u"admin"_s, u"/new"_s);
     person.press(u"Secrets"_s);
     person.press(u"pay/db"_s);
-    person.expect(u"/Running access\\s+pay.db[^]*Access ends in /.test(front.innerText)"_s);
+    person.expect(u"/Running access\\s+Sven Okafor[^]*Access ends in /.test(front.innerText)"_s);
     person.see(u"Sven Okafor read “DB_USER”."_s);
     person.expect(u"!reach(all('.history .below')[0]).hidden && "_s + hasNoMarkup);
     person.look(u"secret-history"_s);
@@ -330,7 +332,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"Keys: "_s + keyWithMarkup);
     person.type(u"Search by name or key"_s, u"shop"_s);
     person.see(u"No secret matches."_s);
-    person.press(u"Requests"_s);
+    person.press(u"Mine"_s);
     person.browser.evaluate(u"location.reload()"_s);
     person.see(u"You have no requests yet."_s);
 

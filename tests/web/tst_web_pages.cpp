@@ -197,7 +197,6 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.press(u"Sign in with a password"_s);
     enterPassword(u"developer"_s);
     person.press(u"Reveal PASSWORD"_s);
-    person.press(u"Show PASSWORD"_s);
     person.see(storedValue);
 }
 
@@ -207,9 +206,9 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
     m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"developer"_s, u"/"_s);
-    person.press(u"Requests"_s);
+    person.press(u"Mine"_s);
     person.expect(
-        u"/ready to reveal[^]*23 hours left/.test(document.querySelector('.row').innerText)"_s);
+        u"/23 hours left[^]*ready to reveal/.test(document.querySelector('.row').innerText)"_s);
     person.look(u"own-list"_s);
     person.press(u"shop/staging/mailer"_s);
     person.see(u"Reveal all"_s);
@@ -225,8 +224,9 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
         };)"_s);
     person.press(u"Reveal all"_s);
     person.expect(u"window.answer && "_s + asksBeforeClosing);
-    person.browser.evaluate(u"window.answer?.()"_s);
-    person.see(u"No value is left"_s);
+    // Who has turned away meanwhile is shown nothing.
+    person.browser.evaluate(u"dispatchEvent(new Event('blur')); window.answer?.()"_s);
+    person.see(u"Your values are below."_s);
     person.miss(storedValue);
     person.press(u"Show PASSWORD"_s);
     person.see(storedValue);
@@ -244,7 +244,7 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     person.switchTo(person.openTab());
     person.see(u"Revealed and wiped"_s);
     person.miss(storedValue);
-    person.press(u"Requests"_s);
+    person.press(u"Mine"_s);
     person.see(u"You have not copied 1 revealed value."_s);
     person.press(u"Stay"_s);
     person.press(u"Copy PASSWORD"_s);
@@ -262,26 +262,26 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.look(u"empty-list"_s);
     m_fixture->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
     for (int number = 1; number <= 11; ++number)
-        m_fixture->submit(u"developer"_s, u"shop/staging/service-%1"_s.arg(number), oneValue);
-    person.see(u"Waiting for you (12)"_s);
+        m_fixture->submit(u"developer"_s, u"shop/prod/service-%1"_s.arg(number), oneValue);
+    person.see(u"Waiting 12"_s);
     // A stream that the server refuses would be listed here, and the page would poll.
     person.expect(
         u"!performance.getEntriesByType('resource').some(({name}) => name.endsWith('/events'))"_s);
     person.look(u"list"_s);
 
     // The agent fails on this file only after the approver has left the request.
-    m_fixture->writeSecret(u"shop/staging/service-9"_s, "[]");
-    person.press(u"shop/staging/service-9"_s);
+    m_fixture->writeSecret(u"shop/prod/service-9"_s, "[]");
+    person.press(u"shop/prod/service-9"_s);
     person.press(u"Approve…"_s);
     person.press(u"Approve"_s);
     person.see(u"Next request"_s);
     const QString id = person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString();
     person.browser.evaluate(u"history.back()"_s);
-    person.see(u"shop/staging/service-9 1 more approval is needed."_s);
+    person.see(u"shop/prod/service-9 1 more approval is needed."_s);
     person.expect(
         u"document.activeElement.innerText.includes('service-10') && scroller.scrollTop > 100"_s);
     QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
-    person.see(u"shop/staging/service-9 Failed:"_s);
+    person.see(u"shop/prod/service-9 Failed:"_s);
     person.expect(
         u"scroller.getBoundingClientRect().bottom <= notices.getBoundingClientRect().top"_s);
     person.look(u"notice"_s);
@@ -297,7 +297,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.press(u"Reject"_s);
     person.see(u". Reason: wrong cluster"_s);
     person.press(u"Next request"_s);
-    person.expect(u"document.querySelector('h1').innerText === 'shop/staging/service-11'"_s);
+    person.expect(u"document.querySelector('h1').innerText.includes('shop/prod/service-11')"_s);
 }
 
 void TestWebPages::voteCountsOnceAndOnlyAsShown()
@@ -377,9 +377,10 @@ void TestWebPages::textsOfUsersStayText()
     m_fixture->submit(u"marked"_s, ref, QJsonObject{{markup, markup}, {u"A\u200bB"_s, markup}},
                       markup + u'\n' + QString(300, u'x'));
     visit(u"approver"_s, u"/"_s);
-    person.see(u"<i>Eve</i> (marked@example.org)"_s);
+    person.see(u"<i>Eve</i>"_s);
     person.look(u"markup-list"_s);
     person.press(ref);
+    person.see(u"<i>Eve</i> (marked@example.org)"_s);
     person.see(u"A\\u{200b}B"_s);
     person.look(u"markup"_s);
     person.press(u"Reject…"_s);
@@ -429,7 +430,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.see(u"The store of this secret is not known."_s);
     person.look(u"new-unknown"_s);
     person.press(u"Store, project and environment"_s);
-    person.type(u"Secret"_s, u"stag"_s);
+    person.type(u"Secret"_s, u"staging/m"_s);
     person.see(u"shop/staging/mailer"_s);
     person.look(u"new-search"_s);
     person.press(u"shop/staging/mailer"_s);
@@ -441,7 +442,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.look(u"new-pasted"_s);
     person.press(u"Create request"_s);
     person.see(u"The key “URL” has no value."_s);
-    person.press(u"Random"_s);
+    person.select(u"Source of the value"_s, u"Random"_s);
     const int before = broker().count("access_requests");
     submitTwice();
     person.see(u"1 approval is needed."_s);
@@ -596,7 +597,7 @@ void TestWebPages::tabsShareSignInAndSignOut()
     person.press(u"Sign out"_s);
     person.see(u"You are signed out."_s);
     QCOMPARE(broker().count("sessions WHERE program = 'Chrome' AND revoked_at IS NULL"), 0);
-    person.browser.evaluate(u"history.back()"_s);
+    person.browser.evaluate(u"history.go(-2)"_s);
     person.see(u"The request opens after you sign in."_s);
     person.miss(u"for two tabs"_s);
     person.switchTo(second);

@@ -155,7 +155,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
         };)"_s,
                             {QString::fromLatin1(keystoreOf(300).toBase64())});
     person.press(u"Reveal all"_s);
-    person.see(u"No value is left"_s);
+    person.see(u"Your values are below."_s);
     person.see(u"Not copied yet. A reload loses it."_s);
     person.expect(u"getComputedStyle(document.documentElement).overscrollBehaviorY === 'none'"_s);
     const QTemporaryDir downloads;
@@ -176,7 +176,6 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
         person.expect(u"front.textContent.includes('%1 is copied.')"_s.arg(key));
     };
     copy(u"HOST"_s);
-    person.press(u"Show HOST"_s);
     person.see(u"db:5432"_s);
     copy(u"WIN"_s);
     person.browser.evaluate(turnAway);
@@ -188,6 +187,10 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.browser.evaluate(turnAway);
     expectWiped(u"WIN"_s);
 
+    person.press(u"Save all as .env…"_s);
+    person.see(u"Saved 3 of 9 values."_s);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        contentOfDownload(downloads.filePath(u"values.env"_s)).contains("HOST=db:5432\n"), 30'000);
     person.press(u"Copy all as .env"_s);
     person.see(u"Copied 3 of 9 values."_s);
     for (const QString &key : {u"PRICE"_s, u"SHARE"_s, u"URL"_s, u"WIN"_s, u"a b"_s, u"shop.jks"_s})

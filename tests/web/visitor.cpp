@@ -2,6 +2,7 @@
 
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QScopeGuard>
 #include <QTest>
 
 namespace sb::test {
@@ -22,7 +23,7 @@ const QString prelude = uR"(
     };)"_s;
 
 const QString fitsTheScreen = uR"(
-    [document.documentElement, ...document.querySelectorAll('#scroller, dialog, .fields')]
+    [document.documentElement, ...document.querySelectorAll('#scroller, #page, #inbox, dialog, .fields')]
         .every((each) => each.scrollWidth <= each.clientWidth + 1))"_s;
 
 const QString findingsOfAxe = uR"(
@@ -118,8 +119,10 @@ void Visitor::press(const QString &label, int clicks, Where where)
 {
     const QJsonValue element = waitFor(uR"(
         return !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
-            [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span')?.innerText].includes(wanted))))"_s,
+            [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span, nav span')?.innerText]
+                .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s,
                                        label, where);
+    inputs += clicks;
     if (element.isObject())
         click(element, clicks);
 }
@@ -127,7 +130,8 @@ void Visitor::press(const QString &label, int clicks, Where where)
 void Visitor::type(const QString &label, const QString &text, Where where)
 {
     const QJsonValue element = waitFor(
-        u"return reach(all('label').findLast((each) => each.innerText === wanted)?.control)"_s,
+        uR"(return wanted ? reach(all('label').findLast((each) => each.innerText === wanted)?.control)
+                          : document.activeElement.matches('input') && document.activeElement)"_s,
         label, where);
     if (!element.isObject())
         return;
@@ -135,10 +139,21 @@ void Visitor::type(const QString &label, const QString &text, Where where)
     devTools(u"Input.insertText"_s, {{u"text"_s, text}});
 }
 
+void Visitor::select(const QString &label, const QString &option, Where where)
+{
+    const QJsonValue element = waitFor(uR"(
+        const [label, text] = wanted.split('\n');
+        const control = reach(all('label').findLast((each) => each.innerText === label)?.control);
+        return [...control.options].find((each) => each.text === text))"_s,
+                                       label + u'\n' + option, where);
+    if (element.isObject())
+        browser.command(u"/element/%1/click"_s.arg(element.toObject().constBegin()->toString()));
+}
+
 void Visitor::chooseFile(const QString &label, const QString &path, Where where)
 {
     const QJsonValue input = waitFor(
-        u"return all('button').findLast((each) => each.innerText === wanted)?.nextSibling"_s, label,
+        u"return all('button').findLast((each) => each.ariaLabel === wanted)?.nextSibling"_s, label,
         where);
     if (input.isObject())
         browser.command(u"/element/%1/value"_s.arg(input.toObject().constBegin()->toString()),
@@ -151,11 +166,15 @@ void Visitor::saveDownloadsIn(const QString &folder)
              {{u"behavior"_s, u"allow"_s}, {u"downloadPath"_s, folder}});
 }
 
-void Visitor::pressKey(const QString &key)
+void Visitor::pressKey(const QString &keys)
 {
-    browser.command(u"/actions"_s,
-                    actionsOf(u"key"_s, {QJsonObject{{u"type"_s, u"keyDown"_s}, {u"value"_s, key}},
-                                         QJsonObject{{u"type"_s, u"keyUp"_s}, {u"value"_s, key}}}));
+    QJsonArray steps;
+    for (const QString &step : {u"keyDown"_s, u"keyUp"_s}) {
+        for (const QChar key : keys)
+            steps.append(QJsonObject{{u"type"_s, step}, {u"value"_s, QString(key)}});
+    }
+    browser.command(u"/actions"_s, actionsOf(u"key"_s, steps));
+    ++inputs;
 }
 
 void Visitor::see(const QString &text, Where where)
@@ -175,6 +194,7 @@ void Visitor::expect(const QString &expression, Where where)
 
 void Visitor::setScreen(int width, int height, bool isDark)
 {
+    m_screen = {width, height};
     devTools(u"Emulation.setDeviceMetricsOverride"_s, {{u"width"_s, width},
                                                        {u"height"_s, height},
                                                        {u"deviceScaleFactor"_s, 1},
@@ -195,11 +215,12 @@ void Visitor::look(const QString &name, Where where)
         qFatal("SB_TEST_AXE names no file");
     if (hasAxe)
         browser.evaluate(QString::fromUtf8(axe.readAll()));
-    for (const auto &[width, height, isDark] :
-         {std::tuple(1366, 768, true), std::tuple(360, 800, true), std::tuple(1366, 768, false),
-          std::tuple(360, 800, false)}) {
-        if (QTest::currentTestFailed())
-            return;
+    const QSize before = m_screen;
+    const auto restore = qScopeGuard([&] { setScreen(before.width(), before.height()); });
+    for (qsizetype at = 0; at < 2 * screens.size() && !QTest::currentTestFailed(); ++at) {
+        const int width = screens[at / 2].width();
+        const int height = screens[at / 2].height();
+        const bool isDark = at % 2 == 0;
         setScreen(width, height, isDark);
         expect(fitsTheScreen, where);
         const QString title =

@@ -6,6 +6,8 @@
 
 #include <source_location>
 
+#include <QSize>
+
 namespace sb::test {
 
 class Visitor
@@ -21,18 +23,19 @@ public:
     /// Clicks the button, link or label in the foremost dialog, or on the page. Waits while
     /// a part is still loading, which would move it.
     void press(const QString &label, int clicks = 1, Where where = Where::current());
-    /// Replaces the text of the last field with this label.
+    /// Replaces the text of the last field with this label. Without one, that has the focus.
     void type(const QString &label, const QString &text, Where where = Where::current());
+    void select(const QString &label, const QString &option, Where where = Where::current());
     /// Answers the question for a file of the last button with this label.
     void chooseFile(const QString &label, const QString &path, Where where = Where::current());
     void saveDownloadsIn(const QString &folder);
-    /// Presses a key. WebDriver has characters for those without one.
-    void pressKey(const QString &key);
+    /// Presses a key, or several together. WebDriver has characters for those without one.
+    void pressKey(const QString &keys);
     void see(const QString &text, Where where = Where::current());
     void miss(const QString &text, Where where = Where::current());
     /// Waits until an expression in JavaScript is true.
     void expect(const QString &expression, Where where = Where::current());
-    /// Checks that the page fits the screen. Two variables add a laptop's screen and the dark
+    /// Checks that the page fits the screen. Two variables add `screens` and the dark
     /// theme: SB_TEST_PICTURES names a folder for pictures, and SB_TEST_AXE a script that must find
     /// nothing.
     void look(const QString &name, Where where = Where::current());
@@ -43,11 +46,16 @@ public:
     void switchTo(const QString &tab);
 
     Chromium browser;
+    QList<QSize> screens{{1366, 768}, {360, 800}};
+    /// Counts clicks and keys, but not the text of `type`.
+    int inputs = 0;
 
 private:
     QJsonValue waitFor(const QString &script, const QString &argument, Where where);
     void click(const QJsonValue &element, int clicks);
     void devTools(const QString &command, const QJsonObject &parameters = {});
+
+    QSize m_screen;
 };
 
 } // namespace sb::test

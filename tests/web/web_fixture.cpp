@@ -114,7 +114,8 @@ void WebFixture::addProject()
 
 void WebFixture::startAgent()
 {
-    for (const QString &ref : {u"shop/prod/db"_s, u"shop/staging/db"_s, u"shop/staging/mailer"_s})
+    const QStringList refs{u"shop/prod/db"_s, u"shop/staging/db"_s, u"shop/staging/mailer"_s};
+    for (const QString &ref : refs)
         writeSecret(ref, R"({"USER":"shop","PASSWORD":"<b>hunter2</b> & \"co\""})");
     const auto minted = broker->mintAgent(R"({"cluster":"eu-1"})");
     m_agent = std::make_unique<AgentProcess>(
@@ -126,10 +127,24 @@ void WebFixture::startAgent()
                                    {u"SB_FILE_ROOT"_s, m_folder.filePath(u"secrets"_s)},
                                    {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
                                    {u"SB_CLAIM_INTERVAL"_s, u"50ms"_s}});
+    discover(refs);
+}
+
+void WebFixture::addSecrets(const QStringList &refs)
+{
+    for (const QString &ref : refs)
+        writeSecret(ref, R"({"PASSWORD":"old"})");
+    discover(refs);
+}
+
+void WebFixture::discover(const QStringList &refs)
+{
     idOfNew(broker->post(u"/api/v1/jobs"_s, u"admin"_s,
                          R"({"job_type":"discover","agent_scope":{"cluster_name":"eu-1"},)"
                          R"("payload":{"target_provider_type":"file"}})"));
-    if (!QTest::qWaitFor([&] { return broker->count("secrets") == 3; }, 60'000))
+    const QByteArray found = "secrets WHERE status = 'present' AND secret_ref IN ('" +
+                             refs.join(u"', '"_s).toUtf8() + "')";
+    if (!QTest::qWaitFor([&] { return broker->count(found) == refs.size(); }, 60'000))
         qFatal("the agent finds no secrets: %s", m_agent->output().constData());
 }
 
@@ -151,7 +166,7 @@ QString WebFixture::linkInMailTo(const QByteArray &name) const
 {
     static const QRegularExpression textPart(u"text/plain.*?\r\n\r\n([^-]*)"_s,
                                              QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression link(u"http\\S+/requests/\\S+|(?<=Open request: )\\S+"_s);
+    static const QRegularExpression link(u"http\\S+/requests/\\S+|(?<=Open Secret Broker: )\\S+"_s);
     QString found;
     for (const ReceivedMail &each : mail.mails()) {
         const QString encoded = textPart.match(QString::fromLatin1(each.content)).captured(1);

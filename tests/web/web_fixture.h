@@ -26,6 +26,8 @@ public:
                    const QString &justification = QStringLiteral("OPS-812: quarterly rotation"));
     /// Returns the link in the text of the newest mail to this user, or nothing.
     [[nodiscard]] QString linkInMailTo(const QByteArray &name) const;
+    /// Writes secrets with the key PASSWORD, and waits until the agent has found them.
+    void addSecrets(const QStringList &refs);
     void writeSecret(const QString &ref, const QByteArray &content) const;
     [[nodiscard]] QJsonObject secret(const QString &ref) const;
 
@@ -42,6 +44,7 @@ private:
     void startProxy(quint16 port);
     void startAgent();
     void addProject();
+    void discover(const QStringList &refs);
 
     QTemporaryDir m_folder;
     QProcess m_proxy;

@@ -129,6 +129,23 @@ private Q_SLOTS:
             QCOMPARE(page(path).status, 404);
     }
 
+    void filesAreKeptByVersionAndCompressed()
+    {
+        const QString path = u'/' + QRegularExpression(uR"(web/\w+/main\.js)"_s)
+                                        .match(QString::fromUtf8(page(u"/"_s).body))
+                                        .captured();
+        const Reply plain = page(path, {{"Accept-Encoding"_ba, "deflate;q=0"_ba}});
+        QCOMPARE(plain.header("cache-control"), "public, max-age=31536000, immutable"_ba);
+        QCOMPARE(plain.header("vary"), "Accept-Encoding"_ba);
+        QVERIFY(plain.body.contains("import "));
+        const Reply packed = page(path, {{"Accept-Encoding"_ba, "gzip, deflate, br"_ba}});
+        QCOMPARE(packed.header("content-encoding"), "deflate"_ba);
+        QCOMPARE(qUncompress(QByteArray("\0\1\0\0"_ba + packed.body)), plain.body);
+        const Reply other = page(u"/web/0123456789abcdef/main.js"_s);
+        QCOMPARE(other.status, 404);
+        QCOMPARE(other.header("cache-control"), "no-store"_ba);
+    }
+
     void browserGetsAPageForAnUnknownPath()
     {
         const HttpHeaders browser{{"Accept"_ba, "text/html,application/xhtml+xml,*/*;q=0.8"_ba}};

@@ -1,0 +1,95 @@
+// The person's own account: password, second factor and sessions.
+import {get, poster, remove} from './api.js';
+import {button, h, heading, say, tag, update} from './dom.js';
+import {Slip, ask, faultLine, field, runner, verbatim} from './forms.js';
+import {maxListSize} from './request_rows.js';
+import {reloadPage} from './router.js';
+import {addSecondFactor, changePassword, me, signOut} from './session.js';
+import {showShortcuts} from './shortcuts.js';
+import {accountInput, passwordInput} from './sign_in.js';
+import {ago, exact} from './time.js';
+import {counted, nameText, personText} from './words.js';
+
+/**
+ * Asks for the password and a code.
+ * @param {{title: string, submit: string, isDangerous?: boolean}} dialog
+ * @param {string} effect
+ * @param {(proof: {password: string, code: string}) => Promise<unknown>} send
+ */
+function askForProof(dialog, effect, send) {
+  const password = passwordInput();
+  password.required = true;
+  const code = h('input', {...verbatim, name: 'code', autocomplete: 'one-time-code'});
+  const fields = [h('p', {}, effect), accountInput(me().email), field('Password', password),
+    field('Code', code, 'From your authenticator app, or a recovery code.')];
+  return ask({...dialog, fields, action: () => {
+    if (!password.value) throw new Slip(password, 'Enter your password.');
+    if (!code.value.trim()) throw new Slip(code, 'Enter the code.');
+    return send({password: password.value, code: code.value.trim()});
+  }});
+}
+
+const addSecurityKey = () => askForProof({title: 'Add a security key', submit: 'Continue'}, 'The next page asks you to touch the key.',
+  async (proof) => location.assign((await poster()('auth/second-factor/security-keys', proof)).url));
+
+/** @param {SecondFactor} factor */
+const disableSecondFactor = ({required}) => askForProof({title: 'Disable your second factor?', submit: 'Disable second factor', isDangerous: true},
+  `Your app, recovery codes and security keys stop working. ${required ? 'You must set up a new app at once.' : 'Your password alone signs you in.'}`,
+  (proof) => poster()('auth/second-factor/disable', proof));
+
+/** @param {UserSession} session */
+const sessionName = ({program, host}) => nameText([program || 'Unknown program', host].filter(Boolean).join(' on '));
+
+/** @returns {Page} */
+export function accountPage() {
+  const {id, display_name: name, email, password_login: hasPassword} = me();
+  const told = h('p', {class: 'note good', role: 'status'});
+  const fault = faultLine();
+  const [factorCard, sessionCard] = [h('section', {class: 'card', hidden: true}), h('section', {class: 'card', hidden: true})];
+  const buttons = (/** @type {Child[]} */ ...all) => h('div', {class: 'tools'}, ...all);
+  const page = h('div', {class: 'narrow account'}, heading('Your account'), told, fault);
+  const run = runner(fault, page);
+
+  /** @param {() => Promise<string | false>} action Returns what has happened. */
+  const act = (action) => () => run(async () => {
+    say(told, '');
+    say(told, await action().finally(reloadPage) || '');
+    told.scrollIntoView({block: 'nearest'});
+  });
+
+  /** @param {SecondFactor} factor */
+  function drawFactor(factor) {
+    const state = `Enabled. You have ${counted(factor.recovery_codes, 'unused recovery code')} and ${counted(factor.security_keys, 'security key')}.`;
+    factorCard.hidden = false;
+    update(factorCard, h('h2', {}, 'Second factor'), h('p', {}, factor.enabled ? state : 'Not set up. Your password alone signs you in.'),
+      factor.enabled ? buttons(button('Add security key…', addSecurityKey),
+        button('Disable…', act(async () => await disableSecondFactor(factor) && 'Your second factor is disabled.')))
+        : buttons(button('Set up second factor…', act(async () => await addSecondFactor() && 'Your second factor is enabled.'))));
+  }
+
+  /** @param {UserSession} session */
+  function sessionItem(session) {
+    const end = () => remove(`users/${id}/sessions/${session.id}`).then(() => `The session of ${sessionName(session)} has ended.`);
+    const facts = [session.address, `signed in ${exact(session.created_at)}`, session.last_used_at && `used ${ago(session.last_used_at)}`];
+    return h('li', {}, h('div', {}, sessionName(session), h('p', {class: 'hint'}, facts.filter(Boolean).join(' · '))),
+      session.is_current ? tag('This browser', 'accent')
+        : button('End', act(end), {'data-key': session.id, 'aria-label': `End the session of ${sessionName(session)}`}));
+  }
+
+  async function refresh() {
+    /** @type {[UserSession[], SecondFactor | false]} */
+    const [sessions, factor] = await Promise.all([get(`users/${id}/sessions`, {limit: String(maxListSize)}), hasPassword && get('auth/second-factor')]);
+    if (factor) drawFactor(factor);
+    const endOthers = () => remove(`users/${id}/sessions`).then(({ended}) => `You have ended ${counted(ended, 'session')}.`);
+    sessionCard.hidden = false;
+    update(sessionCard, h('h2', {}, 'Sessions'), h('ul', {class: 'sessions'}, ...sessions.map(sessionItem)),
+      sessions.length > 1 && buttons(button('End all other sessions', act(endOthers))));
+  }
+
+  page.append(h('section', {class: 'card'}, h('p', {}, `You are signed in as ${personText(name, email)}.`),
+    !hasPassword && h('p', {class: 'hint'}, 'Your identity provider manages your password and your second factor.'),
+    buttons(button('Sign out', () => run(signOut)),
+      hasPassword && button('Change password…', act(async () => await changePassword() && 'Your password is changed. Your other sessions have ended.')),
+      button('Keyboard shortcuts', showShortcuts, {class: 'with-desktop'}))), factorCard, sessionCard);
+  return {title: 'Your account', content: [page], refresh};
+}

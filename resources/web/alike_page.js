@@ -1,0 +1,79 @@
+// A set of alike requests: its members, the requests that were pulled out of it, and one decision for all members.
+import {alikePath, decideAlike} from './alike_requests.js';
+import {get} from './api.js';
+import {button, h, heading, say, update} from './dom.js';
+import {faultLine, runner} from './forms.js';
+import {followInbox, onwardLink} from './inbox.js';
+import {projectName} from './project_names.js';
+import {maxListSize, row, section} from './request_rows.js';
+import {requesterName} from './request_text.js';
+import {reloadData} from './router.js';
+import {counted, visible} from './words.js';
+
+/** @returns {Page} */
+export function alikePage() {
+  const query = new URLSearchParams(location.search);
+  const filter = {requester_id: query.get('alike') ?? '', project_id: query.get('project') ?? '', environment: query.get('environment') ?? '',
+    limit: String(maxListSize)};
+  /** @type {'approve' | 'reject' | null} A button has led here for this dialog. No address opens it, and neither does Back. */
+  let firstDialog = history.state;
+  history.replaceState(null, '');
+  /** @type {AccessRequest[]} The oldest first. */
+  let members = [];
+  /** @type {AccessRequest[]} */
+  const voted = [];
+  let isClosed = false;
+  let lastLoad = 0;
+  const title = heading('Alike requests');
+  const told = h('p', {class: 'note plain', role: 'status'});
+  const fault = faultLine();
+  const [decided, different, alike] = ['Decided', 'Different, to decide one by one', 'Alike'].map(section);
+  const body = h('div', {class: 'request'}, told, fault, different.element, decided.element, alike.element);
+  const actions = h('div', {class: 'buttons'});
+  const run = runner(fault, actions);
+
+  const decide = (/** @type {'approve' | 'reject'} */ verb) => run(async () => {
+    const now = await decideAlike(members, verb);
+    voted.push(...now);
+    if (now.length > 0) say(told, `You have ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
+    reloadData();
+  });
+
+  /** @returns {Promise<AccessRequest[]>} Their status goes on until an agent has written them. */
+  async function findVoted() {
+    if (voted.length === 0) return [];
+    const since = new Date(Math.min(...voted.map((each) => Date.parse(each.created_at))) - 1).toISOString();
+    /** @type {AccessRequest[]} */
+    const found = await get('requests', {...filter, decided_by_me: 'true', since});
+    return found.filter(({id}) => voted.some((each) => each.id === id)).reverse();
+  }
+
+  async function refresh() {
+    const load = ++lastLoad;
+    /** @type {[AccessRequest[], AccessRequest[], string]} */
+    const [found, done, project] = await Promise.all([get('requests', {...filter, may_decide: 'true'}), findVoted(), projectName(filter.project_id)]);
+    if (isClosed || load !== lastLoad) return;
+    const waiting = found.reverse();
+    members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
+    const secrets = counted(new Set(members.map((each) => each.summary.place)).size, 'secret');
+    if (members.length > 0) say(title, `${requesterName(members[0])} asks to change ${secrets} in ${visible(`${project}/${filter.environment}`)}.`);
+    else if (voted.length === 0) say(told, 'No alike requests wait for your decision.');
+    for (const [{element, list}, requests] of new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]])) {
+      element.hidden = requests.length === 0;
+      update(list, ...requests.map((each) => row(each)));
+    }
+    update(actions, ...members.length === 0 ? [onwardLink()] : [
+      button('Reject all…', () => decide('reject'), {'aria-keyshortcuts': 'R Shift+R'}),
+      button('Approve all…', () => decide('approve'), {'class': 'primary', 'aria-keyshortcuts': 'A Shift+A'})]);
+    if (firstDialog && members.length > 0) decide(firstDialog);
+    firstDialog = null;
+  }
+
+  return {title: 'Alike requests', layout: 'beside', content: [title, body], actions, refresh,
+    // The next request is known only once the list is loaded.
+    opened: () => followInbox(() => voted.length > 0 && members.length === 0 && update(actions, onwardLink())),
+    close() {
+      isClosed = true;
+      followInbox(undefined);
+    }};
+}

@@ -1,0 +1,264 @@
+// The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
+import {alikePath, setsOf, withSets} from './alike_requests.js';
+import {get, getFirst} from './api.js';
+import {wantedValues} from './asked_values.js';
+import {button, fill, h, heading, part, say, tag, update} from './dom.js';
+import {verbatim} from './forms.js';
+import {projectName} from './project_names.js';
+import {maxListSize, row, rowLink, section} from './request_rows.js';
+import {isOpen, isOwn, isReadyToReveal} from './request_text.js';
+import {addressOf, currentLayout, currentPath, navigate, reloadData, setTitle} from './router.js';
+import {holds, me} from './session.js';
+import {counted, visible} from './words.js';
+
+const step = 50;
+/** As in style.css. */
+const wide = matchMedia('(min-width: 64rem)');
+
+/** @type {Record<View, {title: string, none: string}>} */
+const views = {
+  waiting: {title: 'Waiting', none: 'No request waits for your decision.'},
+  emergency: {title: 'Emergency', none: 'There is no request that you can approve in an emergency.'},
+  mine: {title: 'Mine', none: 'You have no requests yet.'},
+  decided: {title: 'Decided', none: 'You have not approved or rejected a request yet.'},
+};
+
+/** @type {View | undefined} */
+let chosenView;
+/** @type {{waiting: AccessRequest[], emergency: AccessRequest[]}} All of them, whatever the search. */
+let open = {waiting: [], emergency: []};
+/** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Nothing until the view is loaded. */
+let shown;
+/** @type {Map<string, string>} Names of the projects of sets, by their IDs. */
+let projects = new Map();
+let limit = step;
+let lastLoad = 0;
+let scrollTop = 0;
+/** Of the row that was opened last. After a decision, the next row has taken it. */
+let position = -1;
+/** @type {(() => void) | undefined} */
+let whenLoaded;
+
+export const tabs = h('nav', {'aria-label': 'Pages'});
+const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'maxlength': 200, 'aria-label': 'Search requests', 'aria-keyshortcuts': '/',
+  'placeholder': 'Search by secret, key, person or reason'});
+const told = h('p', {class: 'unseen', role: 'status'});
+const wanted = wantedValues();
+const running = section('Running access');
+const list = h('ul', {class: 'rows'});
+const below = h('div', {class: 'below'});
+
+const view = () => chosenView ?? (holds('secret.approve') ? 'waiting' : 'mine');
+const links = () => /** @type {HTMLAnchorElement[]} */ ([...part('inbox').querySelectorAll('a.row')]);
+const currentLink = () => links().find((link) => link.hasAttribute('aria-current'));
+const isListAlone = () => currentLayout() === 'list';
+
+/** @param {AccessRequest[]} requests Among equal ones the oldest come first, so a new request moves no row away from under a finger. */
+const byUrgency = (requests) => requests.reverse().sort((one, other) => other.summary.urgency - one.summary.urgency);
+
+/** @param {Record<string, string>} query */
+const findAll = (query) => get('requests', {limit: String(maxListSize), ...query});
+
+/**
+ * @param {'waiting' | 'emergency'} name
+ * @param {Record<string, string>} [filter]
+ */
+const findOpen = (name, filter) =>
+  findAll({...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter}).then(byUrgency);
+
+/**
+ * @param {boolean} isMine Otherwise those on which the person has voted.
+ * @param {Record<string, string>} filter
+ */
+async function findPast(isMine, filter) {
+  const whose = {...filter, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
+  /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} Values that wait are shown even if many requests are newer. */
+  const [newest, reads, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
+    isMine ? get('requests', {...whose, type: 'read', status: 'executed'}) : [], findAll({...filter, running_access: 'true'})]);
+  const all = [...new Map([...newest.items, ...reads.filter(isReadyToReveal)].map((each) => [each.id, each])).values()];
+  const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(isReadyToReveal(request)) + Number(isOpen(request)) : 0;
+  // Whoever cannot approve has no tab “Decided” for the accesses of others.
+  const runs = accesses.filter((each) => isOwn(each) === isMine || !holds('secret.approve'));
+  return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
+    running: runs, hasOlder: newest.hasMore};
+}
+
+/**
+ * @param {Record<'waiting' | 'emergency', Promise<AccessRequest[]>>} all
+ * @returns {Promise<typeof shown>}
+ */
+async function findShown(all) {
+  const name = view();
+  const words = search.value.trim();
+  if (name === 'mine' || name === 'decided') return findPast(name === 'mine', words ? {search: words} : {});
+  const requests = await (words ? findOpen(name, {search: words}) : all[name]);
+  return {requests, running: [], hasOlder: requests.length === maxListSize};
+}
+
+export async function refreshInbox() {
+  const load = ++lastLoad;
+  const all = {waiting: findOpen('waiting'), emergency: findOpen('emergency')};
+  const [waiting, emergency, found] = await Promise.all([all.waiting, all.emergency, findShown(all), wanted.load()]);
+  const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
+  const names = await Promise.all(ids.map(projectName));
+  if (load !== lastLoad) return;
+  [open, shown, projects] = [{waiting, emergency}, found, new Map(ids.map((id, at) => [id, names[at]]))];
+  drawInbox();
+  whenLoaded?.();
+}
+
+/** @param {AccessRequest[]} members One request, or a set. */
+const pathOf = (members) => members.length > 1 ? alikePath(members[0]) : `requests/${members[0].id}`;
+/** @param {AccessRequest[]} members */
+const isOnPage = (members) => location.href === addressOf(pathOf(members)) || members.some(({id}) => currentPath() === `requests/${id}`);
+
+/** @param {AccessRequest[]} members */
+function setRow(members) {
+  const [first] = members;
+  const path = pathOf(members);
+  const different = open.waiting.filter((each) => !each.summary.is_routine && alikePath(each) === path).length;
+  const place = visible(`${projects.get(first.target_scope.project_id) ?? ''}/${first.target_scope.environment}`);
+  return h('li', {class: 'set'}, rowLink({path, request: first, place, isCurrent: isOnPage(members),
+    action: `change ${counted(new Set(members.map((each) => each.summary.place)).size, 'secret')}`,
+    tags: [different > 0 && tag(`${different} ${different === 1 ? 'is' : 'are'} different`, 'plain')]}),
+  button(`Approve ${members.length}…`, () => navigate(path, {state: 'approve'}), {'data-key': `approve ${path}`}));
+}
+
+/** A search finds single requests, so that nobody takes a part of a set for the whole. */
+const groups = () => view() === 'waiting' && !search.value.trim() ? withSets(shown?.requests ?? []) : (shown?.requests ?? []).map((each) => [each]);
+
+function drawTabs() {
+  const tab = (/** @type {string} */ path, /** @type {string} */ label, /** @type {boolean} */ isCurrent, count = 0) => ({path, label, isCurrent, count});
+  const ofView = (/** @type {View} */ name, count = 0) => tab(`?view=${name}`, views[name].title, Boolean(currentLayout()) && view() === name, count);
+  const all = [(holds('secret.approve') || open.waiting.length > 0) && ofView('waiting', open.waiting.length),
+    (open.emergency.length > 0 || view() === 'emergency') && ofView('emergency', open.emergency.length),
+    ofView('mine'), holds('secret.approve') && ofView('decided'),
+    holds('secret.list') && tab('secrets', 'Secrets', currentPath().startsWith('secrets'))];
+  update(tabs, ...all.filter(Boolean).map((each, at) => each && h('a',
+    {'href': addressOf(each.path), 'data-key': each.label, 'aria-current': each.isCurrent && 'page', 'aria-keyshortcuts': at + 1},
+    h('span', {}, each.label), each.count > 0 && ' ', each.count > 0 && h('span', {class: 'count'}, String(each.count)))));
+}
+
+function showOlder() {
+  limit = Math.min(limit + step, maxListSize);
+  reloadData();
+}
+
+function noneText() {
+  if (search.value.trim()) return `${shown?.hasOlder ? 'None of the newest requests' : 'No request'} in “${views[view()].title}” matches.`;
+  const hasNoRole = !holds('secret.request') && !holds('secret.approve') && open.emergency.length === 0;
+  return hasNoRole ? 'You may not create or approve requests. Ask an administrator for a role.' : views[view()].none;
+}
+
+export function drawInbox() {
+  drawTabs();
+  const empty = (/** @type {string} */ text) => h('p', {class: 'empty'}, text);
+  const count = shown ? shown.requests.length + shown.running.length : -1;
+  running.element.hidden = !shown?.running.length;
+  update(running.list, ...(shown?.running ?? []).map((each) => row(each, isOnPage([each]))));
+  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members))));
+  update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
+    : empty('There are older requests. sbctl lists all of them.')));
+  if (shown) say(told, `${views[view()].title}: ${counted(count, 'request')}`);
+  const current = currentLink();
+  // Only for another row, or each update would undo the person's scrolling.
+  if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
+  if (current) position = links().indexOf(current);
+  if (isListAlone()) setTitle((open.waiting.length > 0 ? `(${open.waiting.length}) ` : '') + views[view()].title);
+}
+
+/** @param {View} name */
+function choose(name) {
+  if (name === view()) return;
+  ++lastLoad;
+  [chosenView, shown, limit, position, scrollTop] = [name, undefined, step, -1, 0];
+  drawInbox();
+  reloadData();
+}
+
+/** @param {AccessRequest} request Was opened by its address, so the list may be another one than its own. */
+export function showListOf(request) {
+  if (currentLink()) return;
+  if (isOwn(request)) choose('mine');
+  else if (request.may_decide || request.may_review) choose('waiting');
+  else if (request.may_use_emergency) choose('emergency');
+  else if (request.approvals?.some((vote) => vote.approver_id === me().id)) choose('decided');
+}
+
+/** @param {(() => void) | undefined} listener Of the open page. It runs after each load of the list. */
+export function followInbox(listener) {
+  whenLoaded = listener;
+}
+
+/** @param {AccessRequest} request Returns 0 unless it shares its row. */
+export function sizeOfSet(request) {
+  return request.summary.is_routine && setsOf(open.waiting).get(alikePath(request))?.length || 0;
+}
+
+/** Leads from a decided request to the one that waits after it, or to the list. */
+export function onwardLink() {
+  const others = (view() === 'waiting' ? groups() : withSets(open.waiting))
+    .filter((members) => location.href !== addressOf(pathOf(members)));
+  const next = others[view() === 'waiting' ? position : 0] ?? others[0];
+  return h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? pathOf(next) : '?view=waiting')},
+    next ? 'Next request' : 'All requests');
+}
+
+/** @param {HTMLAnchorElement} link Keeps the focus, so that the arrow keys go on. */
+async function openBeside(link) {
+  await navigate(link.href, {replace: true});
+  currentLink()?.focus();
+}
+
+/** @param {1 | -1} by */
+export function stepInList(by) {
+  const all = links();
+  const at = all.findIndex((link) => link === (isListAlone() ? document.activeElement : currentLink()));
+  const next = at >= 0 ? all[at + by] : all[Math.max(0, Math.min(by > 0 ? position : position - 1, all.length - 1))];
+  if (next && isListAlone()) next.focus();
+  else if (next) openBeside(next);
+}
+
+export function startInbox() {
+  fill(part('inbox'), h('div', {role: 'search'}, search), told, wanted.element, running.element, h('div', {}, list, below));
+  search.addEventListener('input', () => {
+    const id = /(?:^|\/requests\/)([0-9a-f]{8}-[0-9a-f-]{27})\b/i.exec(search.value.trim())?.[1];
+    if (id) search.value = '';
+    if (id) navigate(`requests/${id}`);
+    [limit, position] = [step, -1];
+    reloadData();
+  });
+  search.addEventListener('keydown', (event) => {
+    if (event.key === 'Enter' || event.key === 'ArrowDown') links()[0]?.focus();
+  });
+}
+
+/** @returns {Page} The list by itself. A wide screen goes on to its first request. */
+export function listPage() {
+  const name = new URLSearchParams(location.search).get('view') ?? '';
+  if (Object.keys(views).includes(name)) choose(/** @type {View} */ (name));
+  const {title} = views[view()];
+  const top = heading(title);
+  top.className = 'unseen';
+  const openFirst = () => {
+    const isBusy = document.querySelector('dialog[open]') || document.activeElement === search;
+    if (wide.matches && !isBusy && links().length > 0) openBeside(links()[0]);
+  };
+  return {
+    title,
+    layout: 'list',
+    content: [top],
+    opened() {
+      drawInbox();
+      part('scroller').scrollTop = scrollTop;
+      // Not after a change of the window's size: the person has chosen nothing then.
+      if (wide.matches) whenLoaded = openFirst;
+      else links()[position]?.focus({preventScroll: true});
+      reloadData();
+    },
+    close() {
+      whenLoaded = undefined;
+      scrollTop = part('scroller').scrollTop;
+    },
+  };
+}

@@ -1,0 +1,49 @@
+// Requests as rows of two lines. The person and the secret are never cut; the reason may be.
+import {h} from './dom.js';
+import {isOwn, placeText, requesterName, statusTag, summaryTags} from './request_text.js';
+import {addressOf} from './router.js';
+import {exact, shortAge, timeLeft} from './time.js';
+
+/** The most that the API returns at once. */
+export const maxListSize = 1000;
+
+/**
+ * @typedef {object} RowParts
+ * @property {string} path Where the row leads.
+ * @property {AccessRequest} request Gives the person, the reason and the age.
+ * @property {string} action
+ * @property {string} place
+ * @property {Child[]} tags
+ * @property {boolean} [isCurrent]
+ */
+
+/** @param {AccessRequest} request */
+function votes({status, approve_count: given, required_approvals: needed, quorum}) {
+  const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waits for ${quorum.waits_for}` : ''}`;
+  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given}/${needed}`);
+}
+
+/** @param {RowParts} parts */
+export function rowLink({path, request, action, place, tags, isCurrent = false}) {
+  const {values_expire_at: end, created_at: start} = request;
+  return h('a', {'class': 'row', 'href': addressOf(path), 'data-key': path, 'aria-current': isCurrent && 'true'},
+    h('span', {class: 'what'}, !isOwn(request) && h('span', {class: 'person', title: request.requester_email}, requesterName(request)),
+      ' ', h('span', {class: 'action'}, action), ' ', h('strong', {}, place)),
+    h('span', {class: 'when'}, votes(request), ' ', h('time', {datetime: start, title: exact(start)}, end ? `${timeLeft(end)} left` : shortAge(start))),
+    h('span', {class: 'second'}, h('span', {class: 'why', dir: 'auto'}, request.justification), h('span', {class: 'tags'}, ...tags)));
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {boolean} [isCurrent]
+ */
+export function row(request, isCurrent) {
+  return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: placeText(request), isCurrent,
+    tags: [...summaryTags(request), statusTag(request)]}));
+}
+
+/** @param {string} title */
+export function section(title) {
+  const list = h('ul', {class: 'rows'});
+  return {list, element: h('section', {hidden: true}, h('h2', {}, title), list)};
+}

@@ -1,0 +1,59 @@
+// The thread of a request: what has happened, in the server's words, and then who is still missing.
+import {h} from './dom.js';
+import {prose} from './links.js';
+import {reviewText, withLocalTimes} from './request_text.js';
+import {ago, exact} from './time.js';
+import {counted, nameText} from './words.js';
+
+/** @type {Record<string, Tone | undefined>} By the action of the audit trail. */
+const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emergency': 'bad', 'request.comment': 'accent'};
+
+/**
+ * @param {TimelineEvent} event
+ * @param {AccessRequest} request
+ */
+function happened({type, status, text = '', quote, at}, request) {
+  const tone = status === 'success' ? tones[type] ?? 'muted' : 'bad';
+  return h('li', {class: tone === 'good' && reviewText(request) ? 'muted' : tone},
+    h('p', {}, withLocalTimes(text), ' ', h('time', {class: 'hint', datetime: at, title: exact(at)}, ago(at))),
+    // The justification stands above.
+    quote && type !== 'request.submit' && prose(quote));
+}
+
+/**
+ * @param {string} text
+ * @param {string} hint
+ */
+const missing = (text, hint) => h('li', {class: 'muted missing'}, h('p', {}, text), h('p', {class: 'hint'}, hint));
+
+/**
+ * @param {string[]} names
+ * @param {boolean} hasMore
+ */
+const whoCan = (names, hasMore) => names.length > 0 ? `Can approve: ${names.map(nameText).join(', ')}${hasMore ? ' and others' : ''}` : 'Nobody can approve.';
+
+/**
+ * @param {AccessRequest} request
+ * @param {string[]} approvers
+ */
+function stillMissing({status, quorum, emergency, approve_count: given, required_approvals: needed}, approvers) {
+  if (emergency && !emergency.reviewed_at) {
+    const reviewers = (emergency.reviewers ?? []).map(nameText).join(', ');
+    return [missing('The review is open',
+      reviewers ? `Can close it: ${reviewers}` : 'Nobody can close it. Ask an administrator to make another person an approver of this request.')];
+  }
+  if (status !== 'pending' || given >= needed) return [];
+  if (!quorum) return [missing(`${given} of ${counted(needed, 'approval')}`, whoCan(approvers.slice(0, 8), approvers.length > 8))];
+  return quorum.groups.filter((group) => group.is_open).map((group) =>
+    missing(`Needs ${group.min_approvers} from ${group.role_name ? `“${nameText(group.role_name)}”` : 'any approver'}`,
+      whoCan(group.approvers, group.has_more_approvers)));
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {TimelineEvent[]} events
+ * @param {string[]} approvers The names of those who can still approve, unless the request has groups.
+ */
+export function threadItems(request, events, approvers) {
+  return [...events.filter((event) => event.text).map((event) => happened(event, request)), ...stillMissing(request, approvers)];
+}

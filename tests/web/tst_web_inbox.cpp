@@ -1,0 +1,433 @@
+// The everyday jobs in the browser, with the keys, taps and pixels that they take.
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/fakes/authenticator_app.h"
+#include "tests/web/company.h"
+#include "tests/web/played_store.h"
+#include "tests/web/visitor.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerFixture;
+
+namespace {
+
+const QString enterKey = u"\uE007"_s;
+const QString shiftKey = u"\uE008"_s;
+const QString controlKey = u"\uE009"_s;
+const QString downKey = u"\uE015"_s;
+const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
+const QString takesKeys =
+    u"front.matches('.settled') && !front.querySelector('[aria-busy=true]')"_s;
+
+} // namespace
+
+class TestWebInbox : public QObject
+{
+    Q_OBJECT
+
+    BrokerFixture &broker() { return *m_fixture->broker; }
+
+    /// Signs in on a phone, or on a laptop.
+    test::Visitor &visit(const QString &name, const QString &path, bool isWide = false)
+    {
+        test::Visitor &person = *m_person;
+        person.startAfresh();
+        person.setScreen(isWide ? 1366 : 390, isWide ? 768 : 844);
+        person.open(m_fixture->directUrl + path);
+        person.press(u"Sign in with a password"_s);
+        person.type(u"E-mail address"_s, name + u"@example.org"_s);
+        person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
+        person.pressKey(enterKey);
+        person.see(u"Account"_s);
+        person.inputs = 0;
+        return person;
+    }
+
+    QString change(const QString &ref, const QString &why = u"OPS-812: quarterly rotation"_s)
+    {
+        return m_fixture->submit(u"developer"_s, ref, oneValue, why);
+    }
+
+    void submitAlike(const QString &prefix, int count)
+    {
+        QStringList refs;
+        for (int number = 0; number < count; ++number)
+            refs.append(prefix + QString::number(number));
+        m_fixture->addSecrets(refs);
+        for (const QString &ref : refs)
+            change(ref);
+    }
+
+    std::unique_ptr<test::WebFixture> m_fixture;
+    std::unique_ptr<test::Visitor> m_person;
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::WebFixture>();
+        m_person = std::make_unique<test::Visitor>();
+        m_person->screens = {{1920, 1080}, {1366, 768}, {390, 844}};
+    }
+
+    void init()
+    {
+        broker().sql(
+            "UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
+            "emergency_role_id = NULL, notification_channels = '[]', justification_hint = ''");
+        for (const QJsonValue each :
+             broker().get(u"/api/v1/requests?status=pending"_s, u"developer"_s).json().toArray()) {
+            const QString path = u"/api/v1/requests/%1/cancel"_s.arg(each[u"id"].toString());
+            QCOMPARE(broker().post(path, u"developer"_s).status, 200);
+        }
+    }
+
+    void cleanupTestCase()
+    {
+        m_person.reset();
+        m_fixture.reset();
+    }
+
+    void approvalTakesTwoKeys()
+    {
+        const QString first = change(u"shop/prod/db"_s);
+        const QString second = change(u"shop/prod/other"_s);
+        test::Visitor &person = visit(u"approver"_s, u"/"_s, true);
+        person.see(u"Sven Okafor asks to change 1 key of shop/prod/db"_s);
+        person.pressKey(u"a"_s);
+        person.expect(takesKeys);
+        person.pressKey(enterKey);
+        person.see(u"An agent has written 1 value."_s);
+        QCOMPARE(person.inputs, 2);
+        QCOMPARE(broker().statusOf(first), u"executed"_s);
+
+        // The result stays, and the next row has taken the place of the first.
+        person.see(u"Waiting 1"_s);
+        person.see(u"Marta Lindqvist approved."_s);
+        person.pressKey(u"j"_s);
+        person.see(u"asks to change 1 key of shop/prod/other"_s);
+        person.pressKey(u"r"_s);
+        person.expect(
+            u"document.activeElement.name === 'reason' && !document.activeElement.value"_s);
+        person.type(u"Reason"_s, u"wrong secret"_s);
+        person.pressKey(controlKey + enterKey);
+        person.see(u"Reason: wrong secret"_s);
+        QCOMPARE(broker().statusOf(second), u"rejected"_s);
+    }
+
+    void keysAreListedAndCanBeSwitchedOff()
+    {
+        const QString id = change(u"shop/prod/db"_s);
+        test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id, true);
+        person.see(u"Approve…"_s);
+        // An Enter that follows at once is no answer to what the dialog says.
+        person.expect(uR"((all('[aria-keyshortcuts=A]')[0].click(),
+            document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter', bubbles: true})),
+            !document.querySelector('dialog .busy')))"_s);
+        person.press(u"Cancel"_s);
+        QCOMPARE(broker().statusOf(id), u"pending"_s);
+        for (const bool isOn : {false, true}) {
+            if (isOn)
+                person.press(u"Keyboard shortcuts"_s);
+            else
+                person.pressKey(u"?"_s);
+            person.see(u"Decide all alike requests"_s);
+            person.look(u"shortcuts"_s);
+            person.press(u"Use single keys in this browser"_s);
+            person.press(u"Close"_s);
+            person.pressKey(u"s"_s);
+            person.expect(u"location.pathname.startsWith('/secrets/') === %1"_s.arg(
+                isOn ? u"true"_s : u"false"_s));
+        }
+        person.pressKey(u"1"_s);
+        person.see(u"asks to change"_s);
+    }
+
+    void tenAlikeTakeOneRowAndTwoTaps()
+    {
+        submitAlike(u"shop/staging/ten-"_s, 10);
+        const QString read = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray());
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.see(u"Sven Okafor change 10 secrets shop/staging"_s);
+        person.see(u"1 is different"_s);
+        // Somebody waits for the read, so it comes first although it is newer.
+        person.expect(
+            u"all('.row').length === 2 && all('.row')[0].innerText.includes('read all keys')"_s);
+        person.press(u"Approve 10…"_s);
+        person.press(u"Approve 10 requests"_s);
+        person.see(u"You have approved 10 requests."_s);
+        QCOMPARE(person.inputs, 2);
+        person.expect(u"all('.row .tag.good').length === 10"_s);
+        person.look(u"set-decided"_s);
+        QCOMPARE(broker().statusOf(read), u"pending"_s);
+        // Going back to the page opens no dialog.
+        person.press(u"Next request"_s);
+        person.see(u"asks to read all keys"_s);
+        person.browser.evaluate(u"history.back()"_s);
+        person.see(u"No alike requests wait"_s);
+    }
+
+    void alikeTakeThreeKeys()
+    {
+        m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray());
+        submitAlike(u"shop/staging/keyed-"_s, 3);
+        test::Visitor &person = visit(u"approver"_s, u"/"_s, true);
+        person.see(u"asks to read all keys"_s);
+        person.pressKey(downKey);
+        person.see(u"Sven Okafor asks to change 3 secrets in shop/staging."_s);
+        person.look(u"set"_s);
+        person.pressKey(shiftKey + u'a');
+        person.expect(takesKeys);
+        person.pressKey(enterKey);
+        person.see(u"You have approved 3 requests."_s);
+        QCOMPARE(person.inputs, 3);
+    }
+
+    void laterReportTakesARequestOutOfItsSet()
+    {
+        const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"lab"_s,
+                                {{u"lab/a"_s, secret}, {u"lab/b"_s, secret}, {u"lab/c"_s, secret}});
+        store.submit(u"developer"_s, u"lab/a"_s, oneValue);
+        store.submit(u"developer"_s, u"lab/b"_s, oneValue);
+        const QString misspelt =
+            store.submit(u"developer"_s, u"lab/c"_s, QJsonObject{{u"PASWORD"_s, u"new"_s}});
+        broker().sql(
+            "UPDATE access_requests SET environment_type = 'staging' WHERE status = 'pending'");
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.press(u"Approve 3…"_s);
+        person.see(u"An agent is asked."_s);
+        store.work();
+        person.see(u"1 request at the top has a warning."_s);
+        person.expect(u"all('.alike > li')[0].innerText.includes('one letter from')"_s);
+        person.look(u"set-with-warning"_s);
+        person.press(u"Approve 2 requests"_s);
+        person.see(u"You have approved 2 requests."_s);
+        store.work();
+        QCOMPARE(broker().statusOf(misspelt), u"pending"_s);
+    }
+
+    void decidedRequestIsFoundInTwoTaps()
+    {
+        const QString id = change(u"shop/prod/yesterday"_s, u"The zebra has escaped"_s);
+        broker().approve(id);
+        broker().approve(change(u"shop/prod/today"_s));
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.press(u"Decided"_s);
+        person.press(u"shop/prod/yesterday"_s);
+        person.see(u"Marta Lindqvist approved."_s);
+        QCOMPARE(person.inputs, 2);
+
+        person.press(u"Decided"_s);
+        person.see(u"shop/prod/today"_s);
+        person.look(u"decided"_s);
+        const auto search = [&](const QString &text) {
+            person.pressKey(controlKey + u'k');
+            person.type({}, text);
+        };
+        search(u"zebra sven"_s);
+        person.expect(
+            u"all('.row').length === 1 && all('.row')[0].innerText.includes('yesterday')"_s);
+        search(u"giraffe"_s);
+        person.see(u"No request in “Decided” matches."_s);
+        search(m_fixture->publicUrl + u"/requests/"_s + id);
+        person.see(u"asked to change 1 key of shop/prod/yesterday"_s);
+        person.miss(u"giraffe"_s);
+        person.expect(u"!front.innerText.includes('%1')"_s.arg(id));
+        person.press(u"Details"_s);
+        person.see(id);
+        person.press(u"JSON"_s);
+        person.look(u"details"_s);
+    }
+
+    void ticketAndPipelineAreShown()
+    {
+        const QString id = change(u"shop/prod/db"_s);
+        broker().sql(
+            R"(UPDATE access_requests SET ticket = 'OPS-812', pipeline_run = '{"repository":"acme/shop"}'
+                        WHERE status = 'pending')");
+        test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);
+        person.see(u"Ticket\nOPS-812"_s);
+        person.see(u"a pipeline of “acme/shop”"_s);
+    }
+
+    void requesterCallsAndTheEmergencyIsFoundInTwoTaps()
+    {
+        broker().sql("INSERT INTO roles (name, permissions) VALUES ('on call', '[]');"
+                     "UPDATE workflow_definitions SET emergency_role_id = "
+                     "(SELECT id FROM roles WHERE name = 'on call')");
+        broker().addUser(u"omar"_s, {u"developer"_s, u"on call"_s});
+        test::setChannels(broker(), u"email:approvers"_s);
+        const QString id = change(u"shop/prod/db"_s);
+        test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);
+        person.see(u"omar can approve in an emergency."_s);
+        person.expect(u"!all('nav a').some((tab) => tab.innerText.includes('Emergency'))"_s);
+        person.look(u"reminders"_s);
+        person.press(u"Remind approvers"_s);
+        person.see(u"You reminded the approvers on "_s);
+        person.press(u"This is urgent…"_s);
+        person.press(u"Send message"_s);
+        person.see(u"You called them on "_s);
+        person.miss(u"This is urgent…"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->linkInMailTo("omar").endsWith(id), 30'000);
+
+        visit(u"omar"_s, u"/"_s);
+        person.press(u"Emergency"_s);
+        person.see(u"Sven Okafor change 1 key"_s);
+        person.look(u"on-call"_s);
+        person.press(u"shop/prod/db"_s);
+        person.see(u"Emergency…"_s);
+        QCOMPARE(person.inputs, 2);
+    }
+
+    void formWithFiveKeysTakesAScreenAndAHalf()
+    {
+        broker().sql("UPDATE workflow_definitions SET justification_hint = 'Name the ticket'");
+        test::PlayedStore store(broker(), u"billing"_s, {{u"billing/db"_s, {}}});
+        test::Visitor &person = visit(u"developer"_s, u"/new?ref=billing/db"_s);
+        person.see(u"An agent is asked."_s);
+        store.work();
+        person.press(u"Paste .env…"_s);
+        person.type(u"Lines"_s, u"DB_HOST=db.internal\nDB_USER=billing\nDB_PASSWORD=tulip-4711\n"
+                                "DB_POOL=20\nSTRIPE_WEBHOOK_SECRET=whsec"_s);
+        person.press(u"Add keys"_s);
+        person.expect(u"all('.key-rows .tag').length === 5"_s);
+        person.see(u"Name the ticket."_s);
+        person.expect(
+            u"/“billing.prod” and needs 1 approval/.test(all('.note.production')[0].innerText)"_s);
+        person.look(u"form"_s);
+        const int height = person.browser.evaluate(u"return scroller.scrollHeight"_s).toInt();
+        QVERIFY2(height <= 844 * 16 / 10, QByteArray::number(height).constData());
+        person.expect(u"all('[name=key]').every((key) => key.scrollWidth <= key.clientWidth)"_s);
+        for (const QString &kind : {u"Random"_s, u"Ask"_s, u"Remove"_s}) {
+            person.select(u"Source of the value"_s, kind);
+            person.expect(u"reach(all('.key-rows li').pop())"_s);
+            person.look(u"form-"_s + kind.toLower());
+        }
+    }
+
+    void formServesAzureAndGoogle()
+    {
+        for (const QString &provider : {u"azure-kv"_s, u"gcp-sm"_s}) {
+            test::Visitor &person =
+                visit(u"developer"_s, u"/new?ref=db-password&key=value&justification=j"_s);
+            person.press(u"Store, project and environment"_s);
+            person.select(u"Provider"_s, provider);
+            person.see(u"the key “value” is the whole content"_s);
+            person.select(u"Source of the value"_s, u"Random"_s);
+            person.press(u"Create request"_s);
+            person.see(u"asks to rotate 1 key of db-password"_s);
+            QCOMPARE(broker().count("access_requests WHERE target_provider_type = '" +
+                                    provider.toLatin1() + "'"),
+                     1);
+        }
+    }
+
+    void secondVisitLoadsOnlyThePage()
+    {
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.open(u"about:blank"_s);
+        person.open(m_fixture->directUrl + u"/new"_s);
+        person.see(u"Create request"_s);
+        person.expect(
+            uR"(((files) => files.length > 40 && files.every((file) => file.transferSize === 0))(
+            performance.getEntriesByType('resource').filter(({name}) => !name.includes('/api/'))))"_s);
+    }
+
+    void accountHasPasswordSecondFactorAndSessions()
+    {
+        broker().addUser(u"ada"_s, {u"developer"_s});
+        const auto statusOfLogin = [&](const QByteArray &token) {
+            return broker()
+                .call("GET", u"/api/v1/users/me"_s, {}, {},
+                      {{"Authorization"_ba, "Bearer " + token}})
+                .status;
+        };
+        const QByteArray other = broker().login(u"ada"_s);
+        test::Visitor &person = visit(u"ada"_s, u"/"_s);
+        person.press(u"Account"_s);
+        person.see(u"This browser"_s);
+        person.look(u"account"_s);
+        QCOMPARE(statusOfLogin(other), 200);
+        person.press(u"End"_s);
+        person.see(u"has ended."_s);
+        QCOMPARE(statusOfLogin(other), 401);
+        const QByteArray third = broker().login(u"ada"_s);
+        person.press(u"Account"_s);
+        person.press(u"End all other sessions"_s);
+        person.see(u"You have ended 1 session."_s);
+        QCOMPARE(statusOfLogin(third), 401);
+
+        const QString own = u"a password of my own"_s;
+        person.press(u"Change password…"_s);
+        person.press(u"Cancel"_s);
+        person.press(u"Change password…"_s);
+        person.type(u"Current password"_s, QString::fromUtf8(BrokerFixture::password));
+        person.type(u"New password"_s, own);
+        person.type(u"New password again"_s, own);
+        person.press(u"Change password"_s);
+        person.see(u"Your password is changed. Your other sessions have ended."_s);
+
+        person.press(u"Set up second factor…"_s);
+        person.type(u"Password"_s, own);
+        person.press(u"Continue"_s);
+        person.see(u"Scan this"_s);
+        QVERIFY(!QTest::currentTestFailed());
+        const test::AuthenticatorApp app(person.browser.textOf(u".app-key"_s));
+        person.type(u"Code"_s, QString::fromLatin1(app.code()));
+        person.press(u"Enable second factor"_s);
+        person.see(u"Save your recovery codes"_s);
+        QVERIFY(!QTest::currentTestFailed());
+        const QString recoveryCode = person.browser.textOf(u".codes li"_s);
+        person.press(u"Continue"_s);
+        const auto prove = [&](const QString &button, const QString &code) {
+            person.press(button);
+            person.type(u"Password"_s, own);
+            person.type(u"Code"_s, code);
+            person.look(u"account-proof"_s);
+            person.pressKey(enterKey);
+        };
+        person.browser.addSecurityKey();
+        prove(u"Add security key…"_s, recoveryCode);
+        person.press(u"Use the security key"_s);
+        person.see(u"Your security key is ready."_s);
+        person.open(m_fixture->directUrl + u"/?view=account"_s);
+        person.see(u"and 1 security key."_s);
+        prove(u"Disable…"_s, QString::fromLatin1(app.code(1)));
+        person.see(u"Not set up."_s);
+    }
+
+    /// It leaves requests of other people behind, so it is the last.
+    void noPersonAndNoSecretIsCut()
+    {
+        const QString id = test::fillInbox(*m_fixture);
+        test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id);
+        person.see(u"3 other keys stay."_s);
+        person.see(u"Yes, it accepts both until Friday."_s);
+        person.screens.append({1440, 900});
+        person.look(u"company"_s);
+        person.screens.removeLast();
+        person.press(u"Waiting"_s);
+        person.see(u"change 10 secrets"_s);
+        person.look(u"company-list"_s);
+
+        test::overfillInbox(*m_fixture);
+        person.see(u"Waiting 40"_s);
+        person.look(u"forty-list"_s);
+        const QString isWhole = uR"(all('.row .person, .row strong').every((each) => {
+            const [box, row] = [each, each.closest('.row')].map((one) => one.getBoundingClientRect());
+            return box.right <= row.right && box.bottom <= row.bottom && each.scrollWidth <= each.clientWidth + 1;
+        }) && all('.row').length === 31)"_s;
+        person.expect(isWhole);
+        person.setScreen(1366, 768);
+        person.press(u"customer-portal/prod/object-storage-uploads-35"_s);
+        person.see(u"Raghunathan-Whitfield asks to read"_s);
+        person.expect(isWhole);
+        person.look(u"forty"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestWebInbox)
+#include "tst_web_inbox.moc"
