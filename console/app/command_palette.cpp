@@ -125,8 +125,8 @@ void CommandPalette::setObjects(std::vector<PaletteCommand> objects, const QStri
     m_commands.resize(m_commandCount);
     std::move(objects.begin(), objects.end(), std::back_inserter(m_commands));
     m_whenEmpty = whenEmpty;
-    // Objects arrive while the user chooses.
-    const QString chosen = m_list->currentItem() ? m_list->currentItem()->text() : QString();
+    // Objects arrive while the user chooses. The first row is no choice.
+    const QString chosen = m_list->currentRow() > 0 ? m_list->currentItem()->text() : QString();
     search();
     if (const auto same = m_list->findItems(chosen, Qt::MatchExactly); !same.isEmpty())
         m_list->setCurrentItem(same.front());

@@ -9,6 +9,10 @@
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
 
+#include <array>
+
+#include <QUrl>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -16,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maxOfOneKind = 8;
-/// The server cannot search requests. The page Requests finds older ones.
+/// Older servers cannot search requests. The page Requests finds older ones.
 constexpr int newestRequests = 500;
 constexpr std::chrono::milliseconds searchPause(150);
 
@@ -111,7 +115,12 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
         return;
     int count = 0;
     for (const auto &object : objects) {
-        const QString title = titleOf(object);
+        // sbctl shows the beginning of an ID.
+        constexpr qsizetype shortId = 8;
+        QString title = titleOf(object);
+        if (words.size() >= shortId && !title.contains(words) &&
+            argumentOf(object).startsWith(words, Qt::CaseInsensitive))
+            title += u" · "_s + words;
         if (!hasAllWords(title, words))
             continue;
         found.push_back({.title = title,
@@ -122,6 +131,23 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
         if (++count == maxOfOneKind)
             return;
     }
+}
+
+void ObjectSearch::collectLinked(std::vector<PaletteCommand> &found) const
+{
+    // Only the ID is read, so a link never leads to another server.
+    const QString words = m_palette.words();
+    const QString linked = QUrl(words).path(QUrl::FullyEncoded);
+    const auto id = core::uuidFromText(linked.section(u'/', -1, -1, QString::SectionSkipEmpty));
+    if (!id)
+        return;
+    const bool isSecret = linked.contains("/secrets/"_L1);
+    collect(
+        isSecret ? u"secret"_s : u"requests"_s, std::array{*id},
+        [&](const QUuid &) {
+            return resultTitle(isSecret ? tr("Secret") : tr("Request"), {words});
+        },
+        [](const QUuid &each) { return core::toText(each); }, found);
 }
 
 void ObjectSearch::offer()
@@ -153,6 +179,8 @@ void ObjectSearch::offer()
                                 request.requesterName, request.justification});
         },
         [](const api::AccessRequest &request) { return core::toText(request.id); }, found);
+    if (found.empty())
+        collectLinked(found);
     const bool isSearching =
         m_typing.isActive() || m_secretCall.isRunning() || m_requestCall.isRunning();
     m_palette.setObjects(std::move(found), isSearching ? tr("Searching…") : m_problem);

@@ -22,6 +22,8 @@ private:
     void fetchLists();
     void fetchSecrets();
     void offer();
+    /// Adds the request or secret of a pasted link or ID.
+    void collectLinked(std::vector<PaletteCommand> &found) const;
     /// Adds the first few of those that match. `titleOf` and `argumentOf` take one of `objects`.
     template <typename Objects, typename Title, typename Argument>
     void collect(const QString &pageId, const Objects &objects, Title titleOf, Argument argumentOf,

@@ -281,10 +281,10 @@ Record<GroupRole> groupRoles(Session &session, NameDirectory &names)
 }
 
 QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::Entry &user,
-                   const NameDirectory::Entry &role, QWidget *parent)
+                   const NameDirectory::Entry &role, QWidget *parent, const api::Scope &scope)
 {
     auto *form = new RecordForm<UserRole>(u"grantRoleDialog"_s, tr("Grant role"), tr("&Grant role"),
-                                          {}, parent);
+                                          {.scope = scope}, parent);
     const auto search = [&](const QString &key, const QString &label, QUuid UserRole::*id,
                             Kind kind, const FieldText &text) {
         auto *field = new NameField(text.placeholder, QString(label).remove(u'&'), form);
@@ -344,11 +344,13 @@ QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
     return {};
 }
 
-QDialog *grantApproverRole(Session &session, NameDirectory &names, const api::Workflow &workflow,
-                           QWidget *parent)
+QDialog *grantApproverRole(Session &session, NameDirectory &names, api::Scope selector,
+                           const api::Workflow &workflow, QWidget *parent)
 {
     const QUuid role = roleWithTooFew(workflow, names);
-    return grantRole(session, names, {}, {role, names.nameOf(role)}, parent);
+    // A grant holds for both types of request.
+    selector.erase(u"type"_s);
+    return grantRole(session, names, {}, {role, names.nameOf(role)}, parent, selector);
 }
 
 QDialog *grantGroupRole(Session &session, NameDirectory &names, QWidget *parent)

@@ -93,17 +93,21 @@ applicationColumns(const std::function<QString(const api::ArgocdApplication &)> 
 [[nodiscard]] QDialog *editUser(Session &session, const api::User &user, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *editWatch(Session &session, const api::Project &project,
                                  const api::Environment &environment, QWidget *parent = nullptr);
+/// `selector` is that of the policy for which the workflow is made.
 [[nodiscard]] FormDialog *editWorkflow(Session &session, NameDirectory &names,
-                                       const api::Workflow &workflow, QWidget *parent = nullptr);
+                                       const api::Workflow &workflow, QWidget *parent = nullptr,
+                                       const api::Scope &selector = {});
 [[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
                                       QWidget *parent = nullptr);
 /// `user` and `role` are chosen at first, and need not be in `names` yet.
 [[nodiscard]] QDialog *grantRole(Session &session, NameDirectory &names,
                                  const NameDirectory::Entry &user = {},
-                                 const NameDirectory::Entry &role = {}, QWidget *parent = nullptr);
-/// Grants the approver role of the workflow.
+                                 const NameDirectory::Entry &role = {}, QWidget *parent = nullptr,
+                                 const api::Scope &scope = {});
+/// Grants the approver role of the workflow, at first only where the selector of a policy applies.
 [[nodiscard]] QDialog *grantApproverRole(Session &session, NameDirectory &names,
-                                         const api::Workflow &workflow, QWidget *parent);
+                                         api::Scope selector, const api::Workflow &workflow,
+                                         QWidget *parent);
 /// Returns the first role of the workflow that fewer users are known to have than must approve, or
 /// null.
 [[nodiscard]] QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names);

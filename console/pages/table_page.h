@@ -108,7 +108,9 @@ protected:
     /// Layout to the right of the heading, for the main actions.
     [[nodiscard]] QHBoxLayout &headingBar() { return heading().actions(); }
 
-    [[nodiscard]] Session &session() { return m_session; }
+    [[nodiscard]] DetailSplitter &splitter() { return *m_splitter; }
+
+    [[nodiscard]] Session &session() const { return m_session; }
 
     [[nodiscard]] ProfileStore &store() { return m_store; }
 

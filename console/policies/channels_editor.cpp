@@ -39,7 +39,7 @@ ChannelsEditor::ChannelsEditor(QWidget *parent)
 void ChannelsEditor::offerOnlyAddresses()
 {
     m_people->hide();
-    m_column->itemAt(0)->layout()->setAlignment(Qt::AlignLeft);
+    static_cast<QHBoxLayout *>(m_column->itemAt(0)->layout())->addStretch(1);
     setFocusProxy(m_add);
 }
 

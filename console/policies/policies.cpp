@@ -624,7 +624,8 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
     if (session.may(model::permissions::workflowEdit))
         form->offerCreation(tr("Create work&flow…"), tr("Defines other approvals for this policy"),
                             names, Kind::Workflows, [&](const Policy &typed, QWidget *owner) {
-                                return editWorkflow(session, names, {.name = typed.name}, owner);
+                                return editWorkflow(session, names, {.name = typed.name}, owner,
+                                                    typed.selector);
                             });
     form->number(u"priority"_s, tr("&Priority"), &Policy::priority, -1'000'000, 1'000'000,
                  {.hint = tr("If several policies match, the highest priority decides, then the "
@@ -638,8 +639,9 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
                                workflow.value_or(api::Workflow()), names);
         },
         [&](const Policy &typed, QWidget *owner) {
-            return grantApproverRole(
-                session, names, names.workflow(typed.workflowId).value_or(api::Workflow()), owner);
+            return grantApproverRole(session, names, typed.selector,
+                                     names.workflow(typed.workflowId).value_or(api::Workflow()),
+                                     owner);
         });
     form->checkBeforeSaving([&session](const Policy &typed, QObject *context,
                                        const client::PeopleCallback<Doubt<Policy>> &done) {

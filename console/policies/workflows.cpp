@@ -340,7 +340,7 @@ RuleEffect withHolders(const RuleEffect &effect, const Workflow &workflow,
 }
 
 FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &workflow,
-                         QWidget *parent)
+                         QWidget *parent, const api::Scope &selector)
 {
     const bool isNew = workflow.id.isNull();
     auto *form = new RecordForm<Workflow>(
@@ -396,7 +396,7 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
         [&names](const Workflow &typed) {
             return withHolders(workflowEffect(typed, std::cref(names)), typed, names);
         },
-        std::bind_front(grantApproverRole, std::ref(session), std::ref(names)));
+        std::bind_front(grantApproverRole, std::ref(session), std::ref(names), selector));
     names.refresh(Kind::Grants);
     return form->start(
         700, {.get = callOf(session, &BrokerApis::rules, &client::RuleApi::workflow),

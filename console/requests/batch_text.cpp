@@ -1,10 +1,13 @@
 #include "console/requests/batch_text.h"
 
 #include "console/requests/decision_text.h"
+#include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 
 #include <algorithm>
+
+#include <QSet>
 
 namespace sb::console {
 
@@ -84,6 +87,30 @@ QString noticeOfVotes(const std::vector<AccessRequest> &requests)
 QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
 {
     return tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests));
+}
+
+QString actionOfSet(const std::vector<AccessRequest> &requests)
+{
+    QSet<QString> places;
+    for (const AccessRequest &request : requests)
+        places.insert(summaryOf(request).place);
+    return tr("change %1")
+        .arg(counted(static_cast<int>(places.size()), tr("secret"), tr("secrets")));
+}
+
+QString environmentOf(const AccessRequest &request, const NameOf &projectName)
+{
+    return u"%1/%2"_s.arg(projectName(request.projectId.value_or(QUuid())),
+                          request.environment.value_or(QString()));
+}
+
+QStringList reasonsOf(const std::vector<AccessRequest> &requests)
+{
+    QStringList reasons;
+    for (const AccessRequest &request : requests)
+        reasons.append(request.justification);
+    reasons.removeDuplicates();
+    return reasons;
 }
 
 QString someSecretsText(const QStringList &paths)

@@ -1,6 +1,7 @@
 // Sentences about several requests that are decided or created at once.
 #pragma once
 
+#include "console/texts/scope_text.h"
 #include "shared/api/access_request.h"
 
 #include <vector>
@@ -13,6 +14,12 @@ namespace sb::console {
 /// State what the user has done, and what is next. `requests` are the server's latest answers.
 [[nodiscard]] QString noticeOfVotes(const std::vector<api::AccessRequest> &requests);
 [[nodiscard]] QString noticeOfSubmissions(const std::vector<api::AccessRequest> &requests);
+/// Returns e.g. `change 10 secrets`.
+[[nodiscard]] QString actionOfSet(const std::vector<api::AccessRequest> &requests);
+/// Returns e.g. `shop/staging`.
+[[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
+/// Returns each justification once.
+[[nodiscard]] QStringList reasonsOf(const std::vector<api::AccessRequest> &requests);
 /// Returns the first paths, and the number of the others.
 [[nodiscard]] QString someSecretsText(const QStringList &paths);
 

@@ -2,10 +2,13 @@
 
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/inbox_delegate.h"
 #include "console/requests/timeline_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
+
+#include <QMenu>
 
 namespace sb::console {
 
@@ -22,35 +25,132 @@ PageInfo InboxPage::pageInfo()
 }
 
 InboxPage::InboxPage(const PageContext &context, QWidget *parent)
-    : RequestListPage(pageInfo(), context, RequestList::Inbox, parent)
+    : RequestListPage(
+          pageInfo(), context,
+          [](const NameOf &projectName, QObject *owner) {
+              return new InboxModel(projectName, owner);
+          },
+          parent),
+      m_rows(static_cast<InboxModel &>(model())), m_views(new QTabBar(this))
 {
-    panel().setEmptyText({.icon = u"done"_s,
-                          .title = tr("No requests to decide"),
-                          .detail = tr("New requests appear here automatically.")});
-    connect(&panel().view(), &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
+    TableView &list = panel().view();
+    new InboxDelegate(m_rows, list);
+    list.setAccessibleDescription(tr("A approves, and R rejects. The right arrow key shows each of "
+                                     "alike requests. The menu key shows more actions."));
+    panel().hideOptions();
+    // The longest row and the request both have room then.
+    constexpr int charactersOfBoth = 220;
+    splitter().placeBesideFrom(fontMetrics().averageCharWidth() * charactersOfBoth);
+    makeViews();
+    connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
-    m_rejectAlike = addAlikeAction(api::Decision::Reject, Qt::SHIFT | Qt::Key_R);
-    m_approveAlike = addAlikeAction(api::Decision::Approve, Qt::SHIFT | Qt::Key_A);
-    // Once after all changes of the current event.
-    m_counting.setSingleShot(true);
-    connect(&m_counting, &QTimer::timeout, this, &InboxPage::offerAlike);
-    const auto countSoon = [this] { m_counting.start(0); };
-    connect(&panel().view(), &TableView::currentSourceRowChanged, &m_counting, countSoon);
-    connect(&panel().filter(), &TableFilterModel::rowsChanged, &m_counting, countSoon);
-    offerAlike();
+    connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formSets);
+    connect(&list, &TableView::contextMenuWanted, this,
+            [this](QMenu *menu) { addSetActions(*menu); });
+    connect(&list, &TableView::rowActivated, this, &InboxPage::showEach);
+    connect(&detail(), &RequestDetail::eachWanted, this, &InboxPage::showEach);
+    addKey(Qt::Key_Right, [this] { showEach(); });
+    addKey(Qt::Key_Left, [this] { foldAgain(); });
+    addKey(Qt::SHIFT | Qt::Key_A, [this] { decideSeveral(alike(), api::Decision::Approve); });
+    addKey(Qt::SHIFT | Qt::Key_R, [this] { decideSeveral(alike(), api::Decision::Reject); });
 }
 
-QPushButton *InboxPage::addAlikeAction(api::Decision decision, const QKeySequence &key)
+void InboxPage::makeViews()
 {
-    auto *button = new QPushButton(this);
-    button->setObjectName(api::toWord(decision) + u"Alike"_s);
-    button->setToolTip(
-        tr("Lists all requests of this requester for this environment, unless it is production"));
-    button->setAutoDefault(false);
-    headingBar().addWidget(button);
-    addListKey(key, *button);
-    connect(button, &QPushButton::clicked, this, [this, decision] { decideAlike(decision); });
-    return button;
+    m_views->setObjectName(u"views"_s);
+    m_views->setAccessibleName(tr("Views of the inbox"));
+    m_views->setExpanding(false);
+    m_views->setUsesScrollButtons(false);
+    for (const auto &[title, tip] :
+         {std::pair(tr("Wai&ting"), tr("Requests that you can decide or review now")),
+          std::pair(tr("Emergen&cy"), tr("Requests that you can approve without votes")),
+          std::pair(tr("M&ine"), tr("Your own requests")),
+          std::pair(tr("&Decided"), tr("Requests that you have approved or rejected"))})
+        m_views->setTabToolTip(m_views->addTab(title), tip);
+    offerEmergencies(false);
+    panel().bar().insertWidget(0, m_views);
+    followView();
+    connect(m_views, &QTabBar::currentChanged, this, [this] {
+        m_selected.clear();
+        m_apart.clear();
+        detail().clear();
+        detail().hide();
+        m_rows.clear();
+        followView();
+        startOver();
+        // The arrow keys of the tabs lead from view to view.
+        if (!m_views->hasFocus())
+            takeFocus();
+    });
+}
+
+void InboxPage::followView()
+{
+    const QStringList titles{tr("No requests to decide"), tr("No requests for an emergency"),
+                             tr("You have no requests"), tr("You have decided no requests")};
+    panel().setEmptyText({.icon = isQueue() ? u"done"_s : u"requests"_s,
+                          .title = titles.at(m_views->currentIndex()),
+                          .detail = tr("New requests appear here automatically.")});
+    // The other views have the server's order, with the newest first.
+    panel().filter().sort(isQueue() ? 0 : -1);
+}
+
+void InboxPage::offerEmergencies(bool areThere)
+{
+    m_views->setTabVisible(static_cast<int>(View::Emergency),
+                           areThere || view() == View::Emergency);
+}
+
+void InboxPage::addSetActions(QMenu &menu)
+{
+    if (!detail().set().requests.empty())
+        menu.addAction(tr("Show each request\tRight"), this, &InboxPage::showEach);
+    if (!m_apart.isEmpty())
+        menu.addAction(tr("Group alike requests\tLeft"), this, &InboxPage::foldAgain);
+    const std::vector<api::AccessRequest> all = alike();
+    if (all.size() <= std::max<std::size_t>(1, detail().set().requests.size()))
+        return;
+    menu.addAction(tr("Approve all %1 for this environment…\tShift+A").arg(all.size()), this,
+                   [this, all] { decideSeveral(all, api::Decision::Approve); });
+    menu.addAction(tr("Reject all %1 for this environment…\tShift+R").arg(all.size()), this,
+                   [this, all] { decideSeveral(all, api::Decision::Reject); });
+}
+
+void InboxPage::formSets()
+{
+    TableView &list = panel().view();
+    const int selected = m_rows.rowOf(core::toText(detail().shownId()));
+    // Whoever searches wants to see the requests that match.
+    const bool hasSets = view() == View::Waiting && !panel().filter().isFiltering();
+    m_rows.dropSets();
+    panel().filter().setFolded(hasSets ? m_rows.formSets(m_apart) : QSet<QString>());
+    list.viewport()->update();
+    if (selected < 0)
+        return;
+    const int row = m_rows.firstOfSet(selected);
+    list.selectSourceRow(row);
+    detail().showSet(setAt(row));
+}
+
+void InboxPage::showEach()
+{
+    for (const api::AccessRequest &request : detail().set().requests)
+        m_apart.insert(request.id);
+    formSets();
+    takeFocus();
+}
+
+void InboxPage::foldAgain()
+{
+    m_apart.clear();
+    formSets();
+}
+
+void InboxPage::open(const QString &requestId)
+{
+    m_apart.insert(QUuid(requestId));
+    formSets();
+    RequestListPage::open(requestId);
 }
 
 std::vector<api::AccessRequest> InboxPage::alike()
@@ -61,55 +161,59 @@ std::vector<api::AccessRequest> InboxPage::alike()
     const api::AccessRequest &chosen = model().at(selected);
     std::vector<api::AccessRequest> shown;
     for (int row = 0; row < model().rowCount(); ++row) {
-        if (model().at(row).requesterId == chosen.requesterId &&
-            panel().filter().mapFromSource(model().index(row, 0)).isValid())
+        if (model().at(row).requesterId == chosen.requesterId && panel().filter().matches(row))
             shown.push_back(model().at(row));
     }
     return api::alikeRequests(chosen, shown);
 }
 
-void InboxPage::offerAlike()
+void InboxPage::decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
-    const std::size_t count = alike().size();
-    m_rejectAlike->setText(count > 1 ? tr("Reject %1 alike…").arg(count) : tr("Reject alike…"));
-    m_approveAlike->setText(count > 1 ? tr("Approve %1 alike…").arg(count) : tr("Approve alike…"));
-    // They keep their place, so that the list does not move with the selection.
-    for (QPushButton *button : {m_rejectAlike, m_approveAlike}) {
-        button->setEnabled(count > 1);
-        button->setVisible(model().rowCount() > 1);
-    }
+    const RequestSet &set = detail().set();
+    if (set.requests.empty() || set.requests.front().id != request.id)
+        return RequestListPage::decide(request, decision);
+    decideSeveral(set.requests, decision == DecideRequestDialog::Decision::Approve
+                                    ? api::Decision::Approve
+                                    : api::Decision::Reject);
 }
 
-void InboxPage::decideAlike(api::Decision decision)
+void InboxPage::decideSeveral(const std::vector<api::AccessRequest> &requests,
+                              api::Decision decision)
 {
-    const std::vector<api::AccessRequest> requests = alike();
     if (requests.size() < 2 || isDeciding())
         return;
     auto *dialog = new DecideBatchDialog(session(), requests, decision, projectName(), window());
     connect(dialog, &QDialog::finished, this, [this, dialog] {
-        if (const auto voted = dialog->decided(); !voted.empty()) {
-            // The new list begins with its first request.
-            m_selected.clear();
-            detail().clear();
-            detail().hide();
-            panel().view().selectSourceRow(-1);
+        const auto voted = dialog->decided();
+        m_hasVoted = !voted.empty();
+        if (m_hasVoted)
             tellAndFollow(voted, noticeOfVotes);
-        }
         panel().takeFocus();
         reload();
     });
     openDecision(dialog);
 }
 
-client::RequestFilter InboxPage::filter() const
+client::RequestFilter InboxPage::waiting() const
 {
     return {.mayDecide = true, .withReviews = m_asksForReviews};
 }
 
+client::RequestFilter InboxPage::filter() const
+{
+    if (view() == View::Waiting)
+        return waiting();
+    return {.requesterId = view() == View::Mine ? core::toText(session().user().id) : QString(),
+            .decidedByMe = view() == View::Decided,
+            .mayUseEmergency = view() == View::Emergency};
+}
+
 void InboxPage::fetch(const client::PageRequest &page)
 {
+    if (view() != View::Waiting)
+        return RequestListPage::fetch(page);
     QObject *context = callContext();
-    const auto take = receiving(model(), &api::AccessRequest::isToReview);
+    const auto take = receiving(model());
     session().requests().list(
         filter(), page, context,
         [this, page, take](client::ApiResult<client::Page<api::AccessRequest>> answer) {
@@ -121,22 +225,45 @@ void InboxPage::fetch(const client::PageRequest &page)
 
 void InboxPage::received()
 {
+    formSets();
     const QUuid shown = detail().shownId();
     const bool isGone = core::toText(shown) == m_selected && model().rowOf(m_selected) < 0;
+    const bool hasVoted = std::exchange(m_hasVoted, false);
     // An open dialog tells it, and stays with its request.
     if (isGone && !isDeciding() && selectNext()) {
         // A key or click that was meant for the other request decides nothing.
-        detail().settle();
-        tellWhyGone(shown);
+        if (!hasVoted) {
+            detail().settle();
+            tellWhyGone(shown);
+        }
+    } else if (isGone && hasVoted) {
+        // The details would tell of only one of them.
+        detail().clear();
+        detail().hide();
     }
     RequestListPage::received();
-    offerAlike();
-    Q_EMIT countChanged(model().rowCount());
+    countWaiting();
+}
+
+void InboxPage::countWaiting()
+{
+    m_counting.cancel();
+    if (view() == View::Waiting)
+        return Q_EMIT countChanged(model().rowCount());
+    using Requests = client::Page<api::AccessRequest>;
+    QObject *context = m_counting.start();
+    session().requests().list(
+        waiting(), {.limit = largestPage}, context,
+        m_counting.ending<Requests>([this](const client::ApiResult<Requests> &answer) {
+            // The list reports errors, and the next refresh counts again.
+            if (answer)
+                Q_EMIT countChanged(static_cast<int>(answer->items.size()));
+        }));
 }
 
 void InboxPage::decided(const api::AccessRequest &request)
 {
-    if (core::toText(request.id) == m_selected)
+    if (isQueue() && core::toText(request.id) == m_selected)
         selectNext();
     panel().takeFocus();
 }

@@ -1,7 +1,11 @@
-// Requests that the user may decide now, and emergencies that they may review.
+// What waits for the user, what they could approve in an emergency, their own requests, and those
+// that they have decided.
 #pragma once
 
+#include "console/requests/inbox_model.h"
 #include "console/requests/request_list_page.h"
+
+#include <QTabBar>
 
 namespace sb::console {
 
@@ -16,38 +20,65 @@ public:
 
     [[nodiscard]] bool refreshesInBackground() const override { return true; }
 
+    /// Gives the request a row of its own.
+    void open(const QString &requestId) override;
+
 protected:
     [[nodiscard]] client::RequestFilter filter() const override;
     void fetch(const client::PageRequest &page) override;
     void received() override;
+    /// Decides the whole set if the request stands for one.
+    void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision) override;
     /// Selects the next request.
     void decided(const api::AccessRequest &request) override;
+    void offerEmergencies(bool areThere) override;
+
+    [[nodiscard]] RequestSet setAt(int row) const override { return m_rows.setAt(row); }
 
     /// A full page, so that the counter includes all waiting requests.
-    [[nodiscard]] int minRows() const override { return largestPage; }
+    [[nodiscard]] int minRows() const override { return isQueue() ? largestPage : 0; }
 
 private:
+    /// In the order of the tabs.
+    enum class View { Waiting, Emergency, Mine, Decided };
+
+    [[nodiscard]] View view() const { return static_cast<View>(m_views->currentIndex()); }
+
+    /// True if requests leave the view when they are decided.
+    [[nodiscard]] bool isQueue() const { return view() <= View::Emergency; }
+
+    [[nodiscard]] client::RequestFilter waiting() const;
+    void makeViews();
+    void followView();
+    void addSetActions(QMenu &menu);
+    void formSets();
+    /// Gives each request of the selected set a row of its own.
+    void showEach();
+    void foldAgain();
     void notePlace();
-    /// Adds the button and the key that decide the selected request with those that are alike.
-    QPushButton *addAlikeAction(api::Decision decision, const QKeySequence &key);
-    /// Returns these requests. Only those count that the filters show.
+    /// Returns the selected request, and all of its requester for its environment that the filter
+    /// shows. Unlike a set, they include reads, removals and requests with a warning.
     [[nodiscard]] std::vector<api::AccessRequest> alike();
-    void offerAlike();
-    void decideAlike(api::Decision decision);
+    void decideSeveral(const std::vector<api::AccessRequest> &requests, api::Decision decision);
     /// Selects the request after the one that was selected last. False if there is no other.
     bool selectNext();
     /// Tells why the request has left the inbox.
     void tellWhyGone(const QUuid &id);
+    void countWaiting();
 
+    InboxModel &m_rows;
+    QTabBar *m_views;
+    /// Requests that the user has taken out of their set.
+    QSet<QUuid> m_apart;
     /// The request that was selected last, and its row on the screen.
     QString m_selected;
     int m_place = 0;
+    /// The user has decided several requests since the list arrived.
+    bool m_hasVoted = false;
     /// False once the server has refused that, because it is too old for emergencies.
     bool m_asksForReviews = true;
     CallSlot m_gone{this};
-    QTimer m_counting{this};
-    QPushButton *m_rejectAlike = nullptr;
-    QPushButton *m_approveAlike = nullptr;
+    CallSlot m_counting{this};
 };
 
 } // namespace sb::console

@@ -10,8 +10,6 @@
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 
-#include <QHash>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -238,13 +236,9 @@ std::vector<Column<AccessRequest>> howColumns()
     };
 }
 
-/// The other columns would need more width than a laptop has. Every request of the inbox is
-/// pending, and its requester has requested it lately. Most paths name their project.
+/// The other columns would need more width than a laptop has. Most paths name their project.
 QStringList firstColumns(RequestList use)
 {
-    if (use == RequestList::Inbox)
-        return {u"target"_s,    u"type"_s,          u"keys"_s,  u"environment"_s,
-                u"requester"_s, u"justification"_s, u"votes"_s, u"expires"_s};
     QStringList columns{u"status"_s,    u"target"_s,        u"type"_s,  u"environment"_s,
                         u"requester"_s, u"justification"_s, u"votes"_s, u"created"_s};
     if (use == RequestList::Own)
@@ -263,18 +257,32 @@ std::vector<Column<AccessRequest>> requestColumns(RequestList use, const NameOf 
     // The details show these, so a narrow list leaves them out, the last one first.
     const QStringList dispensable{u"type"_s, u"created"_s, u"keys"_s, u"project"_s,
                                   u"justification"_s};
-    // Approvers tell requests apart by keys and requester, and a justification says little in
-    // fewer than six words.
-    const QHash<QString, int> inboxWidths{
-        {u"keys"_s, 136}, {u"requester"_s, 152}, {u"justification"_s, 320}};
     for (Column<AccessRequest> &column : columns) {
-        if (use == RequestList::Inbox)
-            column.width = inboxWidths.value(column.id, column.width);
         column.isHidden = !first.contains(column.id);
         column.rank = static_cast<int>(dispensable.indexOf(column.id)) + 1;
-        column.isFirstOrder = use == RequestList::Inbox && column.id == "expires"_L1;
     }
     return columns;
+}
+
+api::RequestSummary summaryOf(const AccessRequest &request)
+{
+    if (request.summary)
+        return *request.summary;
+    const QString action = actionText(request);
+    api::RequestSummary summary{.action = action.left(1).toLower() + action.mid(1),
+                                .place = locationText(request),
+                                .sentence = tr("%1 in %2").arg(action, request.effectiveRef)};
+    if (request.isToReview())
+        summary.tags.push_back({.text = tr("to review"), .level = u"danger"_s});
+    return summary;
+}
+
+int urgencyOf(const AccessRequest &request)
+{
+    if (request.summary)
+        return request.summary->urgency;
+    // Somebody waits for the values of a read.
+    return request.isToReview() ? 2 : request.isPatch() ? 0 : 1;
 }
 
 Tone toneOfRequestStatus(const StatusWord &status)
@@ -431,6 +439,13 @@ QString requesterText(const api::AccessRequest &request)
 {
     const QString person = core::personText(request.requesterName, request.requesterEmail);
     return person.isEmpty() ? core::toText(request.requesterId) : person;
+}
+
+QString requesterNameText(const api::AccessRequest &request)
+{
+    const QString whole = requesterText(request);
+    const QString address = u" (%1)"_s.arg(request.requesterEmail);
+    return whole.endsWith(address) ? whole.chopped(address.size()) : whole;
 }
 
 QString approverText(const api::Approval &vote)

@@ -10,8 +10,6 @@ namespace sb::console {
 /// Where the requests are listed.
 enum class RequestList {
     All,
-    /// Every request is pending, so there is no status to show.
-    Inbox,
     /// The user sees only their own requests, so there is no requester to show.
     Own,
 };
@@ -19,6 +17,18 @@ enum class RequestList {
 /// Without `projectName`, projects are shown by id.
 [[nodiscard]] std::vector<Column<api::AccessRequest>>
 requestColumns(RequestList use = RequestList::All, const NameOf &projectName = {});
+
+/// Alike requests that share a row of the inbox, oldest first.
+struct RequestSet
+{
+    std::vector<api::AccessRequest> requests = {};
+    /// Number of the requester's requests for that environment that are no routine.
+    int different = 0;
+};
+
+/// Return what the server says, or a plain substitute if it is too old for that.
+[[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
+[[nodiscard]] int urgencyOf(const api::AccessRequest &request);
 
 using StatusWord = api::Word<api::RequestStatus>;
 
@@ -57,5 +67,7 @@ struct ShownStatus
 /// Return the person's name and e-mail address, or the id without them.
 [[nodiscard]] QString requesterText(const api::AccessRequest &request);
 [[nodiscard]] QString approverText(const api::Approval &vote);
+/// Returns only the name, or the address if the name could pass for one.
+[[nodiscard]] QString requesterNameText(const api::AccessRequest &request);
 
 } // namespace sb::console

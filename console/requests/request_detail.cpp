@@ -1,5 +1,6 @@
 #include "console/requests/request_detail.h"
 
+#include "console/requests/batch_text.h"
 #include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/explanation_text.h"
 #include "console/requests/request_columns.h"
@@ -13,8 +14,6 @@
 #include "console/texts/key_text.h"
 #include "console/widgets/reading_area.h"
 #include "shared/api/access_text.h"
-#include "shared/api/change_text.h"
-#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -62,23 +61,6 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
-QString votesText(const api::AccessRequest &request)
-{
-    QStringList lines{tr("%1 of %2").arg(request.approveCount).arg(request.requiredApprovals)};
-    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
-        const QString name = approverText(vote);
-        QString line = vote.decision == api::Decision::Reject
-                           ? tr("%1 rejected, %2").arg(name, relativeText(vote.createdAt))
-                           : tr("%1 approved, %2").arg(name, relativeText(vote.createdAt));
-        if (!vote.counts)
-            line += u' ' + tr("(does not count: no longer allowed to vote)");
-        if (!vote.comment.isEmpty())
-            line += u": “%1”"_s.arg(vote.comment);
-        lines.append(line);
-    }
-    return lines.join(u'\n');
-}
-
 QString rejectTip(bool isPending)
 {
     return isPending ? tr("Asks for a reason, and ends the request (R in the list)")
@@ -89,7 +71,7 @@ QString rejectTip(bool isPending)
 
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
     : QWidget(parent), m_session(session), m_projectName(projectName),
-      m_icon(new IconLabel(20, this)), m_title(new LineLabel(this)),
+      m_icon(new IconLabel(20, this)), m_title(new TextBlock(tr("Request"), this)),
       m_production(makeLabel(TextRole::Body, tr("Production"), this)),
       m_deadline(new CountdownLabel(tr("Expires in %1"), tr("Expired"), this)),
       m_withdraw(makeAction(tr("&Withdraw…"), tr("Ends your request, if it is not too late"),
@@ -107,8 +89,12 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
       m_history(new LineLabel(this)), m_outcome(new Banner(this)),
       m_link(makeAction(tr("Copy link"), tr("Copies a link that opens this request"), {},
                         u"copyLink"_s, u"link"_s, this)),
-      m_tabs(new QTabWidget(this)), m_facts(new FactList(this)),
-      m_justification(new TextBlock(tr("Justification"), this)), m_decision(new FactList(this)),
+      m_details(makeAction(tr("Detai&ls"), tr("Shows or hides IDs, all events, policy and JSON"),
+                           {}, u"details"_s, u"link"_s, this)),
+      m_each(makeAction(tr("Show each"), tr("Gives each request its own row (Enter in the list)"),
+                        {}, u"showEach"_s, u"link"_s, this)),
+      m_body(new QStackedWidget(this)), m_facts(new FactList(this)),
+      m_thread(new RequestThread(session, this)), m_further(new FactList(this)),
       m_timeline(new StateTimeline(this)), m_ruleText(new TextBlock(tr("Policy"), this)),
       m_considered(
           new RowTableModel<api::ConsideredPolicy>(consideredPolicyColumns(projectName), this)),
@@ -117,12 +103,10 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
       m_comment(makeAction(tr("Co&mment…"), tr("Asks or answers without a vote (C in the list)"),
                            {}, u"comment"_s, u"link"_s, this)),
       m_other(makeAction(tr("Show correction"), tr("One of the two requests replaces the other"),
-                         {}, u"otherRequest"_s, u"link"_s, this)),
-      m_comments(new RequestComments(session, this))
+                         {}, u"otherRequest"_s, u"link"_s, this))
 {
     setObjectName(u"requestDetail"_s);
     m_outcome->setObjectName(u"outcome"_s);
-    m_title->setElideMode(Qt::ElideMiddle);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);
@@ -138,24 +122,17 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     column->addWidget(m_outcome);
     m_valueLink = new ValueLinkBanner(session, this);
     column->addWidget(m_valueLink);
-    makeLink();
     makeOverview();
-    m_tabs->addTab(m_timeline, tr("&Timeline"));
-    makeRule();
-    const int rollout = m_tabs->addTab(m_rollout, tr("Ro&llout"));
-    connect(m_rollout, &RequestRollout::offered, this,
-            [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
-    m_tabs->addTab(m_json, tr("&JSON"));
-    m_tabs->setAccessibleName(tr("Views of the request"));
-    // In a low window, the outcome takes its room from the tabs.
-    m_tabs->setMinimumHeight(fontMetrics().height() * 4);
-    column->addWidget(m_tabs, 1);
+    makeDetails();
+    // In a low window, the outcome takes its room from the rest.
+    m_body->setMinimumHeight(fontMetrics().height() * 3);
+    column->addWidget(m_body, 1);
+    makeButtons();
     connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
     connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
     connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
     connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
-    connect(m_emergency, &QPushButton::clicked, this,
-            [this] { Q_EMIT emergencyWanted(m_request); });
+    connect(m_emergency, &QPushButton::clicked, this, &RequestDetail::emergency);
     connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
     m_settling.setSingleShot(true);
@@ -171,7 +148,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
 
 QSize RequestDetail::sizeHint() const
 {
-    // The head, the tabs and the facts of a usual request.
+    // The sentence, the facts of a usual request, and the buttons.
     constexpr int lines = 13;
     return {QWidget::sizeHint().width(), (fontMetrics().height() + spacing::one) * lines};
 }
@@ -181,6 +158,18 @@ QSize RequestDetail::minimumSizeHint() const
     constexpr int lines = 7;
     return QWidget::minimumSizeHint().expandedTo(
         {0, (fontMetrics().height() + spacing::one) * lines});
+}
+
+void RequestDetail::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    constexpr int charactersOfBoth = 130;
+    m_halves->setDirection(width() >= fontMetrics().averageCharWidth() * charactersOfBoth
+                               ? QBoxLayout::LeftToRight
+                               : QBoxLayout::TopToBottom);
+    const bool isWide = m_halves->direction() == QBoxLayout::LeftToRight;
+    m_halves->setStretch(0, isWide ? 1 : 0);
+    m_halves->setSpacing(isWide ? spacing::four : spacing::two);
 }
 
 void RequestDetail::settle()
@@ -224,9 +213,15 @@ void RequestDetail::comment()
         Q_EMIT commentWanted(m_request);
 }
 
+void RequestDetail::emergency()
+{
+    if (m_emergency->isVisible() && m_emergency->isEnabled())
+        Q_EMIT emergencyWanted(m_request);
+}
+
 void RequestDetail::showSecret()
 {
-    if (m_request.maySeeSecret.value_or(false))
+    if (!isSet() && m_request.maySeeSecret.value_or(false))
         Q_EMIT secretWanted(m_request);
 }
 
@@ -250,80 +245,101 @@ void RequestDetail::makeHead()
 {
     auto *head = new QHBoxLayout;
     head->setSpacing(spacing::one);
-    head->addWidget(m_icon);
+    head->addWidget(m_icon, 0, Qt::AlignTop);
     m_production->setObjectName(u"production"_s);
     m_production->setProperty("role", u"production"_s);
-    head->addWidget(m_production, 0, Qt::AlignVCenter);
+    head->addWidget(m_production, 0, Qt::AlignTop);
+    m_title->setFont(fontOf(TextRole::Heading));
+    m_title->setIsName(true);
     head->addWidget(m_title, 1);
     m_history->setObjectName(u"history"_s);
-    applyRole(*m_history, TextRole::Body);
-    head->addWidget(m_deadline);
-    for (QPushButton *button :
-         {m_withdraw, m_undo, m_again, m_emergency, m_reveal, m_reject, m_approve})
-        head->addWidget(button);
+    applyRole(*m_history, TextRole::Muted);
+    // Its letters stand on the line of the sentence.
+    m_deadline->setContentsMargins(0, 3, 0, 0);
+    head->addWidget(m_deadline, 0, Qt::AlignTop);
     static_cast<QVBoxLayout *>(layout())->addLayout(head);
 }
 
-void RequestDetail::makeLink()
+void RequestDetail::makeButtons()
 {
-    auto *corner = new QWidget(this);
-    auto *links = new QHBoxLayout(corner);
-    links->setContentsMargins(0, 0, 0, 0);
-    links->setSpacing(spacing::one);
-    links->addWidget(m_comment);
-    links->addWidget(m_link);
-    m_tabs->setCornerWidget(corner);
+    auto *row = new QHBoxLayout;
+    row->setContentsMargins(0, 0, 0, spacing::half);
+    row->setSpacing(spacing::one);
+    for (QPushButton *button :
+         {m_approve, m_reveal, m_reject, m_emergency, m_again, m_undo, m_withdraw})
+        row->addWidget(button);
+    row->addStretch(1);
+    for (QPushButton *button : {m_each, m_comment, m_link, m_details})
+        row->addWidget(button);
+    static_cast<QVBoxLayout *>(layout())->addLayout(row);
+    m_details->setCheckable(true);
+    connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
+        m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
+        renderFacts();
+    });
+    connect(m_each, &QPushButton::clicked, this, &RequestDetail::eachWanted);
     connect(m_comment, &QPushButton::clicked, this, &RequestDetail::comment);
     connect(m_other, &QPushButton::clicked, this, [this] {
         Q_EMIT otherWanted(
             m_request.correctedById.value_or(m_request.correctsId.value_or(QUuid())));
     });
-    connect(m_comments, &RequestComments::arrived, this, &RequestDetail::renderTimeline);
     connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
 }
 
 void RequestDetail::makeOverview()
 {
     auto *content = new QWidget;
-    auto *both = new QHBoxLayout(content);
-    both->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
-    both->setSpacing(spacing::four);
-    auto *left = new QVBoxLayout;
-    left->addWidget(m_facts);
-    left->addStretch(1);
-    auto *right = new QVBoxLayout;
-    right->setSpacing(spacing::half);
-    right->addWidget(makeLabel(TextRole::Section, tr("Justification"), content));
-    right->addWidget(m_justification);
-    right->addWidget(m_other, 0, Qt::AlignLeft);
-    right->addWidget(m_undone, 0, Qt::AlignLeft);
-    right->addWidget(m_itsUndo, 0, Qt::AlignLeft);
-    right->addWidget(m_comments);
-    right->addSpacing(spacing::one);
-    right->addWidget(makeLabel(TextRole::Section, tr("Decision"), content));
-    right->addWidget(m_decision);
-    right->addStretch(1);
-    both->addLayout(left, 1);
-    both->addLayout(right, 1);
-    m_tabs->addTab(new ReadingArea(tr("Overview"), content, this), tr("&Overview"));
+    m_halves = new QBoxLayout(QBoxLayout::LeftToRight, content);
+    m_halves->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
+    auto *change = new QVBoxLayout;
+    change->setSpacing(spacing::half);
+    change->addWidget(m_facts);
+    for (QPushButton *link : {m_other, m_undone, m_itsUndo})
+        change->addWidget(link, 0, Qt::AlignLeft);
+    change->addStretch();
+    auto *thread = new QVBoxLayout;
+    thread->addWidget(m_thread);
+    thread->addStretch(1);
+    m_halves->addLayout(change, 1);
+    m_halves->addLayout(thread, 1);
+    m_body->addWidget(new ReadingArea(tr("Change and thread"), content, this));
+    connect(m_thread, &RequestThread::changed, this, &RequestDetail::refresh);
+    connect(m_thread, &RequestThread::told, this, &RequestDetail::told);
 }
 
-void RequestDetail::makeRule()
+void RequestDetail::makeDetails()
 {
-    auto *content = new ScrolledView(this);
-    auto *column = new QVBoxLayout(content);
+    auto *tabs = new QTabWidget(this);
+    tabs->setAccessibleName(tr("Details of the request"));
+    const auto addScrolled = [&](QWidget *part, const QString &name) {
+        auto *content = new QWidget;
+        auto *column = new QVBoxLayout(content);
+        column->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
+        column->addWidget(part);
+        column->addStretch(1);
+        tabs->addTab(new ReadingArea(name, content, this), name);
+    };
+    addScrolled(m_further, tr("Facts"));
+    addScrolled(m_timeline, tr("All events"));
+    auto *rule = new ScrolledView(this);
+    auto *column = new QVBoxLayout(rule);
     column->setContentsMargins(0, spacing::one, 0, 0);
     column->setSpacing(spacing::one);
     column->addWidget(m_ruleText);
     auto *filter = new TableFilterModel(*m_considered, this);
-    auto *table = new TableView(content);
+    auto *table = new TableView(rule);
     table->setAccessibleName(tr("Checked policies"));
     table->setTable(*filter);
     column->addWidget(table, 1);
-    m_tabs->addTab(content, tr("Polic&y"));
+    tabs->addTab(rule, tr("Polic&y"));
+    const int rollout = tabs->addTab(m_rollout, tr("R&ollout"));
+    connect(m_rollout, &RequestRollout::offered, this,
+            [tabs, rollout](bool isOffered) { tabs->setTabVisible(rollout, isOffered); });
+    tabs->addTab(m_json, tr("&JSON"));
+    m_body->addWidget(tabs);
 }
 
-void RequestDetail::show(const api::AccessRequest &request)
+void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
 {
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
@@ -345,14 +361,21 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayUndo = fetched.mayUndo;
         m_request.maySeeSecret = fetched.maySeeSecret;
         m_request.keyChanges = std::move(fetched.keyChanges);
+        m_request.reminders = std::move(fetched.reminders);
         m_request.mayUseEmergency = fetched.mayUseEmergency;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
         m_request.history = std::move(fetched.history);
         m_request.source = std::move(fetched.source);
     }
-    render();
+    showSet(set);
     refresh();
+}
+
+void RequestDetail::showSet(const RequestSet &set)
+{
+    m_set = set;
+    render();
 }
 
 void RequestDetail::showId(const QUuid &id)
@@ -392,18 +415,22 @@ void RequestDetail::fetchRest()
     m_session.requests().timeline(m_request.id, timeline,
                                   m_timelineCall.ending<client::Page<api::TimelineEvent>>(
                                       [this](ApiResult<client::Page<api::TimelineEvent>> answer) {
-                                          if (!answer)
-                                              return;
-                                          m_events = std::move(answer->items);
-                                          renderTimeline();
-                                          renewTimes();
+                                          if (answer)
+                                              m_events = std::move(answer->items);
+                                          m_threadProblem =
+                                              answer ? QString() : problemText(answer.error());
+                                          render();
                                       }));
     QObject *explain = m_explainCall.start();
     m_session.requests().explain(
         m_request.id, explain,
         m_explainCall.ending<api::Explanation>([this](ApiResult<api::Explanation> answer) {
-            if (answer)
-                renderExplanation(std::move(*answer));
+            if (!answer)
+                return;
+            m_ruleText->show(ruleText(*answer));
+            m_considered->setRows(answer->considered);
+            m_explanation = std::move(*answer);
+            renderFacts();
         }));
 }
 
@@ -413,6 +440,8 @@ void RequestDetail::take(const api::AccessRequest &request)
         return;
     const QString before = outcome();
     m_request = request;
+    if (!request.mayDecide)
+        m_set = {};
     render();
     if (outcome() != before) {
         // Screen readers announce it, as they do with a notice.
@@ -420,10 +449,8 @@ void RequestDetail::take(const api::AccessRequest &request)
         QAccessibleEvent alert(m_outcome, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }
-    // The request has the comments that the events lack.
-    renderTimeline();
     m_rollout->show(m_request);
-    if (m_request.keyChanges && m_request.keyChanges->isRefreshing)
+    if (awaitsKeys(m_request))
         m_keysPause.start(keysPause);
 }
 
@@ -434,12 +461,12 @@ void RequestDetail::clear()
     m_timelineCall.cancel();
     m_explainCall.cancel();
     m_request = {};
+    m_set = {};
     m_events.clear();
-    m_timeline->show({});
+    m_threadProblem.clear();
     m_considered->clear();
     m_rollout->clear();
     m_ruleText->show({});
-    m_decision->show({});
     m_explanation.reset();
     render();
 }
@@ -452,19 +479,25 @@ QString RequestDetail::outcome() const
 void RequestDetail::renderHead()
 {
     const bool isShown = !m_request.requesterId.isNull();
-    m_title->setText(
-        isShown
-            ? tr("%1 in %2").arg(actionText(m_request), oneLine(m_request.effectiveRef.left(400)))
-            : QString());
-    m_title->setToolTip(m_title->text().toHtmlEscaped());
+    constexpr int maxShown = 400;
+    const QString sentence =
+        isSet() ? tr("%1 asks to %2 in %3.")
+                      .arg(requesterNameText(m_request), actionOfSet(m_set.requests),
+                           environmentOf(m_request, m_projectName))
+                : summaryOf(m_request).sentence;
+    m_title->show(isShown ? oneLine(sentence.left(maxShown)) : QString());
     const ShownStatus status = statusOf(m_request);
     m_icon->showIcon(isShown ? status.icon : QString(), status.tone);
     m_production->setVisible(m_request.isProduction());
     m_deadline->setEnd(isShown && m_request.isPending() ? std::optional(m_request.expiresAt)
                                                         : std::nullopt);
-    m_link->setEnabled(isShown);
+    m_each->setVisible(isSet());
+    for (QPushButton *button : {m_link, m_details}) {
+        button->setVisible(!isSet());
+        button->setEnabled(isShown);
+    }
     // The line keeps its room, because its text arrives after the rest.
-    m_history->setVisible(m_request.isPending() && m_request.mayDecide);
+    m_history->setVisible(!isSet() && m_request.isPending() && m_request.mayDecide);
     m_history->setText(historyText(m_request));
     m_history->setToolTip(m_history->text().toHtmlEscaped());
     const bool isUnusual = m_request.history && m_request.history->isFirstForProject;
@@ -475,28 +508,27 @@ void RequestDetail::renderHead()
 
 void RequestDetail::renderTalk()
 {
-    m_later->setVisible(m_request.isPending() && m_request.notBefore);
+    m_later->setVisible(!isSet() && m_request.isPending() && m_request.notBefore);
     m_later->setText(tr("Not before %1").arg(api::notBeforeText(m_request, currentTime())));
-    m_comment->setVisible(m_request.mayComment.value_or(false));
+    m_comment->setVisible(!isSet() && m_request.mayComment.value_or(false));
     m_comment->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
-    m_other->setVisible(m_request.correctsId || m_request.correctedById);
+    m_other->setVisible(!isSet() && (m_request.correctsId || m_request.correctedById));
     m_other->setText(m_request.correctedById ? tr("Show correction")
                                              : tr("Show the request that this corrects"));
-    m_comments->follow(m_request);
     m_valueLink->follow(m_request);
 }
 
 void RequestDetail::renderEmergency()
 {
     const bool mayReview = m_request.mayReview.value_or(false);
-    m_emergency->setVisible(mayReview ||
-                            (m_request.isPending() && m_request.mayUseEmergency.value_or(false)));
+    m_emergency->setVisible(mayReview || (!isSet() && m_request.isPending() &&
+                                          m_request.mayUseEmergency.value_or(false)));
     m_emergency->setEnabled(m_session.isSignedIn() && !m_session.offlineSince() &&
                             !m_settling.isActive());
-    m_emergency->setText(mayReview ? tr("Rev&iew…") : tr("Emerge&ncy…"));
+    m_emergency->setText(mayReview ? tr("Revie&w…") : tr("Emerge&ncy…"));
     m_emergency->setToolTip(
-        mayReview ? tr("Closes the review of this emergency with your comment")
-                  : tr("Approves the request without votes. An approver must review it later"));
+        mayReview ? tr("Closes the review of this emergency with your comment (E in the list)")
+                  : tr("Approves the request without votes. A review must follow (E in the list)"));
 }
 
 void RequestDetail::render()
@@ -512,16 +544,19 @@ void RequestDetail::render()
     m_approve->setVisible(mayDecide);
     m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
     const bool isStop = isShown && !m_request.isPending();
-    m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject…"));
+    const QString count = isSet() ? u" %1"_s.arg(m_set.requests.size()) : QString();
+    m_approve->setText(tr("&Approve%1…").arg(count));
+    m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject%1…").arg(count));
     m_reject->setToolTip(rejectTip(!isStop));
     m_approve->setEnabled(isReachable && !m_settling.isActive());
     m_reject->setEnabled(isReachable && !m_settling.isActive());
-    m_withdraw->setVisible(isOwn && (m_request.isPending() || m_request.mayCancel.value_or(false)));
+    m_withdraw->setVisible(isOwn && !isSet() &&
+                           (m_request.isPending() || m_request.mayCancel.value_or(false)));
     m_withdraw->setEnabled(isReachable);
     m_reveal->setEnabled(isReachable);
     m_undo->setVisible(m_request.mayUndo.value_or(false));
     m_undo->setEnabled(isReachable);
-    m_undone->setVisible(m_request.undoesId.has_value());
+    m_undone->setVisible(!isSet() && m_request.undoesId);
     m_itsUndo->setVisible(m_request.undo && m_request.undo->requestId);
     renderOutcome();
     renderFacts();
@@ -573,7 +608,7 @@ void RequestDetail::renderOutcome()
 
 void RequestDetail::renderAgain(bool mayRepeat)
 {
-    const bool mayCorrect = m_request.mayCorrect.value_or(false);
+    const bool mayCorrect = !isSet() && m_request.mayCorrect.value_or(false);
     m_again->setVisible((mayCorrect || mayRepeat) &&
                         m_session.may(model::permissions::secretRequest));
     m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
@@ -583,80 +618,64 @@ void RequestDetail::renderAgain(bool mayRepeat)
 
 void RequestDetail::renderFacts()
 {
-    if (m_request.requesterId.isNull()) {
-        m_facts->show({});
-        m_decision->show({});
-        m_justification->show({});
-        m_json->clear();
-        return;
-    }
-    const QUuid project = m_request.projectId.value_or(QUuid());
-    std::vector<Fact> facts{{tr("Secret"), m_request.effectiveRef, true}};
+    const bool isShown = !m_request.requesterId.isNull();
+    m_body->setCurrentIndex(isShown && !isSet() && m_details->isChecked() ? 1 : 0);
+    if (isSet())
+        return renderSet();
+    m_thread->show(m_request, m_events, m_explanation);
+    if (!isShown)
+        return m_facts->show({});
+    // Warnings come first, because the last lines are below the edge of a small window.
+    std::vector<Fact> facts{warningsFact(m_request),
+                            {.name = tr("Thread"), .value = m_threadProblem, .isWarning = true}};
+    std::ranges::move(changeFacts(m_request), std::back_inserter(facts));
+    Fact secret{tr("Secret"), summaryOf(m_request).place, true};
     if (m_request.maySeeSecret.value_or(false))
-        facts.front().open = [this] { showSecret(); };
-    std::ranges::move(keyFacts(m_request), std::back_inserter(facts));
-    facts.insert(
-        facts.end(),
-        {dueFact(m_request),
-         {tr("Undo"), api::undoText(m_request)},
-         {tr("Random values"), api::generatedText(m_request.generatedValues)},
-         {tr("Values from others"),
-          api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
-         {tr("Version"), versionText(m_request)},
-         {tr("Not before"),
-          isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},
+        secret.open = [this] { showSecret(); };
+    facts.insert(facts.end(),
+                 {{tr("Version"), versionText(m_request)},
+                  {.name = tr("Justification"), .value = m_request.justification, .hasLinks = true},
+                  {tr("Ticket"), m_request.ticket},
+                  {tr("Requester"), requesterText(m_request)},
+                  {tr("Pipeline"), m_request.pipelineText},
+                  secret});
+    m_facts->show(facts);
+    if (m_details->isChecked())
+        renderDetails();
+}
+
+void RequestDetail::renderSet()
+{
+    const QString different =
+        counted(m_set.different, tr("request has its own row"), tr("requests have their own rows"));
+    QStringList reasons = reasonsOf(m_set.requests);
+    for (QString &reason : reasons)
+        reason = oneLine(reason);
+    m_facts->show({{.name = tr("Justification"), .value = reasons.join(u'\n'), .hasLinks = true},
+                   {tr("Requester"), requesterText(m_request)},
+                   {tr("Different"), m_set.different > 0 ? different : QString()}});
+    m_thread->showSet(m_set.requests);
+}
+
+void RequestDetail::renderDetails()
+{
+    const QUuid project = m_request.projectId.value_or(QUuid());
+    m_further->show(
+        {{tr("ID"), core::toText(m_request.id), true},
+         {tr("Requested"), exactText(m_request.createdAt)},
+         {tr("Not before"), api::notBeforeText(m_request, currentTime())},
          {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
          {tr("Environment"), m_request.environment.value_or(QString())},
          {tr("Provider"), storeText(m_request)},
-         {tr("Requester"), requesterText(m_request)},
-         {tr("Requested"),
-          u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))}});
-    m_facts->show(facts);
-    // Warnings come first, because the last lines are below the edge of a small window.
-    std::vector<Fact> decision{warningsFact(m_request), {tr("Approvals"), votesText(m_request)}};
-    if (m_request.emergency)
-        decision.insert(decision.begin(),
-                        {{tr("Emergency"), api::emergencyText(*m_request.emergency)},
-                         {tr("Review"), api::reviewText(*m_request.emergency)}});
-    if (m_request.quorum)
-        decision.push_back(
-            {tr("Groups"), api::groupLines(*m_request.quorum, m_request.isPending()).join(u'\n')});
-    // After the end of a request, its possible approvers and agents no longer matter.
-    if (m_explanation && !isFinished(m_request)) {
-        if (m_request.isPending() && !m_request.quorum)
-            decision.push_back({tr("Can approve"), approversText(*m_explanation)});
-        if (m_request.isPending())
-            decision.push_back({tr("In an emergency"), emergencyApproversText(*m_explanation)});
-        decision.push_back({tr("Agents"), agentsText(m_explanation->agents)});
-    }
-    m_decision->show(decision);
-    m_justification->show(m_request.justification.isEmpty() ? tr("None") : m_request.justification,
-                          true);
-    m_json->show(m_request.source);
-}
-
-void RequestDetail::renderExplanation(api::Explanation explanation)
-{
-    m_ruleText->show(ruleText(explanation));
-    m_considered->setRows(explanation.considered);
-    m_explanation = std::move(explanation);
-    renderFacts();
-}
-
-void RequestDetail::renderTimeline()
-{
+         // After the end of a request, its agents no longer matter.
+         {tr("Agents"), m_explanation && !isFinished(m_request) ? agentsText(m_explanation->agents)
+                                                                : QString()}});
     std::vector<TimelineEntry> entries;
-    for (const api::TimelineEvent &event : m_events) {
-        EventText text = eventText(event, m_request);
-        if (event.type == "request.comment"_L1)
-            text.detail = m_comments->textOf(QUuid(event.data.value("comment_id"_L1).toString()));
-        entries.push_back({.icon = text.icon,
-                           .tone = text.tone,
-                           .title = text.title,
-                           .detail = text.detail,
-                           .at = event.at});
-    }
+    entries.reserve(m_events.size());
+    for (const api::TimelineEvent &event : m_events)
+        entries.push_back(timelineEntry(event, m_request));
     m_timeline->show(entries);
+    m_json->show(m_request.source);
 }
 
 } // namespace sb::console

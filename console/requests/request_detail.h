@@ -1,13 +1,13 @@
-// Details of a request for its approvers: target, keys, justification, votes, timeline, applied
-// policy, possible approvers and raw object. Actions are enabled only while they are possible.
+// A request: one sentence, the change, one thread, and the actions that are possible now. IDs,
+// policy and raw object are behind “Details”.
 #pragma once
 
 #include "console/requests/asked_value_banners.h"
 #include "console/requests/considered_policy_columns.h"
 #include "console/requests/request_access.h"
-#include "console/requests/request_comments.h"
+#include "console/requests/request_columns.h"
 #include "console/requests/request_rollout.h"
-#include "console/requests/state_timeline.h"
+#include "console/requests/request_thread.h"
 #include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/tables/json_view.h"
@@ -17,7 +17,9 @@
 #include "console/widgets/icon_label.h"
 #include "console/widgets/line_label.h"
 
+#include <QBoxLayout>
 #include <QPushButton>
+#include <QStackedWidget>
 #include <QTabWidget>
 
 namespace sb::console {
@@ -31,7 +33,9 @@ public:
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
     /// Shows the data from a list and fetches the rest.
-    void show(const api::AccessRequest &request);
+    void show(const api::AccessRequest &request, const RequestSet &set = {});
+    /// Shows the set instead of its first request, which is the shown one. Empty: only that.
+    void showSet(const RequestSet &set);
     /// Fetches the request by id.
     void showId(const QUuid &id);
     /// Fetches the shown request again.
@@ -44,12 +48,14 @@ public:
     void copyLink(const api::AccessRequest &request);
 
     /// Shows the names again after they have changed.
-    void refreshNames() { renderFacts(); }
+    void refreshNames() { render(); }
 
     /// Returns a null id when nothing is shown.
     [[nodiscard]] QUuid shownId() const { return m_request.id; }
 
     [[nodiscard]] const api::AccessRequest &request() const { return m_request; }
+
+    [[nodiscard]] const RequestSet &set() const { return m_set; }
 
     /// Returns the displayed outcome of a finished request, for tests and screen readers.
     [[nodiscard]] QString outcome() const;
@@ -64,6 +70,7 @@ public Q_SLOTS:
     void reject();
     void reveal();
     void comment();
+    void emergency();
     void showSecret();
 
 Q_SIGNALS:
@@ -84,16 +91,24 @@ Q_SIGNALS:
     void undoWanted(const sb::api::AccessRequest &request);
     /// The details say what has become of the request.
     void outcomeShown(const QUuid &id);
+    /// The user wants to see the requests of the set one by one.
+    void eachWanted();
+    void told(const sb::console::Notice &notice);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    [[nodiscard]] bool isSet() const { return !m_set.requests.empty(); }
+
     void makeHead();
     void makeUndo();
-    void makeLink();
+    void makeButtons();
     void makeOverview();
-    void makeRule();
+    void makeDetails();
     void render();
     void renderHead();
-    /// Shows the named time, the comments and the link to a correction.
+    /// Shows the named time and the link to a correction.
     void renderTalk();
     void renderEmergency();
     /// Shows how the request has ended, and offers the next step.
@@ -103,15 +118,18 @@ private:
     /// Updates relative times, and what depends on the time.
     void renewTimes();
     void renderFacts();
-    void renderExplanation(api::Explanation explanation);
-    void renderTimeline();
+    void renderSet();
+    void renderDetails();
     void fetch();
     void fetchRest();
 
     Session &m_session;
     NameOf m_projectName;
     api::AccessRequest m_request;
+    RequestSet m_set;
     std::vector<api::TimelineEvent> m_events;
+    /// Why the events did not arrive.
+    QString m_threadProblem;
     std::optional<api::Explanation> m_explanation;
     CallSlot m_get{this};
     CallSlot m_timelineCall{this};
@@ -122,7 +140,7 @@ private:
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;
     IconLabel *m_icon;
-    LineLabel *m_title;
+    TextBlock *m_title;
     QLabel *m_production;
     CountdownLabel *m_deadline;
     QPushButton *m_withdraw;
@@ -135,10 +153,14 @@ private:
     Banner *m_outcome;
     ValueLinkBanner *m_valueLink = nullptr;
     QPushButton *m_link;
-    QTabWidget *m_tabs;
+    QPushButton *m_details;
+    QPushButton *m_each;
+    QStackedWidget *m_body;
+    /// The change and the thread, side by side if there is room.
+    QBoxLayout *m_halves = nullptr;
     FactList *m_facts;
-    TextBlock *m_justification;
-    FactList *m_decision;
+    RequestThread *m_thread;
+    FactList *m_further;
     StateTimeline *m_timeline;
     TextBlock *m_ruleText;
     RowTableModel<api::ConsideredPolicy> *m_considered;
@@ -147,7 +169,6 @@ private:
     QLabel *m_later;
     QPushButton *m_comment;
     QPushButton *m_other;
-    RequestComments *m_comments;
     RequestAccess *m_access = new RequestAccess(m_session, this);
     /// The button to reveal asks for a repeat reveal.
     bool m_revealsAgain = false;

@@ -45,10 +45,10 @@ QString whatWithdrawingDoes(const api::AccessRequest &request)
 
 } // namespace
 
-RequestListPage::RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
-                                 QWidget *parent)
+RequestListPage::RequestListPage(const PageInfo &info, const PageContext &context,
+                                 const MakeModel &makeModel, QWidget *parent)
     : TablePage(info, context, parent), m_names(context.session),
-      m_model(*new RowTableModel<api::AccessRequest>(requestColumns(use, projectName()), this)),
+      m_model(*makeModel(projectName(), this)),
       m_detail(new RequestDetail(context.session, projectName(), this)), m_watch(context.session)
 {
     using Decision = DecideRequestDialog::Decision;
@@ -78,6 +78,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(m_detail, &RequestDetail::secretWanted, this, &RequestListPage::showSecretOf);
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
     connect(m_detail, &RequestDetail::emergencyWanted, this, &RequestListPage::openEmergency);
+    connect(m_detail, &RequestDetail::told, this, &Page::tell);
     connect(m_detail, &RequestDetail::otherWanted, this,
             [this](const QUuid &id) { open(core::toText(id)); });
     connect(&m_names, &NameDirectory::changed, this, [this] {
@@ -130,18 +131,24 @@ NameOf RequestListPage::projectName()
     return std::cref(m_names);
 }
 
+void RequestListPage::addKey(const QKeySequence &key, const std::function<void()> &action)
+{
+    auto *shortcut = new QShortcut(key, &panel().view());
+    // Other widgets need these letters. A key that is held down opens one dialog.
+    shortcut->setContext(Qt::WidgetShortcut);
+    shortcut->setAutoRepeat(false);
+    connect(shortcut, &QShortcut::activated, this, action);
+}
+
 void RequestListPage::addKeys()
 {
     const auto add = [this](Qt::Key key, void (RequestDetail::*action)()) {
-        auto *shortcut = new QShortcut(QKeySequence(key), &panel().view());
-        // Other widgets need these letters. A key that is held down opens one dialog.
-        shortcut->setContext(Qt::WidgetShortcut);
-        shortcut->setAutoRepeat(false);
-        connect(shortcut, &QShortcut::activated, m_detail, action);
+        addKey(key, std::bind_front(action, m_detail));
     };
     add(Qt::Key_A, &RequestDetail::approve);
     add(Qt::Key_R, &RequestDetail::reject);
     add(Qt::Key_C, &RequestDetail::comment);
+    add(Qt::Key_E, &RequestDetail::emergency);
     add(Qt::Key_S, &RequestDetail::showSecret);
     connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
 }
@@ -187,13 +194,31 @@ void RequestListPage::received()
     const int row = m_model.rowOf(core::toText(m_detail->shownId()));
     if (row >= 0) {
         panel().view().selectSourceRow(row);
-        m_detail->show(m_model.at(row));
+        m_detail->show(m_model.at(row), setAt(row));
     } else if (m_detail->shownId().isNull()) {
         chooseFirst();
     } else {
         // The request has left the list. The details show its outcome.
         m_detail->refresh();
     }
+    lookForEmergencies();
+}
+
+void RequestListPage::lookForEmergencies()
+{
+    if (!isVisible() || !m_asksForEmergencies || m_emergencyCall.isRunning())
+        return;
+    using Requests = client::Page<api::AccessRequest>;
+    QObject *context = m_emergencyCall.start();
+    session().requests().list(
+        {.mayUseEmergency = true}, {.limit = 1}, context,
+        m_emergencyCall.ending<Requests>([this](const ApiResult<Requests> &answer) {
+            // The list reports other errors, and the next refresh asks again.
+            if (answer)
+                offerEmergencies(!answer->items.empty());
+            else if (answer.error().status == 400)
+                m_asksForEmergencies = false;
+        }));
 }
 
 void RequestListPage::chooseFirst()
@@ -215,7 +240,7 @@ void RequestListPage::rowChosen(int row)
                 m_detail->hide();
         });
     m_detail->setVisible(true);
-    m_detail->show(m_model.at(row));
+    m_detail->show(m_model.at(row), setAt(row));
 }
 
 void RequestListPage::decide(const api::AccessRequest &request,
@@ -340,7 +365,7 @@ void RequestListPage::openEmergency(const api::AccessRequest &request)
         if (!request.emergency)
             return m_watch.follow(request);
         decided(request);
-        tell({.text = tr("The review is closed."), .tone = Tone::Good});
+        tell({.text = tr("The review is closed."), .stay = Notice::Stay::UntilReplaced});
     });
     // The call may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, this, [this] {
@@ -364,10 +389,8 @@ void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QSt
     // It would seem to be about this request.
     notices().removeLatest();
     // Green only when nothing can fail any more.
-    if (m_watch.isGoingOn(request))
-        tellAbout(request, {text, Tone::Info}, Notice::Stay::UntilReplaced);
-    else
-        tellAbout(request, {text, Tone::Good}, Notice::Stay::AWhile);
+    tellAbout(request, {text, m_watch.isGoingOn(request) ? Tone::Info : Tone::Good},
+              Notice::Stay::UntilReplaced);
 }
 
 void RequestListPage::tellAndFollow(const std::vector<api::AccessRequest> &requests,
@@ -391,7 +414,7 @@ void RequestListPage::tellAboutSeveral()
     tell({.text = m_textOfSeveral(m_several),
           .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
           .subject = subjectOfSeveral,
-          .stay = isGoingOn ? Notice::Stay::UntilReplaced : Notice::Stay::AWhile});
+          .stay = Notice::Stay::UntilReplaced});
 }
 
 void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
@@ -420,8 +443,7 @@ void RequestListPage::tellProgress(const api::AccessRequest &before, const api::
     if (news.tone == Tone::Bad)
         tellAbout(now, news, Notice::Stay::UntilClosed);
     else if (shown.text.isEmpty() || shown.subject == subject)
-        tellAbout(now, news,
-                  m_watch.isGoingOn(now) ? Notice::Stay::UntilReplaced : Notice::Stay::AWhile);
+        tellAbout(now, news, Notice::Stay::UntilReplaced);
     else
         notices().remove(subject);
 }

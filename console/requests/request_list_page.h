@@ -33,13 +33,23 @@ public:
     void openUndo(UndoDialog *dialog);
 
 protected:
-    RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
+    using MakeModel = std::function<RowTableModel<api::AccessRequest> *(const NameOf &projectName,
+                                                                        QObject *owner)>;
+
+    RequestListPage(const PageInfo &info, const PageContext &context, const MakeModel &makeModel,
                     QWidget *parent);
 
     [[nodiscard]] virtual client::RequestFilter filter() const = 0;
 
     void fetch(const client::PageRequest &page) override;
     void received() override;
+
+    /// Returns the requests for which that row stands, if it is not only its own.
+    [[nodiscard]] virtual RequestSet setAt(int /*row*/) const { return {}; }
+
+    /// Told whether the user could approve any request in an emergency.
+    virtual void offerEmergencies(bool areThere) = 0;
+    virtual void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
 
     /// Called after the user has decided the request, before the list is fetched again.
     virtual void decided(const api::AccessRequest & /*request*/) {}
@@ -55,8 +65,8 @@ protected:
 
     [[nodiscard]] RowTableModel<api::AccessRequest> &model() { return m_model; }
 
-    /// Selects the first row when no row is selected.
-    void chooseFirst();
+    /// The key works while the list has the focus.
+    void addKey(const QKeySequence &key, const std::function<void()> &action);
     /// Opens a dialog that asks for a decision.
     void openDecision(QDialog *dialog);
     using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);
@@ -66,6 +76,7 @@ protected:
 
 private:
     void addKeys();
+    void chooseFirst();
     void fillMenu(QMenu &menu, const api::AccessRequest &request);
     /// Tells what the user has done, and then what becomes of the request.
     void tellAndFollow(const api::AccessRequest &request, const QString &text);
@@ -77,7 +88,7 @@ private:
     void showSentSeveral(const std::vector<api::AccessRequest> &requests);
     void comment(const api::AccessRequest &request);
     void openEmergency(const api::AccessRequest &request);
-    void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
+    void lookForEmergencies();
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
     /// Submits a repeat reveal, and lists its values when an agent has read them.
@@ -96,6 +107,9 @@ private:
     QPointer<QDialog> m_decision;
     CallSlot m_lookCall{this};
     QUuid m_awaitedLook;
+    CallSlot m_emergencyCall{this};
+    /// False once the server has refused that, because it is too old.
+    bool m_asksForEmergencies = true;
 };
 
 } // namespace sb::console

@@ -19,6 +19,7 @@ namespace {
 /// In the list of statuses, although they are none.
 const QString runningAccess = u"running"_s;
 const QString openReview = u"review"_s;
+const QString forEmergency = u"emergency"_s;
 
 /// All others see only their own requests.
 bool seesRequestsOfOthers(const Session &session)
@@ -39,11 +40,17 @@ PageInfo RequestsPage::pageInfo()
 }
 
 RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
-    : RequestListPage(pageInfo(), context,
-                      seesRequestsOfOthers(context.session) ? RequestList::All : RequestList::Own,
-                      parent),
+    : RequestListPage(
+          pageInfo(), context,
+          [&context](const NameOf &projectName, QObject *owner) {
+              const RequestList use =
+                  seesRequestsOfOthers(context.session) ? RequestList::All : RequestList::Own;
+              return new RowTableModel<api::AccessRequest>(requestColumns(use, projectName), owner);
+          },
+          parent),
       m_status(new QComboBox(this)), m_type(new QComboBox(this)), m_whose(new QComboBox(this)),
-      m_period(new QPushButton(icon(u"cancel"_s), {}, this))
+      m_period(new QPushButton(icon(u"cancel"_s), {}, this)),
+      m_emergencies(new QPushButton(icon(u"warning"_s), tr("Emergency"), this))
 {
     const bool maySubmit = session().may(model::permissions::secretRequest);
     panel().setEmptyText({.icon = u"requests"_s,
@@ -60,6 +67,7 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
                           wordOfRequestStatus(status), api::toWord(status));
     m_status->addItem(icon(u"reveal"_s, Tone::Info), tr("running access"), runningAccess);
     m_status->addItem(icon(u"warning"_s, Tone::Bad), tr("to review"), openReview);
+    m_status->addItem(icon(u"warning"_s), tr("for an emergency"), forEmergency);
     m_status->setAccessibleName(tr("Status"));
     m_status->setToolTip(tr("Shows only requests with this status"));
     m_type->addItem(tr("Any action"));
@@ -86,6 +94,12 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
         connect(combo, &QComboBox::activated, this, &RequestsPage::startOver);
     }
     m_whose->setVisible(seesRequestsOfOthers(session()));
+    m_emergencies->setObjectName(u"emergencies"_s);
+    m_emergencies->setToolTip(tr("Shows the requests that you can approve without votes"));
+    m_emergencies->hide();
+    headingBar().addWidget(m_emergencies);
+    connect(m_emergencies, &QPushButton::clicked, this,
+            [this] { open(u"status="_s + forEmergency); });
     if (maySubmit) {
         auto *add =
             new MainButton(tr("&Create request…"), tr("Requests access to a secret"), *this);
@@ -103,13 +117,19 @@ client::RequestFilter RequestsPage::filter() const
                                  .requesterId = m_whose->currentData().toString()};
     filter.runningAccess = filter.status == runningAccess;
     filter.toReview = filter.status == openReview;
-    if (filter.runningAccess || filter.toReview)
+    filter.mayUseEmergency = filter.status == forEmergency;
+    if (filter.runningAccess || filter.toReview || filter.mayUseEmergency)
         filter.status.clear();
     // The first day begins at midnight, as on the dashboard.
     if (m_days > 0)
         filter.since = core::Timestamp::fromSeconds(
             QDate::currentDate().addDays(1 - m_days).startOfDay().toSecsSinceEpoch());
     return filter;
+}
+
+void RequestsPage::offerEmergencies(bool areThere)
+{
+    m_emergencies->setVisible(areThere && !session().may(model::permissions::secretApprove));
 }
 
 void RequestsPage::setDays(int days)

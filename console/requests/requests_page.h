@@ -23,6 +23,7 @@ public:
 protected:
     [[nodiscard]] client::RequestFilter filter() const override;
     void showAll() override;
+    void offerEmergencies(bool areThere) override;
 
 private:
     void setDays(int days);
@@ -34,6 +35,8 @@ private:
     int m_days = 0;
     /// Names the filter for days, and removes it.
     QPushButton *m_period;
+    /// For those on call who have no inbox.
+    QPushButton *m_emergencies;
 };
 
 } // namespace sb::console

@@ -3,43 +3,32 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/widgets/icon_label.h"
+#include "console/widgets/text_block.h"
+
+#include <algorithm>
 
 namespace sb::console {
 
-using namespace Qt::StringLiterals;
-
-StateTimeline::StateTimeline(QWidget *parent) : QScrollArea(parent)
+StateTimeline::StateTimeline(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout(this))
 {
-    setWidgetResizable(true);
-    setFrameShape(NoFrame);
-    setAccessibleName(tr("Timeline"));
+    m_grid->setContentsMargins(0, 0, 0, 0);
+    m_grid->setHorizontalSpacing(spacing::one);
+    m_grid->setVerticalSpacing(spacing::half);
+    m_grid->setColumnStretch(1, 1);
     renewEachMinute(this, [this] { renewTimes(); });
 }
 
 void StateTimeline::show(const std::vector<TimelineEntry> &entries)
 {
-    if (entries == m_entries && widget())
-        return renewTimes();
+    // What the user has selected in a comment stays when more events arrive.
+    if (std::ranges::mismatch(m_entries, entries).in1 != m_entries.end()) {
+        qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
+        m_times.clear();
+    }
     m_entries = entries;
-    m_times.clear();
-    auto *content = new QWidget;
-    content->setProperty("role", u"scrolled"_s);
-    auto *grid = new QGridLayout(content);
-    grid->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
-    grid->setHorizontalSpacing(spacing::two);
-    grid->setVerticalSpacing(spacing::one);
-    grid->setColumnStretch(2, 1);
-    int row = 0;
-    for (const TimelineEntry &entry : entries)
-        addEntry(entry, row++, *grid, content);
-    grid->setRowStretch(row, 1);
-    setWidget(content);
-}
-
-QSize StateTimeline::sizeHint() const
-{
-    constexpr int lines = 6;
-    return {QScrollArea::sizeHint().width(), fontMetrics().height() * lines};
+    while (m_times.size() < entries.size())
+        addEntry(entries[m_times.size()]);
+    renewTimes();
 }
 
 void StateTimeline::renewTimes()
@@ -48,27 +37,29 @@ void StateTimeline::renewTimes()
         m_times[at]->setText(relativeText(m_entries[at].at));
 }
 
-void StateTimeline::addEntry(const TimelineEntry &entry, int row, QGridLayout &grid,
-                             QWidget *parent)
+void StateTimeline::addEntry(const TimelineEntry &entry)
 {
-    auto *sign = new IconLabel(16, parent);
+    const int row = 2 * static_cast<int>(m_times.size());
+    auto *sign = new IconLabel(16, this);
     sign->showIcon(entry.icon, entry.tone);
-    grid.addWidget(sign, row, 0, Qt::AlignTop);
-    QLabel *time = makeLabel(TextRole::Muted, relativeText(entry.at), parent);
+    m_grid->addWidget(sign, row, 0, Qt::AlignTop);
+    QLabel *title = makeLabel(TextRole::Body, oneLine(entry.title), this);
+    title->setWordWrap(true);
+    // A long name must not widen the window.
+    title->setMinimumWidth(spacing::four);
+    title->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_grid->addWidget(title, row, 1);
+    QLabel *time = makeLabel(TextRole::Muted, {}, this);
     time->setToolTip(exactText(entry.at));
     m_times.push_back(time);
-    grid.addWidget(time, row, 1, Qt::AlignTop);
-    QLabel *title = makeLabel(TextRole::Body, oneLine(entry.title), parent);
-    title->setWordWrap(true);
-    title->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    grid.addWidget(title, row, 2, Qt::AlignTop);
+    m_grid->addWidget(time, row, 2, Qt::AlignTop | Qt::AlignRight);
     if (entry.detail.isEmpty())
         return;
-    QLabel *detail = makeLabel(TextRole::Muted, unhidden(entry.detail), parent);
-    detail->setWordWrap(true);
-    detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    grid.addWidget(detail, row, 3, Qt::AlignTop);
-    grid.setColumnStretch(3, 1);
+    auto *detail = new TextBlock(title->text(), this);
+    // Its bar shows where a person's text ends, so that no line of it passes for an event.
+    setTone(*detail, QStringLiteral("quote"));
+    detail->show(entry.detail, true);
+    m_grid->addWidget(detail, row + 1, 1, 1, 2);
 }
 
 } // namespace sb::console

@@ -1,4 +1,4 @@
-// Timeline of events, oldest first.
+// Events, oldest first, each with what its actor has written.
 #pragma once
 
 #include "console/style/colours.h"
@@ -8,7 +8,6 @@
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QScrollArea>
 
 namespace sb::console {
 
@@ -24,7 +23,7 @@ struct TimelineEntry
     bool operator==(const TimelineEntry &) const = default;
 };
 
-class StateTimeline : public QScrollArea
+class StateTimeline : public QWidget
 {
     Q_OBJECT
 
@@ -33,14 +32,12 @@ public:
 
     void show(const std::vector<TimelineEntry> &entries);
 
-    /// Room for some entries. Longer timelines scroll.
-    [[nodiscard]] QSize sizeHint() const override;
-
 private:
     /// Updates the relative times.
     void renewTimes();
-    void addEntry(const TimelineEntry &entry, int row, QGridLayout &grid, QWidget *parent);
+    void addEntry(const TimelineEntry &entry);
 
+    QGridLayout *m_grid;
     std::vector<TimelineEntry> m_entries;
     /// One label per entry.
     std::vector<QLabel *> m_times;

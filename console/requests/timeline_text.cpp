@@ -39,6 +39,7 @@ const QMap<QString, ActionText> &actions()
         {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
         {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
         {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},
+        {u"request.undone"_s, {"The change was undone", "undo", Tone::Info}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
         {u"value.link"_s, {"%1 created a link for a value", "info"}},
         {u"value.enter"_s, {"%1 entered a value", "user", Tone::Info}},
@@ -124,6 +125,8 @@ QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &requ
         parts = {inQuotes(request.emergency->reason)};
     else if (event.type == "request.review"_L1 && request.emergency)
         parts = {inQuotes(request.emergency->reviewComment)};
+    else if (event.type == "request.comment"_L1)
+        parts = {event.quote};
     else if (event.type == "job.complete"_L1)
         parts = {text("job_status"_L1) == "failed"_L1 ? request.failureReason : text("note"_L1)};
     else if (event.type.startsWith("job."_L1))
@@ -136,7 +139,7 @@ QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &requ
     return parts.join(u"  ·  "_s);
 }
 
-EventText transitionText(const api::TimelineEvent &event)
+TimelineEntry transitionText(const api::TimelineEvent &event)
 {
     const StatusWord status = StatusWord::fromText(event.data.value("target"_L1).toString());
     const bool isDisabled = event.data.value("cause"_L1).toString() == "requester disabled"_L1;
@@ -147,7 +150,7 @@ EventText transitionText(const api::TimelineEvent &event)
 }
 
 /// The event reports the outcome for one application.
-EventText rolloutText(const QJsonObject &data)
+TimelineEntry rolloutText(const QJsonObject &data)
 {
     const QString application = data.value("application_name"_L1).toString();
     const QString state = data.value("polling_state"_L1).toString();
@@ -180,9 +183,7 @@ QString approvedByText(const api::AccessRequest &request)
     return voters.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(voters.join(u", "_s));
 }
 
-} // namespace
-
-EventText eventText(const api::TimelineEvent &event, const api::AccessRequest &request)
+TimelineEntry eventText(const api::TimelineEvent &event, const api::AccessRequest &request)
 {
     if (event.type == "request.gitops_observation_finished"_L1)
         return rolloutText(event.data);
@@ -198,6 +199,19 @@ EventText eventText(const api::TimelineEvent &event, const api::AccessRequest &r
             .tone = event.status == "failure"_L1 ? Tone::Bad : action.tone,
             .title = words.contains("%1"_L1) ? words.arg(actor) : words,
             .detail = detailOf(event, request)};
+}
+
+} // namespace
+
+TimelineEntry timelineEntry(const api::TimelineEvent &event, const api::AccessRequest &request)
+{
+    TimelineEntry entry = eventText(event, request);
+    entry.at = event.at;
+    if (request.isToReview() && event.type == "request.emergency"_L1)
+        entry.tone = Tone::Bad;
+    else if (request.isToReview() && entry.tone == Tone::Good)
+        entry.tone = Tone::Muted;
+    return entry;
 }
 
 QString outcomeText(const api::AccessRequest &request)

@@ -1,7 +1,7 @@
 // Text for the events of a request.
 #pragma once
 
-#include "console/style/colours.h"
+#include "console/requests/state_timeline.h"
 #include "shared/api/access_request.h"
 
 #include <optional>
@@ -9,19 +9,9 @@
 
 namespace sb::console {
 
-struct EventText
-{
-    QString icon = {};
-    Tone tone = Tone::Muted;
-    /// Actor and action.
-    QString title = {};
-    /// Further facts, such as the comment of an approver.
-    QString detail = {};
-};
-
 /// `request` contains the comments and reasons, which events lack.
-[[nodiscard]] EventText eventText(const api::TimelineEvent &event,
-                                  const api::AccessRequest &request);
+[[nodiscard]] TimelineEntry timelineEntry(const api::TimelineEvent &event,
+                                          const api::AccessRequest &request);
 
 /// Returns how a finished request ended and who ended it, e.g. `Approved by Abe`. If the outcome is
 /// unknown, another line says what to check. Empty for a pending request.

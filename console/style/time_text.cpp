@@ -31,13 +31,19 @@ QDateTime localTime(core::Timestamp time)
     return QDateTime::fromMSecsSinceEpoch(time.micros / 1000).toLocalTime();
 }
 
+/// Rounds, so that what lasts a week does not end “in 6 days” a minute after its start.
+QString daysText(std::int64_t seconds)
+{
+    return tr("%1 days").arg((seconds + 43'200) / 86'400);
+}
+
 QString distance(std::int64_t seconds)
 {
     if (seconds < 3600)
         return tr("%1 min").arg(std::max<std::int64_t>(1, seconds / 60));
     if (seconds < 48 * 3600)
         return tr("%1 h").arg(seconds / 3600);
-    return tr("%1 days").arg(seconds / 86400);
+    return daysText(seconds);
 }
 
 } // namespace
@@ -94,7 +100,7 @@ QString remainingText(std::chrono::seconds left)
     if (seconds < 60)
         return tr("%1 s").arg(seconds);
     if (seconds >= 48 * 3600)
-        return tr("%1 days").arg(seconds / 86400);
+        return daysText(seconds);
     const auto two = [](long long number) {
         return QString::number(number).rightJustified(2, u'0');
     };

@@ -88,7 +88,19 @@ bool TableFilterModel::isFiltering() const
     return !m_words.isEmpty() || !m_columnFilters.empty();
 }
 
+void TableFilterModel::setFolded(const QSet<QString> &ids)
+{
+    if (std::exchange(m_folded, ids) != ids)
+        invalidateRowsFilter();
+}
+
 bool TableFilterModel::filterAcceptsRow(int row, const QModelIndex &) const
+{
+    return isFiltering() ? matches(row)
+                         : m_folded.isEmpty() || !m_folded.contains(m_table.rowId(row));
+}
+
+bool TableFilterModel::matches(int row) const
 {
     for (const auto &[column, text] : m_columnFilters) {
         if (!m_table.cellSearchText(row, column).contains(text, Qt::CaseInsensitive))

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include <QCollator>
+#include <QSet>
 #include <QSortFilterProxyModel>
 #include <QTimer>
 
@@ -25,6 +26,11 @@ public:
     /// Shows rows whose cell in that column contains the text. Empty shows all.
     void setColumnFilter(int column, const QString &text);
     void clearColumnFilters();
+    /// Hides the rows with these IDs while nothing is filtered, because others stand for them.
+    void setFolded(const QSet<QString> &ids);
+
+    /// True if the filters let that row of the source pass, even if it is folded.
+    [[nodiscard]] bool matches(int row) const;
 
     [[nodiscard]] QString columnFilter(int column) const;
 
@@ -55,6 +61,7 @@ private:
     TableModel &m_table;
     QStringList m_words;
     std::map<int, QString> m_columnFilters;
+    QSet<QString> m_folded;
     QCollator m_collator;
     QTimer m_whenIdle;
     /// By row, made on first use or while the user does nothing.

@@ -45,6 +45,9 @@ public:
     /// list. Call it after setRowName.
     void shortenOptions();
 
+    /// For a list without columns to choose, sort or export.
+    void hideOptions() { m_options->hide(); }
+
     /// Returns the height of the panel with that number of rows in the list.
     [[nodiscard]] int heightFor(int rows) const;
 

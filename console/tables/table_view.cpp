@@ -512,8 +512,9 @@ void TableView::showColumn(int column, bool isWanted)
 int TableView::heightFor(int rows) const
 {
     const QScrollBar &bar = *horizontalScrollBar();
-    return horizontalHeader()->sizeHint().height() + rows * verticalHeader()->defaultSectionSize() +
-           2 * frameWidth() + (bar.maximum() > bar.minimum() ? bar.sizeHint().height() : 0);
+    const int header = horizontalHeader()->isHidden() ? 0 : horizontalHeader()->sizeHint().height();
+    return header + rows * verticalHeader()->defaultSectionSize() + 2 * frameWidth() +
+           (bar.maximum() > bar.minimum() ? bar.sizeHint().height() : 0);
 }
 
 QSize TableView::sizeHint() const

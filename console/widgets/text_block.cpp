@@ -161,7 +161,8 @@ int TextBlock::heightForWidth(int width) const
         return *known;
     // A copy, because the document itself keeps the width of the widget.
     const std::unique_ptr<QTextDocument> copy(document()->clone());
-    copy->setTextWidth(width);
+    // A quotation has a margin.
+    copy->setTextWidth(width - contentsMargins().left() - contentsMargins().right());
     const int height = std::max(qCeil(copy->size().height()), fontMetrics().height()) + 2;
     m_heights.insert(width, height);
     return height;

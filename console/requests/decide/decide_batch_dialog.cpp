@@ -1,6 +1,7 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 
 #include "console/requests/batch_text.h"
+#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_columns.h"
 #include "console/requests/timeline_text.h"
@@ -27,13 +28,6 @@ using api::AccessRequest;
 using client::ApiResult;
 
 namespace {
-
-bool haveOneReason(const std::vector<AccessRequest> &requests)
-{
-    return std::all_of(requests.begin(), requests.end(), [&](const AccessRequest &each) {
-        return each.justification == requests.front().justification;
-    });
-}
 
 bool hasVoteOf(const AccessRequest &request, const QUuid &user, api::Decision decision)
 {
@@ -71,7 +65,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
                                                     : tr("Reject these requests?"),
                  {}, Enter::DoesNothing, parent),
       m_session(session), m_decision(decision), m_projectName(projectName),
-      m_hasOneReason(haveOneReason(requests)), m_common(new FactList(this)),
+      m_hasOneReason(reasonsOf(requests).size() == 1), m_common(new FactList(this)),
       m_text(new QPlainTextEdit(this)), m_effect(new Banner(this))
 {
     setObjectName(u"decideSeveralDialog"_s);
@@ -104,6 +98,12 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         for (Row &row : m_rows)
             row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
+        lookNext();
+    });
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(this, [this] {
+        for (Row &row : m_rows)
+            row.isDue = row.isDue || awaitsKeys(row.request);
         lookNext();
     });
     showCommon();
@@ -193,13 +193,11 @@ bool DecideBatchDialog::showRequest(Row &row)
 void DecideBatchDialog::showCommon()
 {
     const AccessRequest &first = m_rows.front().request;
-    m_common->show(
-        {{tr("Requester"), requesterText(first)},
-         {tr("Environment"), u"%1/%2"_s.arg(m_projectName(first.projectId.value_or(QUuid())),
-                                            first.environment.value_or(QString()))},
-         {.name = tr("Justification"),
-          .value = m_hasOneReason ? first.justification : QString(),
-          .hasLinks = true}});
+    m_common->show({{tr("Requester"), requesterText(first)},
+                    {tr("Environment"), environmentOf(first, m_projectName)},
+                    {.name = tr("Justification"),
+                     .value = m_hasOneReason ? first.justification : QString(),
+                     .hasLinks = true}});
 }
 
 void DecideBatchDialog::showEffect()
@@ -283,6 +281,8 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
         row.state = State::Open;
         if (showRequest(row))
             settle();
+        if (awaitsKeys(request))
+            m_keysPause.start(keysPause);
         return;
     }
     // The answer to the vote was lost.

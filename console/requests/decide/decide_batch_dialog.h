@@ -84,6 +84,8 @@ private:
     Banner *m_effect;
     CallSlot m_look{this};
     QTimer m_settling;
+    /// Runs while an agent is asked for the keys.
+    QTimer m_keysPause;
     bool m_hasSent = false;
 };
 

@@ -233,7 +233,7 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
     // The user has read something else.
     if (m_hasLooked && (m_effect->text() != before || hasNewWarning))
         settle();
-    if (request.keyChanges && request.keyChanges->isRefreshing)
+    if (awaitsKeys(request))
         m_keysPause.start(keysPause);
 }
 

@@ -3,6 +3,7 @@
 #include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
 #include "console/style/text_style.h"
+#include "console/texts/key_text.h"
 
 namespace sb::console {
 
@@ -28,6 +29,8 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text,
              tr("Everyone who can see the request reads it. Do not put a value here."));
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(this, &EmergencyDialog::look);
     showRequest(request);
     setMinimumWidth(560);
     m_text->setFocus();
@@ -49,6 +52,8 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
     else
         m_effect->show(Tone::Warning, emergencyApprovalEffect(request));
     sendButton().setAccessibleDescription(m_effect->text());
+    if (awaitsKeys(request))
+        m_keysPause.start(keysPause);
 }
 
 void EmergencyDialog::look()

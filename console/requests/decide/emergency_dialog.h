@@ -7,6 +7,7 @@
 #include "console/widgets/fact_area.h"
 
 #include <QPlainTextEdit>
+#include <QTimer>
 
 namespace sb::console {
 
@@ -36,6 +37,8 @@ private:
     Banner *m_effect;
     QPlainTextEdit *m_text;
     CallSlot m_look{this};
+    /// Runs while an agent is asked for the keys.
+    QTimer m_keysPause;
 };
 
 } // namespace sb::console

@@ -21,7 +21,12 @@ Fact warningsFact(const api::AccessRequest &request)
         .name = tr("Warnings"), .value = api::warningLines(request).join(u'\n'), .isWarning = true};
 }
 
-std::vector<Fact> keyFacts(const api::AccessRequest &request)
+bool awaitsKeys(const api::AccessRequest &request)
+{
+    return request.keyChanges && request.keyChanges->isRefreshing;
+}
+
+std::vector<Fact> changeFacts(const api::AccessRequest &request)
 {
     const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     const QString odd = keyLines(changes, true).join(u'\n');
@@ -29,12 +34,12 @@ std::vector<Fact> keyFacts(const api::AccessRequest &request)
         changes.keys.empty() ? keysText(request) : keyLines(changes, false).join(u'\n');
     return {{.name = tr("Suspicious"), .value = odd, .isMono = true, .isWarning = true},
             {tr("Keys"), rest, true},
-            {tr("Key check"), api::withLocalTimes(changes.summaryText)}};
-}
-
-Fact dueFact(const api::AccessRequest &request)
-{
-    return {tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()};
+            {tr("Key check"), api::withLocalTimes(changes.summaryText)},
+            {tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()},
+            {tr("Undo"), api::undoText(request)},
+            {tr("Random values"), api::generatedText(request.generatedValues)},
+            {tr("Values from others"),
+             api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')}};
 }
 
 std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
@@ -46,19 +51,16 @@ std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf 
                             {tr("Access"), api::accessText(request, currentTime())},
                             {tr("Not before"), api::notBeforeText(request, currentTime())},
                             {tr("Secret"), request.effectiveRef, true}};
-    std::ranges::move(keyFacts(request), std::back_inserter(facts));
+    std::ranges::move(changeFacts(request), std::back_inserter(facts));
     facts.insert(facts.end(),
-                 {dueFact(request),
-                  {tr("Undo"), api::undoText(request)},
-                  {tr("Random values"), api::generatedText(request.generatedValues)},
-                  {tr("Values from others"),
-                   api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
-                  {tr("Project"), project.isNull() ? QString()
+                 {{tr("Project"), project.isNull() ? QString()
                                   : projectName    ? projectName(project)
                                                    : core::toText(project)},
                   {tr("Environment"), request.environment.value_or(QString())},
                   {tr("Provider"), storeText(request)},
                   {tr("Requester"), requesterText(request)},
+                  {tr("Pipeline"), request.pipelineText},
+                  {tr("Ticket"), request.ticket},
                   {tr("History"), historyText(request)},
                   {.name = tr("Justification"), .value = request.justification, .hasLinks = true}});
     return facts;

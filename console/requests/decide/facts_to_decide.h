@@ -7,10 +7,10 @@
 namespace sb::console {
 
 [[nodiscard]] Fact warningsFact(const api::AccessRequest &request);
-/// Returns the keys with what the request does or has done to them, as far as that is known.
-[[nodiscard]] std::vector<Fact> keyFacts(const api::AccessRequest &request);
-/// Returns the due date that a change gives its secret.
-[[nodiscard]] Fact dueFact(const api::AccessRequest &request);
+/// True while an agent is asked for the keys.
+[[nodiscard]] bool awaitsKeys(const api::AccessRequest &request);
+/// Returns the keys, and all else that the request does to its secret.
+[[nodiscard]] std::vector<Fact> changeFacts(const api::AccessRequest &request);
 
 /// Without `projectName`, a project is shown by its ID.
 [[nodiscard]] std::vector<Fact> factsToDecide(const api::AccessRequest &request,

@@ -2,6 +2,9 @@
 
 #include "shared/api/access_text.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -17,14 +20,34 @@ AccessField::AccessField(QWidget *parent) : QComboBox(parent)
     setAccessibleName(tr("Access"));
     setToolTip(tr("During this time, you can reveal the values again without a new approval. The "
                   "workflow sets the limit"));
-    setSeconds({});
+    connect(this, &QComboBox::currentIndexChanged, this,
+            [this] { m_wanted = currentData().toLongLong(); });
+    fill();
 }
 
 void AccessField::setSeconds(std::optional<std::int64_t> seconds)
 {
-    const qint64 chosen = seconds.value_or(0);
+    m_wanted = seconds.value_or(0);
+    fill();
+}
+
+void AccessField::setLimit(std::optional<std::int64_t> seconds)
+{
+    if (std::exchange(m_limit, seconds) != seconds)
+        fill();
+}
+
+void AccessField::fill()
+{
+    const qint64 chosen = std::min(m_wanted, m_limit.value_or(m_wanted));
+    std::set<qint64> lengths = accessLengths(chosen);
+    if (m_limit) {
+        lengths.insert(*m_limit);
+        lengths.erase(lengths.upper_bound(*m_limit), lengths.end());
+    }
+    const QSignalBlocker quiet(this);
     clear();
-    for (const qint64 each : accessLengths(chosen))
+    for (const qint64 each : lengths)
         addItem(each == 0 ? tr("One reveal")
                           : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
                 each);

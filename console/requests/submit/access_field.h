@@ -22,6 +22,14 @@ public:
     /// None means one reveal.
     void setSeconds(std::optional<std::int64_t> seconds);
     [[nodiscard]] std::optional<std::int64_t> seconds() const;
+    /// Offers no longer access than that. A longer choice returns when the limit is gone.
+    void setLimit(std::optional<std::int64_t> seconds);
+
+private:
+    void fill();
+
+    qint64 m_wanted = 0;
+    std::optional<qint64> m_limit;
 };
 
 } // namespace sb::console

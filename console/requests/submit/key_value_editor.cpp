@@ -127,22 +127,17 @@ void KeyValueEditor::addRow(const QString &key)
     made->key->setAccessibleName(tr("Key"));
     made->key->setObjectName(u"key"_s);
     made->key->setToolTip(tr("Name of the key in the secret, such as PASSWORD"));
+    made->key->setCursorPosition(0);
     made->key->setCompleter(m_completer);
     made->typed = new PasswordField(made->widget);
     made->typed->setAccessibleName(tr("Value"));
     made->typed->setObjectName(u"value"_s);
-    addRandom(*made);
-    addAsk(*made);
-    addRemoval(*made);
-    made->file = new QToolButton(made->widget);
-    made->file->setIcon(icon(u"file"_s));
-    made->file->setAccessibleName(tr("Load from file"));
-    made->file->setToolTip(tr("Uses the whole content of a file, unchanged"));
+    addKinds(*made);
     made->remove = new QToolButton(made->widget);
     made->remove->setObjectName(u"removeKey"_s);
-    made->remove->setIcon(icon(u"delete"_s));
-    made->remove->setAccessibleName(tr("Remove"));
-    made->remove->setToolTip(tr("Removes this key and its value from the request"));
+    made->remove->setIcon(icon(u"cancel"_s, Tone::Muted));
+    made->remove->setAccessibleName(tr("Remove row"));
+    made->remove->setToolTip(tr("Leaves this key out of the request. The secret keeps it"));
     addViewer(*made);
     made->hints = makeLabel(TextRole::Muted, {}, made->widget);
     made->hints->setObjectName(u"hints"_s);
@@ -150,16 +145,13 @@ void KeyValueEditor::addRow(const QString &key)
     made->hints->hide();
     line->addWidget(made->key, 0, 0);
     line->addWidget(made->typed, 0, 1);
-    line->addWidget(made->random, 0, 2);
-    line->addWidget(made->ask, 0, 3);
-    line->addWidget(made->file, 0, 4);
-    line->addWidget(made->removal, 0, 5);
-    line->addWidget(made->remove, 0, 6);
-    line->addWidget(made->wanted, 1, 1, 1, 6);
-    line->addWidget(made->whom, 2, 1, 1, 6);
-    line->addWidget(made->hints, 3, 1, 1, 6);
-    line->setColumnStretch(0, 2);
-    line->setColumnStretch(1, 3);
+    line->addWidget(made->kinds, 0, 2);
+    line->addWidget(made->remove, 0, 3);
+    line->addWidget(made->wanted, 1, 1, 1, 3);
+    line->addWidget(made->whom, 2, 1, 1, 3);
+    line->addWidget(made->hints, 3, 1, 1, 3);
+    line->setColumnStretch(0, 4);
+    line->setColumnStretch(1, 5);
     m_list->addWidget(made->widget);
     connect(made->key, &QLineEdit::textChanged, this, [this, made] { followValue(*made); });
     connect(made->typed, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
@@ -167,7 +159,6 @@ void KeyValueEditor::addRow(const QString &key)
     connect(
         made->typed, &QLineEdit::inputRejected, made->widget, [this, made] { takeLongText(*made); },
         Qt::QueuedConnection);
-    connect(made->file, &QToolButton::clicked, this, [this, made] { chooseFile(*made); });
     connect(made->remove, &QToolButton::clicked, this, [this, made] { remove(*made); });
     showState(*made);
     m_rows.push_back(std::move(row));
@@ -252,7 +243,7 @@ void KeyValueEditor::keepValues()
 {
     for (const auto &row : m_rows) {
         row->keptKey = row->takesNoValue() ? QString() : row->key->text();
-        if (row->ask->isChecked())
+        if (row->is(Kind::Asked))
             row->keptAsk.emplace(row->key->text(), row->whom->ask());
         showState(*row);
     }
@@ -303,7 +294,7 @@ void KeyValueEditor::offerRestore()
 
 void KeyValueEditor::hold(Row &row, core::SecretBytes value, const QString &origin)
 {
-    row.uncheckKindsBut();
+    row.become(Kind::Value);
     row.typed->forget();
     row.typed->conceal();
     row.held = std::move(value);
@@ -387,7 +378,7 @@ void KeyValueEditor::askForValues(const std::vector<client::RefusedKey> &keys)
         row.problem = each.problem;
         row.keptKey.clear();
         // The pasted text is meant to replace an earlier value.
-        row.uncheckKindsBut();
+        row.become(Kind::Value);
         release(row);
     }
     focusMissingValue();
@@ -442,10 +433,10 @@ void KeyValueEditor::take(std::vector<client::PatchValue> values, const QString 
     for (client::PatchValue &value : values) {
         Row &row = rowOf(value.keyName);
         if (value.generate) {
-            row.random->setChecked(true);
+            row.become(Kind::Random);
             row.wanted->setWanted(*value.generate);
         } else if (value.isRemoved) {
-            row.removal->setChecked(true);
+            row.become(Kind::Removed);
         } else {
             hold(row, std::move(value.value), origin);
         }
@@ -471,12 +462,12 @@ void KeyValueEditor::followValue(Row &row)
 
 void KeyValueEditor::showState(Row &row)
 {
-    const bool isRandom = row.random->isChecked();
+    const bool isRandom = row.is(Kind::Random);
     if (isRandom)
         row.typed->setPlaceholderText(tr("Random, made by the agent"));
-    else if (row.removal->isChecked())
+    else if (row.is(Kind::Removed))
         row.typed->setPlaceholderText(tr("Removed from the secret"));
-    else if (row.ask->isChecked())
+    else if (row.is(Kind::Asked))
         row.typed->setPlaceholderText(tr("Entered by somebody else"));
     else if (row.held)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
@@ -519,7 +510,7 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
     for (const auto &row : m_rows) {
         const QString name = row->usesKept() ? row->keptKey : row->key->text().trimmed();
         core::SecretBytes value = valueOf(*row);
-        const bool isRandom = row->random->isChecked();
+        const bool isRandom = row->is(Kind::Random);
         if (name.isEmpty() && value.isEmpty() && !row->held && !row->takesNoValue())
             continue;
         if (name.isEmpty())
@@ -532,8 +523,8 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
                        .value = std::move(value),
                        .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
                        .isKept = row->usesKept() || row->keepsAsk(),
-                       .isRemoved = row->removal->isChecked(),
-                       .ask = row->ask->isChecked() && !row->keepsAsk()
+                       .isRemoved = row->is(Kind::Removed),
+                       .ask = row->is(Kind::Asked) && !row->keepsAsk()
                                   ? std::optional(row->whom->ask())
                                   : std::nullopt});
     }

@@ -71,12 +71,9 @@ Q_SIGNALS:
 
 private:
     struct Row;
+    enum class Kind;
 
-    void addRandom(Row &row);
-    void addRemoval(Row &row);
-    void addAsk(Row &row);
-    QToolButton *addKind(Row &row, const QString &name, const QString &iconName,
-                         const QString &label, const QString &tip);
+    void addKinds(Row &row);
     void addViewer(Row &row);
     /// Holds a pasted text that is too long for the field.
     void takeLongText(Row &row);

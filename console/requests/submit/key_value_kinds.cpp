@@ -1,64 +1,64 @@
 // The part of KeyValueEditor for keys without a value of the user: random, asked for, or removed.
 #include "console/requests/submit/key_value_row.h"
-#include "console/style/icon.h"
+
+#include <QWheelEvent>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-void KeyValueEditor::addRandom(Row &row)
+namespace {
+
+/// The wheel scrolls the form. It must not turn a new value into a removal.
+class KindList final : public QComboBox
 {
-    row.random = addKind(row, u"random"_s, u"random"_s, tr("Random value"),
-                         tr("The agent makes the value and writes it. Nobody else sees it."));
+public:
+    using QComboBox::QComboBox;
+
+protected:
+    void wheelEvent(QWheelEvent *event) override { event->ignore(); }
+};
+
+} // namespace
+
+void KeyValueEditor::addKinds(Row &row)
+{
+    row.kinds = new KindList(row.widget);
+    row.kinds->setObjectName(u"kind"_s);
+    row.kinds->setAccessibleName(tr("Source of the value"));
+    row.kinds->setToolTip(tr("Who gives this key its value, or whether the key is removed"));
+    for (const auto &[text, tip] :
+         {std::pair(tr("Type"), tr("You type or paste the value")),
+          std::pair(tr("Random"), tr("The agent makes the value. Nobody else sees it")),
+          std::pair(tr("Ask"), tr("A colleague or somebody with a link enters the value")),
+          std::pair(tr("Remove"), tr("The agent removes this key from the secret")),
+          std::pair(tr("File…"), tr("Uses the whole content of a file, unchanged"))}) {
+        row.kinds->addItem(text);
+        row.kinds->setItemData(row.kinds->count() - 1, tip, Qt::ToolTipRole);
+    }
     row.wanted = new RandomValueFields(row.widget);
     row.wanted->hide();
-    connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
-}
-
-void KeyValueEditor::addRemoval(Row &row)
-{
-    row.removal = addKind(row, u"removal"_s, u"erase"_s, tr("Remove from secret"),
-                          tr("The agent removes this key and its value from the secret"));
-}
-
-void KeyValueEditor::addAsk(Row &row)
-{
-    row.ask =
-        addKind(row, u"ask"_s, u"user"_s, tr("Ask somebody else"),
-                tr("A colleague or somebody with a link enters the value. You do not see it."));
     row.whom = new AskFields(row.widget);
     row.whom->hide();
+    connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
     connect(row.whom, &AskFields::edited, this, &KeyValueEditor::edited);
-}
-
-QToolButton *KeyValueEditor::addKind(Row &row, const QString &name, const QString &iconName,
-                                     const QString &label, const QString &tip)
-{
-    auto *kind = new QToolButton(row.widget);
-    kind->setObjectName(name);
-    kind->setIcon(icon(iconName));
-    kind->setCheckable(true);
-    kind->setAccessibleName(label);
-    kind->setToolTip(tip);
-    connect(kind, &QToolButton::toggled, this, [this, &row, kind](bool isChecked) {
-        if (isChecked)
-            row.uncheckKindsBut(kind);
-        followKind(row);
-    });
-    return kind;
+    connect(row.kinds, &QComboBox::currentIndexChanged, this, [this, &row] { followKind(row); });
 }
 
 void KeyValueEditor::followKind(Row &row)
 {
-    // The next click on the button brings the value back.
+    if (row.is(Kind::File)) {
+        row.become(Kind::Value);
+        return chooseFile(row);
+    }
+    // Choosing “Type” again brings the value back.
     if (row.takesNoValue() && !row.typed->text().isEmpty()) {
         row.held = row.typed->take();
         row.origin = tr("typed");
     }
     row.typed->setEnabled(!row.takesNoValue());
-    row.file->setEnabled(!row.takesNoValue());
-    row.wanted->setVisible(row.random->isChecked());
-    row.whom->setVisible(row.ask->isChecked());
+    row.wanted->setVisible(row.is(Kind::Random));
+    row.whom->setVisible(row.is(Kind::Asked));
     followValue(row);
 }
 
@@ -68,7 +68,7 @@ void KeyValueEditor::setGenerated(const QJsonObject &values)
         const QJsonValue value = values.value(row->key->text());
         if (!value.isObject())
             continue;
-        row->random->setChecked(true);
+        row->become(Kind::Random);
         row->wanted->setWanted({.length = value.toObject().value("length"_L1).toInt(32),
                                 .alphabet = value.toObject().value("alphabet"_L1).toString()});
     }
@@ -79,7 +79,7 @@ QJsonObject KeyValueEditor::generated() const
     QJsonObject values;
     for (const auto &row : m_rows) {
         const api::GeneratedValue wanted = row->wanted->wanted();
-        if (row->random->isChecked())
+        if (row->is(Kind::Random))
             values.insert(row->key->text(), QJsonObject{{u"length"_s, wanted.length},
                                                         {u"alphabet"_s, wanted.alphabet}});
     }
@@ -88,15 +88,17 @@ QJsonObject KeyValueEditor::generated() const
 
 void KeyValueEditor::setRemoved(const QStringList &keys)
 {
-    for (const auto &row : m_rows)
-        row->removal->setChecked(keys.contains(row->key->text()));
+    for (const auto &row : m_rows) {
+        if (keys.contains(row->key->text()))
+            row->become(Kind::Removed);
+    }
 }
 
 QStringList KeyValueEditor::removed() const
 {
     QStringList names;
     for (const auto &row : m_rows) {
-        if (row->removal->isChecked())
+        if (row->is(Kind::Removed))
             names.append(row->key->text());
     }
     return names;
@@ -108,7 +110,7 @@ void KeyValueEditor::setAsked(const QJsonObject &values)
         const QJsonValue value = values.value(row->key->text());
         if (!value.isObject())
             continue;
-        row->ask->setChecked(true);
+        row->become(Kind::Asked);
         row->whom->setAsk({.email = value[u"email"].toString(), .note = value[u"note"].toString()});
     }
 }
@@ -118,7 +120,7 @@ QJsonObject KeyValueEditor::asked() const
     QJsonObject values;
     for (const auto &row : m_rows) {
         const api::ValueAsk ask = row->whom->ask();
-        if (row->ask->isChecked())
+        if (row->is(Kind::Asked))
             values.insert(row->key->text(),
                           QJsonObject{{u"email"_s, ask.email}, {u"note"_s, ask.note}});
     }

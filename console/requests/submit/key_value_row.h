@@ -5,7 +5,12 @@
 #include "console/requests/submit/key_value_editor.h"
 #include "console/requests/submit/random_value_fields.h"
 
+#include <QComboBox>
+
 namespace sb::console {
+
+/// In the order of the row's list. `File` only asks for a file, and then becomes `Value`.
+enum class KeyValueEditor::Kind { Value, Random, Asked, Removed, File };
 
 struct KeyValueEditor::Row
 {
@@ -13,15 +18,9 @@ struct KeyValueEditor::Row
     QLineEdit *key = nullptr;
     PasswordField *typed = nullptr;
     QLabel *hints = nullptr;
-    /// Checked if the agent makes the value.
-    QToolButton *random = nullptr;
+    QComboBox *kinds = nullptr;
     RandomValueFields *wanted = nullptr;
-    /// Checked if the key is removed from the secret.
-    QToolButton *removal = nullptr;
-    /// Checked if somebody else enters the value.
-    QToolButton *ask = nullptr;
     AskFields *whom = nullptr;
-    QToolButton *file = nullptr;
     QToolButton *remove = nullptr;
     QFrame *viewer = nullptr;
     /// Shows `held`, which may have several lines.
@@ -37,24 +36,22 @@ struct KeyValueEditor::Row
     /// The key and whom the corrected request asks for it.
     std::optional<std::pair<QString, api::ValueAsk>> keptAsk = {};
 
+    [[nodiscard]] bool is(Kind kind) const
+    {
+        return kinds->currentIndex() == static_cast<int>(kind);
+    }
+
+    void become(Kind kind) const { kinds->setCurrentIndex(static_cast<int>(kind)); }
+
     /// The server then keeps a value that has arrived while the form was open.
     [[nodiscard]] bool keepsAsk() const
     {
-        return ask->isChecked() && keptAsk == std::pair(key->text(), whom->ask());
+        return is(Kind::Asked) && keptAsk == std::pair(key->text(), whom->ask());
     }
 
     [[nodiscard]] bool takesNoValue() const
     {
-        return random->isChecked() || removal->isChecked() || ask->isChecked();
-    }
-
-    /// Leaves at most this one of the buttons checked that stand for a value.
-    void uncheckKindsBut(const QToolButton *kept = nullptr) const
-    {
-        for (QToolButton *kind : {random, ask, removal}) {
-            if (kind != kept)
-                kind->setChecked(false);
-        }
+        return is(Kind::Random) || is(Kind::Removed) || is(Kind::Asked);
     }
 
     [[nodiscard]] bool usesKept() const

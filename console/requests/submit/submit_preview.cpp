@@ -28,11 +28,15 @@ auto placeIn(const api::RequestDraft &draft)
 }
 
 /// Returns e.g. `New: URL. Replaced: USER, PASSWORD. 3 other keys stay. As of …`
-QString statesText(const api::KeyChanges &changes)
+QString statesText(const api::KeyChanges &changes, const QString &providerType)
 {
     std::map<QString, QStringList> byState;
-    for (const api::KeyChange &key : changes.keys)
-        byState[wordOfKeyState(key.state)].append(oneLine(key.keyName));
+    for (const api::KeyChange &key : changes.keys) {
+        // The name of this key does not say what it stands for.
+        const bool isExplained = api::isValueKey(providerType, key.keyName) && !key.note.isEmpty();
+        byState[wordOfKeyState(key.state)].append(
+            oneLine(isExplained ? u"%1 (%2)"_s.arg(key.keyName, key.note) : key.keyName));
+    }
     QString text;
     for (const auto &[state, keys] : byState)
         text += u"%1%2: %3. "_s.arg(state.left(1).toUpper(), state.mid(1), keys.join(u", "_s));
@@ -56,6 +60,15 @@ void SubmitRequestDialog::makePreview()
     form().addRow(QString(), known);
     m_keyWarnings->setObjectName(u"keyWarnings"_s);
     addBelowForm(*m_keyWarnings);
+    m_approval->setObjectName(u"effect"_s);
+    addBelowForm(*m_approval);
+    const auto namePlace = [this] {
+        m_isPlaceNamed = true;
+        showWorkflow({});
+    };
+    connect(m_project, &QComboBox::activated, this, namePlace);
+    connect(m_environment, &QComboBox::activated, this, namePlace);
+    connect(m_environment->lineEdit(), &QLineEdit::textEdited, this, namePlace);
     showPreview({});
     connect(m_chooseKeys, &QPushButton::clicked, this, &SubmitRequestDialog::chooseKeys);
     m_previewPause.setSingleShot(true);
@@ -83,7 +96,7 @@ void SubmitRequestDialog::makePreview()
 api::RequestDraft SubmitRequestDialog::draftToPreview() const
 {
     // The beginning of a path may be another secret, which an agent would then read.
-    if ((m_secret->hasFocus() && !m_isPlaceOfPath) || isWholeValue())
+    if (m_secret->hasFocus() && !m_isPlaceOfPath)
         return {};
     const client::RequestDraft whole = draft();
     api::RequestDraft wanted{.type = api::RequestType::Read,
@@ -96,6 +109,8 @@ api::RequestDraft SubmitRequestDialog::draftToPreview() const
         wanted.type = api::RequestType::Patch;
         wanted.targetKeys = m_values->keys();
         wanted.removedKeys = m_values->removed();
+        if (isWholeValue())
+            wanted.targetProviderConfig.insert(api::wholeValueOption, true);
     }
     for (QStringList *keys : {&wanted.targetKeys, &wanted.removedKeys}) {
         for (QString &key : *keys)
@@ -135,10 +150,11 @@ void SubmitRequestDialog::fetchPreview()
 
 void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
 {
+    showWorkflow(m_isPlaceNamed ? api::RequestPreview() : preview);
     m_secretKeys = preview.secretKeys;
     m_values->offerKeys(m_secretKeys);
     m_chooseKeys->setVisible(!m_secretKeys.isEmpty());
-    const QString states = statesText(preview.keyChanges);
+    const QString states = statesText(preview.keyChanges, m_previewed.targetProviderType);
     m_keyStates->show(states);
     form().setRowVisible(m_keyStates->parentWidget(), !states.isEmpty());
     const QStringList warnings =
@@ -152,6 +168,24 @@ void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
     constexpr qsizetype maxLines = 6;
     m_keyWarnings->show(Tone::Bad, warnings.mid(0, maxLines).join(u'\n') +
                                        (warnings.size() > maxLines ? u"\n…"_s : QString()));
+}
+
+void SubmitRequestDialog::showWorkflow(const api::RequestPreview &preview)
+{
+    const bool isKnown = !preview.approvalText.isEmpty();
+    m_access->setLimit(isKnown ? std::optional(preview.maxAccessSeconds) : std::nullopt);
+    m_hint->setText(oneLine(preview.justificationHint));
+    form().setRowVisible(m_hint, !preview.justificationHint.isEmpty());
+    m_justification->setToolTip(m_hint->text().isEmpty() ? m_justification->placeholderText()
+                                                         : m_hint->text().toHtmlEscaped());
+    // The other secrets of the list may have other workflows.
+    if (!isKnown || !m_several->isEmpty())
+        return m_approval->hide();
+    const QString text = oneLine(api::withLocalTimes(preview.approvalText));
+    if (preview.isProduction)
+        m_approval->show(Tone::Production, tr("Production. %1").arg(text));
+    else
+        m_approval->show(Tone::Info, text);
 }
 
 void SubmitRequestDialog::chooseKeys()

@@ -122,7 +122,7 @@ SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, 
     followKind();
     followProvider();
     explainPlace();
-    setMinimumWidth(680);
+    setMinimumWidth(740);
     m_secret->setFocus();
 }
 
@@ -173,6 +173,9 @@ void SubmitRequestDialog::makeFields()
     addField(u"/target_secret_ref"_s, tr("Secre&t"), m_secret);
     form().addRow(QString(), m_place);
     addField(u"/justification"_s, tr("&Justification"), m_justification);
+    m_hint->setObjectName(u"justificationHint"_s);
+    m_hint->setWordWrap(true);
+    form().addRow(QString(), m_hint);
     makeKeys();
     makePreview();
     addField(u"/not_before"_s, tr("Not &before"), m_later);
@@ -408,6 +411,7 @@ void SubmitRequestDialog::fillPlace(const Place &place)
                            ? place.options.value(option->name.toString()).toString()
                            : QString());
     m_keptOptions = place.options;
+    m_isPlaceNamed = false;
     m_cluster->setText(place.cluster);
     chooseProject(place.project);
     m_environment->setEditText(place.environment);

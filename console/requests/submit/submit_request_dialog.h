@@ -12,6 +12,7 @@
 #include "console/session/name_directory.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
+#include "console/style/text_style.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/provider_types.h"
 
@@ -122,6 +123,8 @@ private:
     void followDraft();
     void fetchPreview();
     void showPreview(const api::RequestPreview &preview);
+    /// Says where the request goes, and what its workflow asks for.
+    void showWorkflow(const api::RequestPreview &preview);
     void chooseKeys();
     void clearFields();
     void keepDraft();
@@ -155,6 +158,10 @@ private:
     TextBlock *m_keyStates = nullptr;
     QPushButton *m_chooseKeys = nullptr;
     Banner *m_keyWarnings = new Banner(this);
+    Banner *m_approval = new Banner(this);
+    QLabel *m_hint = makeLabel(TextRole::Muted, {}, this);
+    /// The user has named project or environment. A preview knows only those that own the secret.
+    bool m_isPlaceNamed = false;
     /// The keys that the secret is known to have.
     QStringList m_secretKeys;
     api::RequestDraft m_previewed;

@@ -228,7 +228,7 @@ private Q_SLOTS:
         const api::TimelineEvent event{
             .type = u"request.gitops_observation_finished"_s,
             .data = {{u"application_name"_s, u"shop"_s}, {u"polling_state"_s, state}}};
-        QCOMPARE(console::eventText(event, {}).title, title);
+        QCOMPARE(console::timelineEntry(event, {}).title, title);
     }
 };
 

@@ -244,6 +244,8 @@ private Q_SLOTS:
                 listing->panel().view().selectSourceRow(0);
             }
             faults += faultsIn(fixture, &fixture.window(), entry.info.id);
+            if (auto *details = page->findChild<QPushButton *>(u"details"_s))
+                details->setChecked(true);
             for (QTabWidget *tabs : page->findChildren<QTabWidget *>()) {
                 for (int at = 0; at < tabs->count(); ++at) {
                     if (!tabs->isVisible() || !tabs->isTabVisible(at))

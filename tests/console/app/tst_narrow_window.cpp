@@ -4,7 +4,6 @@
 #include "console/pages/records.h"
 #include "console/policies/policy_simulator.h"
 #include "console/requests/considered_policy_columns.h"
-#include "console/requests/inbox_page.h"
 #include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
 #include "console/widgets/fact_list.h"
@@ -131,7 +130,7 @@ private Q_SLOTS:
 
     void whatTheUserAskedForStays()
     {
-        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        RowTableModel<api::AccessRequest> model(requestColumns());
         TableFilterModel filter(model);
         TableView view;
         view.setTable(filter);
@@ -143,7 +142,7 @@ private Q_SLOTS:
         QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
         narrow(view);
         QVERIFY(view.isColumnHidden(why));
-        QVERIFY(!view.isColumnHidden(columnOf(model, u"expires"_s)));
+        QVERIFY(!view.isColumnHidden(columnOf(model, u"votes"_s)));
         // Copies and files do not depend on the window.
         QCOMPARE(view.wantedColumns(), all);
         view.showColumn(why, false);
@@ -176,27 +175,7 @@ private Q_SLOTS:
         passed.resize(view.size());
         passed.show();
         QTRY_VERIFY(passed.isColumnHidden(why));
-        QVERIFY(!passed.isColumnHidden(columnOf(model, u"expires"_s)));
-    }
-
-    void theInboxOfALaptopShowsWhoAsksForWhichKeys()
-    {
-        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
-        TableFilterModel filter(model);
-        TableView view;
-        view.setTable(filter);
-        api::AccessRequest request =
-            pendingRequest(u"kundenportal/prod-eu-central-1/search-index"_s);
-        request.requesterName = request.requesterEmail = u"dora.lind@example.org"_s;
-        request.targetKeys = {u"PASSWORD"_s, u"USER"_s};
-        model.setRows({request});
-        // What a window of 1366 pixels leaves for the list.
-        view.resize(1104, 200);
-        view.show();
-        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
-        QCOMPARE(view.shownColumns(), view.wantedColumns());
-        for (const int column : {columnOf(model, u"keys"_s), columnOf(model, u"requester"_s)})
-            QTRY_VERIFY(view.columnWidth(column) >= view.widthOfTexts(column));
+        QVERIFY(!passed.isColumnHidden(columnOf(model, u"votes"_s)));
     }
 
     void theSecretsOfAnApplicationStay()
@@ -280,10 +259,10 @@ private Q_SLOTS:
         fixture.signIn(u"ann"_s);
         // A laptop with 1366×768 pixels at 150 %.
         fixture.window().resize(911, 500);
-        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
-        chooseRow(inbox, u"shop/database"_s);
+        auto *requests = fixture.page<TablePage>(u"requests"_s);
+        chooseRow(requests, u"shop/database"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
-            return shows(inbox, {u"Secret"_s, u"Requester"_s, u"Approvals"_s, u"Expires"_s});
+            return shows(requests, {u"Status"_s, u"Secret"_s, u"Requester"_s, u"Approvals"_s});
         }));
         auto *jobs = fixture.page<ObjectPage>(u"jobs"_s);
         chooseRow(jobs, u"sealed"_s);

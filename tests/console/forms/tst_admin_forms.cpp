@@ -73,6 +73,8 @@ void grantFromWarning(ConsoleFixture &fixture, QWidget *dialog, const QString &n
         ->findChild<QPushButton *>()
         ->click();
     const QPointer<FormDialog> grant = fixture.dialog<FormDialog>(u"grantRoleDialog"_s);
+    // The role is offered only where the policy applies.
+    QCOMPARE(test::boundIn(grant, u"environment"_s)->currentText(), u"prod"_s);
     typePart(ConsoleFixture::child<QComboBox>(grant, u"user_id"_s), name + u"@example.org"_s, name);
     clickOn(grant, u"send"_s);
     waitUntilClosed(grant.data());

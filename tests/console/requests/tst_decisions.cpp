@@ -160,12 +160,9 @@ private Q_SLOTS:
             });
         };
         QVERIFY(tells(&inbox->detail()));
-        const QAbstractItemModel &list = *inbox->panel().view().model();
-        QStringList row;
-        for (int column = 0; column < list.columnCount(); ++column)
-            row.append(list.index(0, column).data().toString());
-        QVERIFY2(row.contains(u"developer@example.org (Ben Example)"_s),
-                 qPrintable(row.join(u'|')));
+        const QString row =
+            inbox->panel().filter().index(0, 0).data(Qt::AccessibleTextRole).toString();
+        QVERIFY2(row.startsWith(person), qPrintable(row));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         QVERIFY(tells(fixture.dialog<DecideRequestDialog>()));
     }
@@ -242,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
         console::InboxPage *inbox = openInbox(fixture);
         inbox->panel().view().setFocus();
-        for (const QString &name : {u"reject"_s, u"approve"_s}) {
+        for (const QString &name : {u"approve"_s, u"reject"_s}) {
             QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
             QCOMPARE(fixture.window().focusWidget()->objectName(), name);
         }

@@ -72,6 +72,15 @@ QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &te
     return button;
 }
 
+/// Decides the selected request with all of its requester for its environment.
+void pressShiftWith(Qt::Key key, console::InboxPage *inbox)
+{
+    inbox->window()->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(inbox->window()));
+    inbox->panel().view().setFocus();
+    QTest::keyClick(&inbox->panel().view(), key, Qt::ShiftModifier);
+}
+
 void pressSend(QWidget *dialog, const QString &text)
 {
     ConsoleFixture::click(awaitButton(dialog, u"send"_s, text));
@@ -140,14 +149,12 @@ private Q_SLOTS:
         shop.submit(u"prod/b"_s);
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        test::chooseRow(inbox, u"service-3"_s);
-        const QPushButton *offer = awaitButton(inbox, u"approveAlike"_s, u"Approve 10 alike…"_s);
+        const console::TableModel &all = inbox->panel().filter().table();
         test::chooseRow(inbox, u"prod/a"_s);
-        QTRY_VERIFY(!offer->isEnabled());
-        test::chooseRow(inbox, u"service-3"_s);
-        QTRY_VERIFY(offer->isEnabled());
-        inbox->panel().view().setFocus();
-        QTest::keyClick(&inbox->panel().view(), Qt::Key_A, Qt::ShiftModifier);
+        pressShiftWith(Qt::Key_A, inbox);
+        QVERIFY(!fixture.window().findChild<DecideBatchDialog *>());
+        inbox->open(ids[3]);
+        pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         // Typed ahead, before the user can have read the list.
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
@@ -162,7 +169,7 @@ private Q_SLOTS:
                      .count(u"PASSWORD: entered by li"_s),
                  1);
         const QString late = shop.submit(u"staging/late"_s);
-        QTRY_COMPARE(inbox->panel().filter().rowCount(), 14);
+        QTRY_COMPARE(all.rowCount(), 14);
         QTRY_COMPARE(dialog->focusWidget(), send);
         QTest::keyClick(send, Qt::Key_Return);
         test::waitUntilClosed(dialog.data());
@@ -170,15 +177,15 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved' AND effective_ref "
                                       "LIKE 'staging/service-%'"),
                  10);
-        QTRY_COMPARE(inbox->panel().filter().rowCount(), 4);
+        QTRY_COMPARE(all.rowCount(), 4);
         QCOMPARE(inbox->notice(), u"Approved 10 requests. 10 are ready for an agent."_s);
         QVERIFY(inbox->panel().view().currentSourceRow() >= 0);
 
         // A request that is decided while the list is open leaves it.
         const QString other = shop.submit(u"staging/other"_s);
-        QTRY_COMPARE(inbox->panel().filter().rowCount(), 5);
+        QTRY_COMPARE(all.rowCount(), 5);
         test::chooseRow(inbox, u"staging/late"_s);
-        ConsoleFixture::click(awaitButton(inbox, u"rejectAlike"_s, u"Reject 2 alike…"_s));
+        ConsoleFixture::click(awaitButton(inbox, u"reject"_s, u"&Reject 2…"_s));
         const QPointer<DecideBatchDialog> rejection = fixture.dialog<DecideBatchDialog>();
         pressSend(rejection, u"&Reject 2 requests"_s);
         QVERIFY(comesToTell(rejection, u"fault-reason"_s, u"Enter a reason."_s));
@@ -200,7 +207,8 @@ private Q_SLOTS:
         shop.submit(u"staging/db"_s, u"developer"_s, QJsonObject{{u"remove"_s, true}});
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        ConsoleFixture::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 14 alike…"_s));
+        test::chooseRow(inbox, u"staging/stripe"_s);
+        pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         expectInSight(dialog, {u"In total: 12 writes, 1 read of all keys, 1 removal."_s});
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
@@ -214,7 +222,7 @@ private Q_SLOTS:
         const QStringList ids{shop.submit(u"staging/a"_s), shop.submit(u"staging/b"_s)};
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        ConsoleFixture::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 2 alike…"_s));
+        ConsoleFixture::click(awaitButton(inbox, u"approve"_s, u"&Approve 2…"_s));
         pressSend(fixture.dialog<DecideBatchDialog>(), u"&Approve 2 requests"_s);
         QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 are ready for an agent."_s);
         const auto execute = [&](const QString &id) {
@@ -266,7 +274,9 @@ private Q_SLOTS:
             test::chooseRow(inbox, u"staging/change"_s);
             expect(button, ofChange + QStringList{u"writes 2 values and removes 1 key"_s});
         }
-        expect(u"approveAlike"_s, ofRead + ofChange);
+        pressShiftWith(Qt::Key_A, inbox);
+        expectInSight(fixture.dialog<DecideBatchDialog>(), ofRead + ofChange);
+        fixture.dialog<DecideBatchDialog>()->reject();
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
         clickOn(inbox, u"emergency"_s);
@@ -290,7 +300,7 @@ private Q_SLOTS:
         };
         fixture.signIn(u"approver"_s);
         ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
-                                          u"approveAlike"_s, u"Approve 6 alike…"_s));
+                                          u"approve"_s, u"&Approve 6…"_s));
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         const auto tells = [&](const QString &name, const QString &text) {
             return comesToTell(dialog, u"result-"_s + ids.value(name), text);

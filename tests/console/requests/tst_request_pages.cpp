@@ -150,28 +150,30 @@ private Q_SLOTS:
         askToRead(fixture, u"shop/test/db"_s, u"rotate"_s);
         QVERIFY(!fixture.broker.submitPatch(R"({"A":"1","B":"2"})").isEmpty());
         fixture.signIn(u"approver"_s);
-        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
-        QVERIFY(hasRows(inbox, 3));
-        const auto cell = [inbox](const QString &column) {
-            return cellOf(inbox, inbox->panel().view().currentIndex().row(), column);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        QVERIFY(hasRows(page, 3));
+        // The keys are hidden at first.
+        page->panel().view().showColumn(3, true);
+        const auto cell = [page](const QString &column) {
+            return cellOf(page, page->panel().view().currentIndex().row(), column);
         };
-        test::chooseRow(inbox, u"app/db"_s);
+        test::chooseRow(page, u"app/db"_s);
         QCOMPARE(cell(u"keys"_s).data(), u"2: A, B"_s);
-        const auto *history = ConsoleFixture::child<QLabel>(inbox, u"history"_s);
+        const auto *history = ConsoleFixture::child<QLabel>(page, u"history"_s);
         for (const bool isLive : {false, true}) {
-            test::chooseRow(inbox, isLive ? u"payroll"_s : u"shop/test"_s);
+            test::chooseRow(page, isLive ? u"payroll"_s : u"shop/test"_s);
             QCOMPARE(cell(u"keys"_s).data(), u"all keys"_s);
             QCOMPARE(cell(u"environment"_s).data(), isLive ? u"Production"_s : u"Staging"_s);
             QCOMPARE(cell(u"environment"_s).data(TableModel::ToneRole).toInt(),
                      static_cast<int>(isLive ? Tone::Production : Tone::Neutral));
-            QCOMPARE(ConsoleFixture::child<QLabel>(inbox, u"production"_s)->isVisible(), isLive);
-            clickOn(inbox, u"approve"_s);
+            QCOMPARE(ConsoleFixture::child<QLabel>(page, u"production"_s)->isVisible(), isLive);
+            clickOn(page, u"approve"_s);
             auto *dialog = fixture.dialog<DecideRequestDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
             QCOMPARE(ConsoleFixture::child<Banner>(dialog, u"effect"_s)->property("tone"),
                      isLive ? u"production"_s : u"info"_s);
             dialog->reject();
-            clickOn(inbox, u"reject"_s);
+            clickOn(page, u"reject"_s);
             dialog = fixture.dialog<DecideRequestDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production. One rejection"_s), isLive);
             dialog->reject();
@@ -209,7 +211,7 @@ private Q_SLOTS:
         QCOMPARE(statusOf({.askedValues = {{.keyName = u"A"_s}}}).text, u"needs a value"_s);
     }
 
-    void theReasonHasRoomAndTheButtonsStay()
+    void theButtonsStay()
     {
         ConsoleFixture fixture;
         askToRead(fixture, u"kundenportal/prod-eu-central-1/database"_s, u"short"_s);
@@ -233,10 +235,6 @@ private Q_SLOTS:
             places.append(approve->mapTo(inbox, QPoint()));
         }
         QCOMPARE(places.at(1), places.at(0));
-        const TableView &view = inbox->panel().view();
-        QVERIFY(!cellOf(inbox, 0, u"project"_s).isValid());
-        QCOMPARE_GE(view.columnWidth(cellOf(inbox, 0, u"justification"_s).column()),
-                    view.fontMetrics().averageCharWidth() * 40);
     }
 
     void theApproverLearnsWhatBecameOfARequest_data()
@@ -348,7 +346,7 @@ private Q_SLOTS:
                            R"({"reason":"No mail leaves."})")
                      .status,
                  200);
-        answer(u"To review"_s, u"needed"_s);
+        answer(u"shop/live/mail"_s, u"needed"_s);
         QCOMPARE(fixture.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
                  u"needed"_s);
 
@@ -413,7 +411,7 @@ private Q_SLOTS:
                            R"({"text":"<b>Why</b> now?"})")
                      .status,
                  201);
-        const auto *comments = ConsoleFixture::child<QWidget>(page, u"comments"_s);
+        const auto *comments = ConsoleFixture::child<QWidget>(page, u"thread"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return comments->findChild<TextBlock *>() && told.size() == 1; }));
         QCOMPARE(comments->findChild<TextBlock *>()->toPlainText(), u"<b>Why</b> now?"_s);
@@ -470,7 +468,7 @@ private Q_SLOTS:
         auto *form = fillForm(fixture, page);
         clickOn(form, u"addKey"_s);
         QTest::keyClicks(form->focusWidget(), u"OLD"_s);
-        form->findChildren<QToolButton *>(u"removal"_s).back()->click();
+        form->findChildren<QComboBox *>(u"kind"_s).back()->setCurrentText(u"Remove"_s);
         sendForm(form);
         QCOMPARE(keysText(shown()), u"OLD (remove), PASSWORD"_s);
         QCOMPARE(actionText(shown()), u"Write 1 value and remove 1 key"_s);
@@ -547,7 +545,7 @@ private Q_SLOTS:
             banner->findChild<QPushButton *>()->click();
         };
         auto *form = fillForm(fixture, page);
-        ConsoleFixture::child<QToolButton>(form, u"ask"_s)->click();
+        ConsoleFixture::child<QComboBox>(form, u"kind"_s)->setCurrentText(u"Ask"_s);
         sendForm(form);
         // The value that was typed before is not sent.
         QCOMPARE(fixture.broker.count("secret_wraps"), 0);

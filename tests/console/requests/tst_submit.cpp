@@ -139,7 +139,7 @@ private Q_SLOTS:
         SubmitRequestDialog *dialog = openDialog(fixture);
         console::KeyValueEditor &keys = dialog->keys();
         ConsoleFixture::child<QLineEdit>(&keys, u"key"_s)->setText(u"PASSWORD"_s);
-        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(&keys, u"random"_s));
+        QTest::keyClick(ConsoleFixture::child<QComboBox>(&keys, u"kind"_s), Qt::Key_Down);
         QVERIFY(!ConsoleFixture::child<QLineEdit>(&keys, u"value"_s)->isEnabled());
         ConsoleFixture::child<QSpinBox>(&keys, u"randomLength"_s)->setValue(40);
         auto *characters = ConsoleFixture::child<QLineEdit>(&keys, u"randomAlphabet"_s);
@@ -357,6 +357,20 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"clipboard"_s)->isVisible());
     }
 
+    void aFileBecomesAValue()
+    {
+        console::KeyValueEditor keys;
+        keys.show();
+        ConsoleFixture::child<QLineEdit>(&keys, u"key"_s)->setText(u"CERT"_s);
+        auto *kind = ConsoleFixture::child<QComboBox>(&keys, u"kind"_s);
+        kind->setCurrentText(u"File…"_s);
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write("a\nb\n") > 0 && file.flush());
+        Q_EMIT keys.findChild<QFileDialog *>()->fileSelected(file.fileName());
+        QCOMPARE(std::string(keys.values().value().front().value.view()), "a\nb\n");
+        QCOMPARE(kind->currentText(), u"Type"_s);
+    }
+
     void aLineWithoutAClearValueGetsAnEmptyRow()
     {
         ConsoleFixture fixture;
@@ -391,10 +405,13 @@ private Q_SLOTS:
         QTest::keyClick(value, Qt::Key_Backspace);
         QCOMPARE(first(), "pasted");
         QTest::keyClicks(value, u"typed"_s);
-        auto *dice = ConsoleFixture::child<QToolButton>(&keys, u"random"_s);
-        dice->click();
+        auto *kind = ConsoleFixture::child<QComboBox>(&keys, u"kind"_s);
+        QWheelEvent wheel({}, {}, {}, {0, -120}, Qt::NoButton, {}, Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(kind, &wheel);
+        QCOMPARE(first(), "typed");
+        kind->setCurrentText(u"Random"_s);
         QCOMPARE(first(), "");
-        dice->click();
+        kind->setCurrentText(u"Type"_s);
         QCOMPARE(first(), "typed");
         const QList<QToolButton *> bins = keys.findChildren<QToolButton *>(u"removeKey"_s);
         for (QToolButton *bin : bins)

@@ -88,7 +88,8 @@ public:
         shootAndClose(u"enterValueDialog"_s, u"enter-value"_s);
         chooseRow(inbox, u"pay/staging/gateway"_s);
         Photographer::settle();
-        clickOn(inbox, u"approveAlike"_s);
+        inbox->takeFocus();
+        QTest::keyClick(&inbox->panel().view(), Qt::Key_A, Qt::ShiftModifier);
         shootAndClose(u"decideSeveralDialog"_s, u"approve-alike-access"_s);
         m_fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         post(u"requests/%1/emergency"_s.arg(m_access), u"li"_s,

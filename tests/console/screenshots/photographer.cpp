@@ -75,6 +75,8 @@ template <typename Grab> void Photographer::inBothThemes(const QString &name, Gr
         choose(theme);
         // A new style sheet causes a new layout.
         QTest::qWait(50);
+        m_prepare();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         const QString path = m_directory.filePath(name + suffix + u".png"_s);
         if (!grab().save(path))
             qFatal("%s cannot be written", qPrintable(path));

@@ -23,6 +23,9 @@ public:
     /// Takes what the screen shows of the widget, with menus and lists that are open above it.
     void shootScreen(QWidget &widget, const QString &name);
 
+    /// `prepare` is called just before each picture.
+    void prepareWith(const std::function<void()> &prepare) { m_prepare = prepare; }
+
     /// Waits until calls and layout are finished.
     static void settle();
 
@@ -40,6 +43,7 @@ private:
 
     ConsoleFixture &m_fixture;
     QDir m_directory;
+    std::function<void()> m_prepare = [] {};
     QStringList m_faults;
     QSet<QString> m_seen;
 };

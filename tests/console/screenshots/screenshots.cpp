@@ -20,7 +20,6 @@
 #include "console/pages/object_page.h"
 #include "console/policies/policy_simulator.h"
 #include "console/requests/decide/comment_dialog.h"
-#include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
@@ -28,6 +27,7 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/screenshots/approval_tour.h"
+#include "tests/console/screenshots/manual_tour.h"
 #include "tests/console/screenshots/photographer.h"
 #include "tests/console/screenshots/secret_tour.h"
 #include "tests/console/screenshots/weeks_of_use.h"
@@ -106,23 +106,18 @@ public:
         auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"prod-eu-central-1/search-index"_s);
         shoot(u"inbox-history"_s);
-        test::chooseRow(inbox, u"kundenportal/test/"_s);
-        test::Photographer::settle();
-        open<console::DecideBatchDialog>(inbox, u"approveAlike"_s, u"approve-alike"_s);
         inbox->open(m_data.pendingRequest);
         shoot(u"inbox"_s);
         auto *tabs = inbox->detail().findChild<QTabWidget *>();
+        test::clickOn(inbox, u"details"_s);
+        shoot(u"inbox-details"_s);
         tabs->setCurrentIndex(1);
         shoot(u"inbox-timeline"_s);
         tabs->setCurrentIndex(2);
         shoot(u"inbox-rule"_s);
         tabs->setCurrentWidget(inbox->detail().findChild<console::JsonView *>());
         shoot(u"inbox-json"_s);
-        tabs->setCurrentIndex(0);
-        auto *options = ConsoleFixture::child<QToolButton>(inbox, u"options"_s);
-        options->menu()->popup(options->mapToGlobal(QPoint(0, options->height())));
-        m_photographer.shootScreen(m_fixture.window(), u"inbox-options"_s);
-        options->menu()->close();
+        test::clickOn(inbox, u"details"_s);
         open<console::DecideRequestDialog>(inbox, u"reject"_s, u"reject"_s);
         test::clickOn(inbox, u"approve"_s);
         auto *approve = m_fixture.dialog<console::DecideRequestDialog>();
@@ -145,6 +140,10 @@ public:
         auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(m_data.readableRequest);
         shoot(u"requests"_s);
+        auto *options = ConsoleFixture::child<QToolButton>(page, u"options"_s);
+        options->menu()->popup(options->mapToGlobal(QPoint(0, options->height())));
+        m_photographer.shootScreen(m_fixture.window(), u"requests-options"_s);
+        options->menu()->close();
         reveal(*page);
         page->open(m_data.pendingRequest);
         test::Photographer::settle();
@@ -601,6 +600,20 @@ const std::vector<Part> parts{{u"first-start"_s, &Tour::firstStart},
                               {u"secrets"_s, &Tour::secrets},
                               {u"offline"_s, &Tour::offline}};
 
+/// It has a server of its own.
+const QString manualPart = u"manual"_s;
+
+/// Returns what does not fit.
+QStringList takeManual(const QDir &directory, bool fills)
+{
+    ConsoleFixture fixture;
+    if (fills)
+        fixture.window().showMaximized();
+    test::Photographer photographer(fixture, directory);
+    test::photographManual(fixture, photographer);
+    return photographer.faults();
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -615,7 +628,8 @@ int main(int argc, char *argv[])
     arguments.process(application);
     const QStringList wanted = arguments.values(part);
     for (const QString &each : wanted) {
-        if (std::none_of(parts.begin(), parts.end(),
+        if (each != manualPart &&
+            std::none_of(parts.begin(), parts.end(),
                          [&each](const Part &known) { return known.first == each; })) {
             std::fprintf(stderr, "sb-console-screenshots: unknown part %s\n", qPrintable(each));
             return 2;
@@ -629,6 +643,9 @@ int main(int argc, char *argv[])
                      qPrintable(directory.path()));
         return 1;
     }
+    QStringList faults;
+    if (wanted.isEmpty() || wanted.contains(manualPart))
+        faults = takeManual(directory, arguments.isSet(fill));
     test::ArgocdServer argocd;
     argocd.set(u"shop"_s, {});
     argocd.set(u"mail"_s, {.sync = u"OutOfSync"_s});
@@ -651,7 +668,7 @@ int main(int argc, char *argv[])
         if (wanted.isEmpty() || wanted.contains(name))
             (tour.*take)();
     }
-    const QStringList faults = tour.faults(wanted.isEmpty());
+    faults += tour.faults(wanted.isEmpty());
     for (const QString &fault : faults)
         std::fprintf(stderr, "%s\n", qPrintable(fault));
     return faults.isEmpty() ? 0 : 1;

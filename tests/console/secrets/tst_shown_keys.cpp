@@ -1,4 +1,6 @@
 // What a request does to the keys of its secret: in its form, its details and the approve dialog.
+#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/inbox_page.h"
 #include "console/requests/requests_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
@@ -93,6 +95,34 @@ private Q_SLOTS:
             QCOMPARE(factIn(view, u"Keys"_s), u"DB_USER: replaced\nOLD: removed"_s);
             QVERIFY(factIn(view, u"Warnings"_s).contains(u"Check its spelling"_s));
         }
+    }
+
+    void theOtherDialogsFollowTheKeysToo()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
+            INSERT INTO environments (project_id, name, type) SELECT id, 'test', 'dev' FROM projects;
+            INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+            SELECT id, 'vault', 'shop/' FROM environments)");
+        test::PlayedVault vault = shopIn(fixture);
+        const QString id = vault.submit(database, R"({"key_values":{"DB_PASWORD":"v"}})");
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QTRY_VERIFY(factIn(inbox, u"Key check"_s).contains(u"not known yet"_s));
+        const api::AccessRequest request = inbox->detail().request();
+        console::EmergencyDialog emergency(fixture.session(), request);
+        console::DecideBatchDialog several(fixture.session(), {request}, api::Decision::Approve,
+                                           [](const QUuid &) { return u"shop"_s; });
+        emergency.show();
+        several.show();
+        test::settle(fixture.session());
+        const auto *warnings = ConsoleFixture::child<QLabel>(&several, u"warnings-"_s + id);
+        QVERIFY(!warnings->text().contains(misspelt));
+        const QSignalBlocker noEvents(fixture.session());
+        QCOMPARE(vault.work(), 1);
+        QVERIFY(ConsoleFixture::waitFor([&] { return warnings->text().contains(misspelt); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return factIn(&emergency, u"Suspicious"_s) == misspelt; }));
     }
 
     void aChangeShowsWhatWasDoneAndLeadsToItsUndo()

@@ -3,6 +3,7 @@
 #include "console/requests/state_timeline.h"
 #include "console/style/text_style.h"
 #include "console/widgets/line_label.h"
+#include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 
 #include <QClipboard>
@@ -175,6 +176,7 @@ private Q_SLOTS:
         QStringList texts;
         for (const QLabel *label : timeline.findChildren<QLabel *>())
             texts.append(label->text());
+        texts.append(timeline.findChild<console::TextBlock *>()->toPlainText());
         QVERIFY2(texts.contains(u"a\uFFFDb"_s) && texts.contains(u"c\uFFFDd"_s),
                  qPrintable(texts.join(u'|')));
     }

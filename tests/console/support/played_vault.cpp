@@ -99,7 +99,10 @@ QJsonObject PlayedVault::carryOut(const QJsonObject &job)
     if (job[u"job_type"] == u"read"_s) {
         for (const QString &key : named)
             send(u"/wraps"_s,
-                 {{u"request_id"_s, id}, {u"key_name"_s, key}, {u"value"_s, u"dg=="_s}}, job);
+                 {{u"request_id"_s, id},
+                  {u"key_name"_s, key},
+                  {u"value"_s, QString::fromLatin1(m_values.value(key, "v").toBase64())}},
+                 job);
         return {{u"secret"_s, before}};
     }
     QStringList keys = m_secrets[ref].keys + named;

@@ -6,6 +6,7 @@
 #include <map>
 
 #include <QJsonObject>
+#include <QMap>
 
 namespace sb::test {
 
@@ -18,6 +19,10 @@ public:
     void reportMount(const QString &mount, const QString &trouble = {});
     /// Writes the secret past the broker.
     void write(const QString &ref, const QStringList &keys);
+
+    /// What a read returns for these keys of any secret. Other keys have the value `v`.
+    void setValues(const QMap<QString, QByteArray> &values) { m_values = values; }
+
     /// Starts a discovery as `admin`, and does it.
     void discover();
     /// Does all jobs that wait, and returns their number.
@@ -54,6 +59,7 @@ private:
     /// What the agent says about itself in each heartbeat and claim.
     QJsonObject m_report;
     std::map<QString, Secret> m_secrets;
+    QMap<QString, QByteArray> m_values;
 };
 
 } // namespace sb::test

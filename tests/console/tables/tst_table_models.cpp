@@ -336,7 +336,7 @@ private Q_SLOTS:
 
     void aNarrowTableLeavesOutColumns()
     {
-        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        RowTableModel<api::AccessRequest> model(requestColumns());
         TableFilterModel filter(model);
         TableView view;
         view.setTable(filter);
@@ -370,9 +370,12 @@ private Q_SLOTS:
         QVERIFY(own.isHiddenAtFirst(7) && !all.isHiddenAtFirst(7));
     }
 
-    void theInboxBeginsWithWhatExpiresFirst()
+    void aListBeginsInItsFirstOrder()
     {
-        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        std::vector<Column<api::AccessRequest>> columns = requestColumns();
+        for (Column<api::AccessRequest> &column : columns)
+            column.isFirstOrder = column.id == u"expires"_s;
+        RowTableModel<api::AccessRequest> model(columns);
         TableFilterModel filter(model);
         TableView view;
         view.setTable(filter);

@@ -109,7 +109,7 @@ private Q_SLOTS:
         const QUuid abe = QUuid::createUuid();
         const api::AccessRequest request{
             .approvals = std::vector{api::Approval{.approverId = abe, .comment = u"by phone"_s}}};
-        const EventText approved = eventText(
+        const TimelineEntry approved = timelineEntry(
             {.type = u"request.approve"_s,
              .actor = u"user:"_s + core::toText(abe),
              .actorDisplay = u"Abe"_s,
@@ -117,25 +117,26 @@ private Q_SLOTS:
             request);
         QCOMPARE(approved.title, u"Abe approved"_s);
         QCOMPARE(approved.detail, u"1 of 2 approvals  ·  “by phone”"_s);
-        const EventText ended = eventText(
+        const TimelineEntry ended = timelineEntry(
             {.type = u"request.transition"_s, .data = {{u"target"_s, u"executed"_s}}}, request);
         QCOMPARE(ended.title, u"The status changed to “executed”"_s);
         // Nothing is in the store yet.
-        const EventText entered = eventText({.type = u"wrap.create"_s,
-                                             .actor = u"user:"_s + core::toText(abe),
-                                             .actorDisplay = u"Abe"_s,
-                                             .data = {{u"key_name"_s, u"PASSWORD"_s}}},
-                                            request);
+        const TimelineEntry entered = timelineEntry({.type = u"wrap.create"_s,
+                                                     .actor = u"user:"_s + core::toText(abe),
+                                                     .actorDisplay = u"Abe"_s,
+                                                     .data = {{u"key_name"_s, u"PASSWORD"_s}}},
+                                                    request);
         QCOMPARE(entered.title, u"Abe entered a value"_s);
         QCOMPARE(entered.detail, u"PASSWORD"_s);
     }
 
     void theTimelineHasWordsForEveryAction()
     {
-        QCOMPARE(eventText({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title,
+        QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title,
                  u"eu-1 began to write"_s);
         for (const auto &[action, name] : auditActions())
-            QVERIFY2(!eventText({.type = action}, {}).title.contains(action), qPrintable(action));
+            QVERIFY2(!timelineEntry({.type = action}, {}).title.contains(action),
+                     qPrintable(action));
     }
 
     void aNoticeHasTheNoteOfTheAgent()

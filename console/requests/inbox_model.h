@@ -1,0 +1,61 @@
+// The requests of the inbox as its rows tell them. Alike requests share a row.
+#pragma once
+
+#include "console/requests/request_columns.h"
+
+namespace sb::console {
+
+struct InboxTag
+{
+    QString text = {};
+    Tone tone = Tone::Info;
+
+    bool operator==(const InboxTag &) const = default;
+};
+
+struct InboxRow
+{
+    QString person = {};
+    QString action = {};
+    QString place = {};
+    QString reason = {};
+    std::vector<InboxTag> tags = {};
+    /// Such as `1/2`. Empty unless the request is pending.
+    QString votes = {};
+    QString age = {};
+};
+
+class InboxModel final : public RowTableModel<api::AccessRequest>
+{
+public:
+    InboxModel(const NameOf &projectName, QObject *parent);
+
+    /// Lets the oldest of alike requests stand for all of them, until the rows change. Those in
+    /// `apart` keep their own row. Returns the IDs of the rows that another one stands for.
+    [[nodiscard]] QSet<QString> formSets(const QSet<QUuid> &apart);
+
+    void dropSets() { m_sets.clear(); }
+
+    /// Empty if the row stands only for itself.
+    [[nodiscard]] RequestSet setAt(int row) const;
+    /// Returns the row that stands for this one.
+    [[nodiscard]] int firstOfSet(int row) const;
+    [[nodiscard]] InboxRow rowAt(int row) const;
+
+    /// Tells screen readers and tool tips all that the row shows.
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+
+private:
+    struct Set
+    {
+        /// Oldest first.
+        std::vector<int> rows = {};
+        int different = 0;
+    };
+
+    NameOf m_projectName;
+    /// By their first row.
+    QHash<int, Set> m_sets;
+};
+
+} // namespace sb::console
