@@ -27,6 +27,10 @@ sb_add_library(sb_agent MOC
         providers/file_listing.cpp
         providers/file_provider.cpp
         providers/file_rights.cpp
+        providers/google_login.cpp
+        providers/google_provider.cpp
+        providers/google_refusal.cpp
+        providers/google_settings.cpp
         providers/json_parts.cpp
         providers/kubernetes_access.cpp
         providers/kubernetes_channel.cpp

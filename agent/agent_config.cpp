@@ -309,6 +309,12 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_AZURE_CA_FILE"_s,
                                         u"SB_AZURE_MANAGED_IDENTITY"_s,
                                         u"SB_AZURE_NEW_SECRETS_VALID"_s,
+                                        u"SB_GCP_PROJECT"_s,
+                                        u"SB_GCP_LOCATION"_s,
+                                        u"SB_GCP_REPLICAS"_s,
+                                        u"SB_GCP_ENDPOINT"_s,
+                                        u"SB_GCP_CA_FILE"_s,
+                                        u"SB_GCP_METADATA"_s,
                                         u"SB_KUBERNETES_CONFIG"_s,
                                         u"SB_KUBERNETES_CONTEXT"_s,
                                         u"SB_KUBERNETES_NAMESPACES"_s}) {

@@ -7,6 +7,7 @@
 #include "agent/providers/aws_provider.h"
 #include "agent/providers/azure_provider.h"
 #include "agent/providers/file_provider.h"
+#include "agent/providers/google_provider.h"
 #include "agent/providers/kubernetes_provider.h"
 #include "agent/providers/vault_provider.h"
 #include "shared/core/build_version.h"
@@ -91,6 +92,8 @@ std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &setting
         return std::make_unique<AwsProvider>(std::move(settings.aws), random);
     if (type == "azure-kv"_L1)
         return std::make_unique<AzureProvider>(std::move(settings.azure), random);
+    if (type == "gcp-sm"_L1)
+        return std::make_unique<GoogleProvider>(std::move(settings.google), random);
     return std::make_unique<KubernetesProvider>(settings.kubernetes, random);
 }
 

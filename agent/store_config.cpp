@@ -149,6 +149,7 @@ QStringList StoreSettings::types() const
     for (const auto &[type, isSet] : {std::pair(u"file"_s, !fileRoot.isEmpty()),
                                       std::pair(u"vault"_s, !vault.address.isEmpty()),
                                       std::pair(u"aws-sm"_s, !aws.region.isEmpty()),
+                                      std::pair(u"gcp-sm"_s, !google.project.isEmpty()),
                                       std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty()),
                                       std::pair(u"azure-kv"_s, !azure.vault.isEmpty())}) {
         if (isSet)
@@ -211,6 +212,7 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores)
     readAws(settings, mayBePlain, stores.aws);
     readKubernetes(settings, mayBePlain, stores.kubernetes);
     stores.azure = readAzure(settings, mayBePlain);
+    stores.google = readGoogle(settings, mayBePlain);
 }
 
 } // namespace sb::agent

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "agent/providers/azure_settings.h"
+#include "agent/providers/google_settings.h"
 #include "agent/providers/kubernetes_access.h"
 #include "shared/outbound/aws/settings.h"
 #include "shared/outbound/vault/credentials.h"
@@ -42,6 +43,7 @@ struct StoreSettings
     aws::Settings aws = {};
     KubernetesSettings kubernetes = {};
     AzureSettings azure = {};
+    GoogleSettings google = {};
 
     /// Returns the types of the stores that are set.
     [[nodiscard]] QStringList types() const;

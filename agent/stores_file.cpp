@@ -88,6 +88,10 @@ QProcessEnvironment environmentOf(const StoreEntry &entry, const QProcessEnviron
     }
     for (const auto &[name, value] : entry.settings)
         environment.insert(name, value);
+    // A shared file would win over the account of the machine.
+    if (entry.settings.contains(u"SB_GCP_METADATA"_s) &&
+        !entry.settings.contains(u"GOOGLE_APPLICATION_CREDENTIALS"_s))
+        environment.remove(u"GOOGLE_APPLICATION_CREDENTIALS"_s);
     environment.insert(u"SB_CLUSTER_NAME"_s, entry.name);
     return environment;
 }

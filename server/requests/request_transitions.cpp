@@ -88,7 +88,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
         SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text,
                ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), secret_id, type = 'patch' AND EXISTS (
                    SELECT FROM secrets s
-                   WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type <> 'aws-sm')
+                   WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type NOT IN ('aws-sm', 'gcp-sm'))
                      AND (s.status = 'present' OR s.status = 'missing' AND s.missing_at > approved.created_at))
         FROM approved)"_s;
 

@@ -6,6 +6,7 @@ sb_add_library(sb_crypto
         hkdf.cpp
         key_match.cpp
         random_source.cpp
+        rsa_signature.cpp
         sealed_envelope.cpp
         sha256.cpp
         x25519.cpp

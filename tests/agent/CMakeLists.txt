@@ -8,14 +8,14 @@ endforeach()
 foreach(test tst_aws_provider tst_aws_refusals)
     sb_add_test(${test} LIBS sb_agent sb_test_peers SOURCES aws_fixture.h)
 endforeach()
-foreach(test tst_kubernetes_access tst_kubernetes_provider)
+foreach(test tst_google_login tst_kubernetes_access tst_kubernetes_provider)
     sb_add_test(${test} LIBS sb_agent sb_test_peers)
 endforeach()
 sb_add_test(tst_patch_job LIBS sb_agent sb_test_peers SOURCES vault_fixture.h)
 
 # sb-agent as a process, with a scripted server.
 foreach(test tst_agent_aws tst_agent_azure tst_agent_discovery tst_agent_effects tst_agent_jobs tst_agent_kubernetes tst_agent_life tst_agent_program
-        tst_agent_reports tst_agent_stores tst_agent_undo tst_agent_vault)
+        tst_agent_google tst_agent_reports tst_agent_stores tst_agent_undo tst_agent_vault)
     sb_add_test(${test} LIBS sb_test_peers SOURCES agent_fixture.h)
     add_dependencies(${test} sb-agent)
 endforeach()

@@ -4,6 +4,7 @@
 #include "tests/agent/agent_fixture.h"
 #include "tests/support/fakes/aws_secrets_server.h"
 #include "tests/support/fakes/azure_vault_server.h"
+#include "tests/support/fakes/google_secrets_server.h"
 #include "tests/support/fakes/kubernetes_server.h"
 #include "tests/support/fakes/kv2_server.h"
 #include "tests/support/long_run.h"
@@ -272,6 +273,54 @@ private:
     AzureVaultServer m_vault;
 };
 
+/// Like FaultyAzure, and its `latest` lags.
+class FaultyGoogle final : public FaultyStore
+{
+public:
+    FaultyGoogle(unsigned seed, const QStringList &refs) : FaultyStore(seed)
+    {
+        using Kind = GoogleFault::Kind;
+        for (const QString &ref : refs)
+            FaultyGoogle::put(ref, {{othersKey, u"0"_s}});
+        m_google.intercept([this](const QByteArray &operation) -> std::optional<GoogleFault> {
+            m_google.setLag(happens(30) ? 1 : 0);
+            if (happens(1))
+                m_google.expireTokens();
+            if (happens(3))
+                return GoogleFault{.status = 429};
+            if (happens(operation == "versions.add" ? 25 : 3))
+                return GoogleFault{.kind = happens(50) ? Kind::CutAfter : Kind::Half};
+            return std::nullopt;
+        });
+    }
+
+    [[nodiscard]] std::map<QString, QString> settings() const override
+    {
+        return m_google.settings();
+    }
+
+    void put(const QString &ref, const QJsonObject &secret) override
+    {
+        m_google.put(ref, QJsonDocument(secret).toJson(QJsonDocument::Compact));
+    }
+
+    [[nodiscard]] std::vector<QJsonObject> history(const QString &ref) const override
+    {
+        std::vector<QJsonObject> contents;
+        for (const QByteArray &content : m_google.history(ref))
+            contents.push_back(QJsonDocument::fromJson(content).object());
+        return contents;
+    }
+
+    [[nodiscard]] QString version(const QString &ref) const override
+    {
+        return QString::number(m_google.history(ref).size());
+    }
+
+private:
+    GoogleSecretsServer m_google;
+};
+
 /// The scripted server hands out all jobs at once. Without a conditional write, each needs its own
 /// secret, as the real server lets only one run for a secret.
 QStringList refsFor(const QString &provider, int secrets, int jobs)
@@ -314,6 +363,8 @@ std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
         return std::make_unique<FaultyVault>(seed, refs);
     if (provider == "azure-kv"_L1)
         return std::make_unique<FaultyAzure>(seed, refs);
+    if (provider == "gcp-sm"_L1)
+        return std::make_unique<FaultyGoogle>(seed, refs);
     return std::make_unique<FaultyAws>(seed, refs);
 }
 
@@ -331,7 +382,8 @@ private:
         const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
         const unsigned first = given == 0 ? 1 : given;
         const unsigned seeds = isLongRun() ? 20 : 1;
-        for (const QString &provider : {u"aws-sm"_s, u"azure-kv"_s, u"kubernetes"_s, u"vault"_s}) {
+        for (const QString &provider :
+             {u"aws-sm"_s, u"azure-kv"_s, u"gcp-sm"_s, u"kubernetes"_s, u"vault"_s}) {
             for (unsigned seed = first; seed < first + seeds; ++seed)
                 QTest::addRow("%s, SB_TEST_SEED=%u", qPrintable(provider), seed)
                     << provider << seed;

@@ -79,6 +79,10 @@ USUAL = {
               "podMonitor": {"enabled": True, "allowFrom": EVERYTHING["server"]["allowFrom"]},
               "settings": {**EVERYTHING["agent"]["settings"], **PROXY}},
 }
+ON_AKS = {**AGENT, "agent": {**AGENT["agent"], "serviceAccountAnnotations": {"azure.workload.identity/client-id": "4711"},
+                             "settings": {**AGENT["agent"]["settings"], "SB_AZURE_VAULT_URL": "https://shop.vault.azure.net"}}}
+ON_GKE = {**AGENT, "agent": {**AGENT["agent"], "serviceAccountAnnotations": {"iam.gke.io/gcp-service-account": "agent@example.org"},
+                             "settings": {**AGENT["agent"]["settings"], "SB_GCP_PROJECT": "shop-prod", "SB_GCP_METADATA": True}}}
 # The commit of version 0.3.0.
 RELEASED = "1518a748"
 
@@ -261,6 +265,20 @@ class Chart(unittest.TestCase):
         self.assertEqual(environment_of(objects["Deployment/sb-agent"])["SB_SHUTDOWN_GRACE"], "100s")
         self.assertGreater(pod_of(objects["Deployment/sb-agent"])["spec"]["terminationGracePeriodSeconds"], 100)
 
+    def test_the_agent_gets_the_identity_of_its_pod(self):
+        label = "azure.workload.identity/use"
+        for values, used in ((ON_AKS, "true"), (ON_GKE, None), (changed(ON_AKS, "agent/serviceAccountAnnotations", {}), None),
+                             (changed(ON_AKS, "agent/podLabels", {label: "false"}), "false")):
+            self.accepted(self.rendered(values, "another"))
+            objects = self.objects(values)
+            agent = objects["Deployment/trial-agent"]
+            self.assertEqual(objects["ServiceAccount/trial-agent"]["metadata"].get("annotations", {}), values["agent"]["serviceAccountAnnotations"])
+            self.assertEqual(pod_of(agent)["metadata"]["labels"].get(label), used)
+            self.assertLessEqual(set(environment_of(agent)), settings_in_docs("sb-agent")[0])
+            # Neither login needs the token for Kubernetes, but both need a connection to the cloud.
+            self.assertFalse(pod_of(agent)["spec"]["automountServiceAccountToken"])
+            self.assertEqual(objects["NetworkPolicy/trial-agent"]["spec"]["policyTypes"], ["Ingress"])
+
     def test_an_image_without_a_tag_has_the_version_of_the_chart(self):
         server = self.objects(changed(SERVER, "image", {"repository": "example.org/sb"}))["Deployment/trial-server"]
         version = server["metadata"]["labels"]["app.kubernetes.io/version"]
@@ -417,6 +435,8 @@ class Chart(unittest.TestCase):
                 (SERVER, "serviceMonitor/enabled", True, "serviceMonitor.tlsConfig.serverName must be a name"),
                 (AGENT, "agent/secretName", "", "with identity.json"),
                 (AGENT, "agent/settings/SB_CP_ENDPOINT", "http://broker", "begin with https://"),
+                (ON_GKE, "agent/settings/SB_GCP_METADATA", False, "no login for Google"),
+                (ON_AKS, "agent/settings/AZURE_CLIENT_SECRET", "x", "AZURE_CLIENT_SECRET is a secret"),
                 (SERVER, "server/replicas", 0, "minimum"),
                 (SERVER, "server/replica", 2, "replica"),
                 (AGENT, "agent/kubernetes/rights", ["*"], "/agent/kubernetes/rights/0")):

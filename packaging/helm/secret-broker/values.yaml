@@ -142,6 +142,8 @@ agent:
     create: true
     name: ""
     automount: false
+  # Such as eks.amazonaws.com/role-arn, iam.gke.io/gcp-service-account or azure.workload.identity/client-id. With the
+  # last one, an agent for Azure Key Vault gets the label azure.workload.identity/use.
   serviceAccountAnnotations: {}
   resources:
     requests: {cpu: 20m, memory: 64Mi}

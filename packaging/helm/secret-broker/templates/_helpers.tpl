@@ -58,11 +58,12 @@ automountServiceAccountToken: false
 {{- end }}
 {{- end }}
 
+{{/* The list may have more labels as its third member. Those in values come first. */}}
 {{- define "secret-broker.podMetadata" -}}
 {{- $values := (index . 0).Values }}
 {{- $part := index $values (index . 1) -}}
 labels:
-  {{- $more := merge dict ($part.podLabels | default dict) ($values.podLabels | default dict) ($values.commonLabels | default dict) }}
+  {{- $more := merge dict ($part.podLabels | default dict) ($values.podLabels | default dict) ($values.commonLabels | default dict) (slice . 2 | first | default dict) }}
   {{- merge (include "secret-broker.selector" . | fromYaml) $more | toYaml | nindent 2 }}
 {{- with merge dict ($part.podAnnotations | default dict) ($values.podAnnotations | default dict) }}
 annotations:
@@ -137,7 +138,8 @@ volumeMounts:
     "SB_KMS_VAULT_TOKEN" "SB_KMS_VAULT_APPROLE_ROLE_ID" "SB_KMS_VAULT_APPROLE_SECRET_ID" "SB_KMS_PKCS11_PIN"
     "SB_WEBHOOK_SECRET" "SB_WEBHOOK_SECRET_PREVIOUS" "SB_SMTP_PASSWORD" "SB_BOOTSTRAP_ADMIN_PASSWORD" "SB_DEV_SEED_PASSWORD"
     "SB_ENROLLMENT_TOKEN" "SB_AGENT_SECRET" "SB_AGENT_PRIVATE_KEY" "SB_VAULT_TOKEN" "SB_VAULT_APPROLE_ROLE_ID"
-    "SB_VAULT_APPROLE_SECRET_ID" "AWS_SECRET_ACCESS_KEY" "AWS_SESSION_TOKEN" "AWS_CONTAINER_AUTHORIZATION_TOKEN" }}
+    "SB_VAULT_APPROLE_SECRET_ID" "AWS_SECRET_ACCESS_KEY" "AWS_SESSION_TOKEN" "AWS_CONTAINER_AUTHORIZATION_TOKEN"
+    "SB_AZURE_CLIENT_SECRET" "AZURE_CLIENT_SECRET" "IDENTITY_HEADER" }}
 {{- $path := index . 0 }}
 {{- $own := index . 2 }}
 {{- range $name, $value := index . 1 }}

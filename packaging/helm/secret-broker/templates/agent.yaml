@@ -12,6 +12,11 @@
 {{- end }}
 {{- include "secret-broker.checkSettings" (list "agent.settings" .Values.agent.settings (keys $settings)) }}
 {{- $settings = merge $settings .Values.agent.settings }}
+{{- $podLabels := dict }}
+{{- /* Without this label, Azure's webhook gives the pod no token. */}}
+{{- if and (or $settings.SB_AZURE_VAULT_URL $settings.SB_STORES_FILE) (hasKey (.Values.agent.serviceAccountAnnotations | default dict) "azure.workload.identity/client-id") }}
+{{- $podLabels = dict "azure.workload.identity/use" "true" }}
+{{- end }}
 {{- include "secret-broker.account" (list . "agent") }}
 {{- range .Values.agent.kubernetes.namespaces }}
 ---
@@ -60,7 +65,7 @@ spec:
       {{- include "secret-broker.selector" (list . "agent") | nindent 6 }}
   template:
     metadata:
-      {{- include "secret-broker.podMetadata" (list . "agent") | nindent 6 }}
+      {{- include "secret-broker.podMetadata" (list . "agent" $podLabels) | nindent 6 }}
     spec:
       {{- include "secret-broker.pod" (list . "agent") | nindent 6 }}
       serviceAccountName: {{ $account }}

@@ -51,5 +51,8 @@
 {{- if not (hasPrefix "https://" (toString .agent.settings.SB_CP_ENDPOINT)) }}
 {{- fail "agent.settings.SB_CP_ENDPOINT must be the server's address and begin with https://, because the agent sends its secret there." }}
 {{- end }}
+{{- if and .agent.settings.SB_GCP_PROJECT (not (or .agent.settings.SB_GCP_METADATA .agent.settings.GOOGLE_APPLICATION_CREDENTIALS)) }}
+{{- fail "The agent has no login for Google. On GKE, set agent.settings.SB_GCP_METADATA to true. Elsewhere, name a file of agent.secretName in GOOGLE_APPLICATION_CREDENTIALS." }}
+{{- end }}
 {{- end }}
 {{- end }}
