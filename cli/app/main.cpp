@@ -2,6 +2,7 @@
 #include "cli/app/program.h"
 #include "cli/terminal/exit_codes.h"
 #include "cli/terminal/host.h"
+#include "cli/terminal/other_program.h"
 #include "cli/terminal/output.h"
 #include "shared/core/system.h"
 
@@ -13,12 +14,15 @@
 int main(int argc, char *argv[])
 {
     sb::core::forbidMemoryDumps();
+    sb::cli::rememberStart(argc, argv);
     sb::cli::prepareProcess();
-    const QCoreApplication application(argc, argv);
+    // Qt would take its own options out, also from the command of `sbctl run`.
+    int wordsForQt = sb::core::isWindows ? argc : 1;
+    const QCoreApplication application(wordsForQt, argv);
     QCoreApplication::setApplicationName(QStringLiteral("sbctl"));
+    const QStringList words = sb::cli::wordsOf(argc, argv);
     try {
-        const int code = sb::cli::runProgram(sb::cli::wordsOf(argc, argv),
-                                             QProcessEnvironment::systemEnvironment());
+        const int code = sb::cli::runProgram(words, QProcessEnvironment::systemEnvironment());
         // The lost output may be a secret that is shown only once, or half a file.
         if (code != sb::cli::exit_codes::done || sb::cli::isOutputTaken())
             return code;
@@ -26,6 +30,6 @@ int main(int argc, char *argv[])
         return sb::cli::exit_codes::refused;
     } catch (const std::exception &fault) {
         std::fprintf(stderr, "sbctl: %s\n", fault.what());
-        return sb::cli::exit_codes::refused;
+        return sb::cli::exitCodeOfFailure(words, sb::cli::exit_codes::refused);
     }
 }

@@ -89,6 +89,17 @@ Result<SessionSettings> settingsFrom(const Invocation &given,
     if (!tokenFile)
         return failure(tokenFile);
     settings.tokenFile = *tokenFile;
+    const auto account = settingOf(u"SB_SERVICE_ACCOUNT"_s, environment);
+    if (!account)
+        return failure(account);
+    const auto idTokenFile = settingOf(u"SB_ID_TOKEN_FILE"_s, environment);
+    if (!idTokenFile)
+        return failure(idTokenFile);
+    if (!account->isEmpty() && !tokenFile->isEmpty())
+        return failure(ErrorCode::InvalidValue,
+                       u"SB_SERVICE_ACCOUNT and SB_TOKEN_FILE are both set. Unset one of them."_s);
+    settings.pipeline = {
+        .account = *account, .idTokenFile = *idTokenFile, .environment = environment};
     return settings;
 }
 
@@ -164,8 +175,14 @@ int runProgram(const QStringList &words, const QProcessEnvironment &environment)
     try {
         return run(words, environment);
     } catch (const Stop &stop) {
-        return stop.exitCode;
+        return exitCodeOfFailure(words, stop.exitCode);
     }
+}
+
+int exitCodeOfFailure(const QStringList &words, int usual)
+{
+    const Command *command = findCommand(splitWords(words).plain);
+    return command && command->takesProgram ? exit_codes::notStarted : usual;
 }
 
 } // namespace sb::cli

@@ -134,7 +134,10 @@ public:
         if (kind == "key"_L1 || kind == "key=path"_L1 || kind == "key=email"_L1)
             return keys(asked);
         if (kind == "token"_L1)
-            return tokensOf(asked.positionals.value(u"user"_s));
+            return namesOfUser(asked.positionals.value(u"user"_s), routes::userTokens,
+                               u"expires_at"_s);
+        if (kind == "trust"_L1)
+            return namesOfUser(asked.positionals.value(u"user"_s), routes::userTrusts, u"issuer"_s);
         if (kind == "application"_L1)
             return applicationsOf(asked.positionals.value(u"server"_s));
         return {};
@@ -248,13 +251,14 @@ private:
                             {u"provider_type"_s, u"cluster_name"_s});
     }
 
-    [[nodiscard]] std::vector<Candidate> tokensOf(const QString &user)
+    [[nodiscard]] std::vector<Candidate> namesOfUser(const QString &user, const char *route,
+                                                     const QString &about)
     {
         const QJsonValue found = user == "me"_L1
                                      ? get(contract::pathOf(routes::me))
                                      : pageOf(routes::users, {{names::email, user}}).first();
-        return candidatesOf(listAt(contract::pathOf(routes::userTokens, {found[u"id"].toString()})),
-                            u"name"_s, {u"expires_at"_s});
+        return candidatesOf(listAt(contract::pathOf(route, {found[u"id"].toString()})), u"name"_s,
+                            {about});
     }
 
     /// Returns the applications that the ArgoCD server has.

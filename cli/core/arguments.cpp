@@ -158,6 +158,25 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
     return {};
 }
 
+/// Removes the program that follows after `--`, if the command takes one, and returns its words.
+Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
+{
+    if (!command || !command->takesProgram)
+        return QStringList();
+    const qsizetype own = parts.plain.size() - parts.afterDashes;
+    if (parts.afterDashes > 0 && own >= command->words.size()) {
+        const QStringList program = parts.plain.mid(own);
+        parts.plain.resize(own);
+        return program;
+    }
+    // Otherwise the `-h` of a program would show the help, and end as a success.
+    const bool isQuestion = parts.plain == command->words && parts.options.size() == 1 &&
+                            QStringList{u"--help"_s, u"-h"_s}.contains(parts.options.first().first);
+    if (isQuestion)
+        return QStringList();
+    return wrong(u"Name the command to run after --.\nUsage: "_s + usageOf(*command));
+}
+
 } // namespace
 
 QString unknownCommand(const QStringList &plain)
@@ -209,6 +228,7 @@ SplitWords splitWords(const QStringList &words)
         const QString &word = words[at];
         if (optionsAreOver || !word.startsWith(u'-') || word == "-"_L1) {
             parts.plain.append(word);
+            parts.afterDashes += optionsAreOver ? 1 : 0;
         } else if (word == "--"_L1) {
             optionsAreOver = true;
         } else if (word.startsWith("--"_L1) && word.contains(u'=')) {
@@ -228,15 +248,18 @@ SplitWords splitWords(const QStringList &words)
 
 Result<Parsed> parseArguments(const QStringList &words)
 {
-    const SplitWords parts = splitWords(words);
+    SplitWords parts = splitWords(words);
     Parsed parsed;
+    const Command *command = findCommand(parts.plain);
+    const auto program = takeProgram(command, parts);
+    if (!program)
+        return failure(program);
     for (const auto &[name, value] : parts.options) {
         if (name == "--help"_L1 || name == "-h"_L1 || name == "--version"_L1) {
             parsed.invocation.options.insert(name == "-h"_L1 ? u"--help"_s : name, {});
             return parsed;
         }
     }
-    const Command *command = findCommand(parts.plain);
     if (!command) {
         for (const auto &[name, value] : parts.options) {
             if (parts.plain.isEmpty() && !findOption(nullptr, name))
@@ -256,6 +279,7 @@ Result<Parsed> parseArguments(const QStringList &words)
         addPositionals(parsed.invocation, *command, parts.plain.mid(command->words.size()));
     if (!added)
         return failure(added);
+    parsed.invocation.further += *program;
     parsed.command = command;
     return parsed;
 }

@@ -13,6 +13,8 @@ struct SplitWords
 {
     QStringList plain = {};
     QList<std::pair<QString, std::optional<QString>>> options = {};
+    /// Number of the last plain words that follow after `--`.
+    qsizetype afterDashes = 0;
 };
 
 /// Accepts `--name value`, `--name=value`, `-nvalue`, and `--` as the end of the options. Replaces

@@ -15,6 +15,7 @@ namespace sb::cli {
 /// `value`.
 [[nodiscard]] std::vector<Command> valueCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
+[[nodiscard]] std::vector<Command> runCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();
 [[nodiscard]] std::vector<Command> storeCommands();
@@ -23,6 +24,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> userCommands();
 [[nodiscard]] std::vector<Command> roleCommands();
 [[nodiscard]] std::vector<Command> tokenCommands();
+[[nodiscard]] std::vector<Command> trustCommands();
 [[nodiscard]] std::vector<Command> policyCommands();
 [[nodiscard]] std::vector<Command> workflowCommands();
 /// `project` and `environment`.

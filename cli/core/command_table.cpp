@@ -46,7 +46,8 @@ const std::vector<Command> &commandTable()
                               auditExportCommands(),  eventCommands(),     kmsCommands(),
                               helpCommands(),         overviewCommands(),  userSessionCommands(),
                               secondFactorCommands(), scimTokenCommands(), valueCommands(),
-                              storeCommands(),        reportCommands()})
+                              storeCommands(),        reportCommands(),    runCommands(),
+                              trustCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);
@@ -72,6 +73,7 @@ const std::vector<CommandSection> &commandSections()
          {{u"request"_s, u"Request access, decide on requests and follow them"_s,
            u"“sbctl request” alone asks at the terminal for everything that a request needs."_s},
           {u"reveal"_s},
+          {u"run"_s},
           {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},
           {u"secret"_s, u"Find secrets, and see their keys, history and due dates"_s}}},
         {u"Your login"_s,
@@ -86,6 +88,7 @@ const std::vector<CommandSection> &commandSections()
           {u"role"_s, u"Manage roles, which are sets of permissions"_s},
           {u"grant"_s, u"Give roles to users"_s},
           {u"token"_s, u"Manage API tokens"_s},
+          {u"trust"_s, u"Let pipelines log in without a stored token"_s},
           {u"scim-token"_s, u"Manage the tokens of identity providers that manage users"_s}}},
         {u"Approval rules"_s,
          {{u"policy"_s, u"Choose the workflow for each kind of request"_s},

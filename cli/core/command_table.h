@@ -43,7 +43,7 @@ struct Invocation
 {
     QMap<QString, QString> positionals = {};
     QMap<QString, QStringList> options = {};
-    /// Values of a repeatable argument after its first one.
+    /// Values of a repeatable argument after its first one, or the words of `takesProgram`.
     QStringList further = {};
 
     /// Returns an empty text if the argument is missing.
@@ -68,6 +68,8 @@ struct Command
     QStringList optionalPositionals = {};
     /// The last argument can be given several times.
     bool repeatsLast = false;
+    /// Another program with its arguments must follow after `--`.
+    bool takesProgram = false;
     std::vector<Option> options = {};
     /// The first line says in a few words what the command does: verb first, no full stop. Further
     /// paragraphs follow after an empty line.

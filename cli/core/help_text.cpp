@@ -221,7 +221,9 @@ QString usageOf(const Command &command)
         usage += u" ["_s + name + u']';
     if (command.repeatsLast)
         usage += u"..."_s;
-    return command.options.empty() ? usage : usage + u" [options]"_s;
+    if (!command.options.empty())
+        usage += u" [options]"_s;
+    return command.takesProgram ? usage + u" -- <command>..."_s : usage;
 }
 
 QString helpText(const QStringList &words)

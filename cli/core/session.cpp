@@ -59,6 +59,8 @@ Session::Session(const SessionSettings &settings)
 
 core::Result<core::SecretBytes> Session::token()
 {
+    if (isPipeline())
+        return m_pipelineToken.clone();
     if (!hasTokenFile())
         return m_tokens.load();
     if (!m_fileToken.isEmpty())
@@ -74,8 +76,24 @@ core::Result<core::SecretBytes> Session::token()
     return m_fileToken.clone();
 }
 
+ApiResult<void> Session::renewPipelineLogin() const
+{
+    for (RetryPolicy policy;;) {
+        auto token = logInAsPipeline(m_api, m_settings.server, m_settings.pipeline);
+        if (token) {
+            m_pipelineToken = std::move(*token);
+            m_api.setToken(m_pipelineToken.clone());
+            return {};
+        }
+        if (!policy.allowsRetryAfter(token.error()))
+            return client::apiFailure(token);
+    }
+}
+
 bool Session::hasLogin()
 {
+    if (isPipeline() && m_pipelineToken.isEmpty())
+        orStop(renewPipelineLogin());
     auto held = token();
     if (!held) {
         printError(harmless(held.error().message));
@@ -192,7 +210,7 @@ int Session::complain(const client::ApiError &error) const
         printError(u"Change your password: sbctl passwd"_s);
     else if (error.error.code == core::ErrorCode::SecondFactorSetupRequired)
         printError(u"Set up a second factor: sbctl second-factor enable"_s);
-    else if (error.error.code == core::ErrorCode::Unauthenticated)
+    else if (error.error.code == core::ErrorCode::Unauthenticated && !isPipeline())
         printError(hasTokenFile()
                        ? harmless(u"The token is from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
                        : u"Your login has ended. Log in again: "_s + loginCommand());

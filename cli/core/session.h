@@ -1,6 +1,7 @@
 // Shared state of one sbctl run: the server, the login and the output format.
 #pragma once
 
+#include "cli/core/pipeline_login.h"
 #include "cli/core/token_store.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/stop.h"
@@ -25,6 +26,7 @@ struct SessionSettings
     QString runtimeDirectory = {};
     /// File with an API token (SB_TOKEN_FILE), which replaces the login. Empty if it is not set.
     QString tokenFile = {};
+    PipelineSettings pipeline = {};
 };
 
 /// Where a column is shown. Scripts read the output that goes to a file or a pipe, so it keeps the
@@ -90,6 +92,9 @@ public:
     /// True if calls use an API token. Login and logout have no effect then.
     [[nodiscard]] bool hasTokenFile() const { return !m_settings.tokenFile.isEmpty(); }
 
+    /// True if sbctl logs in by itself, for each command. It stores no login then.
+    [[nodiscard]] bool isPipeline() const { return !m_settings.pipeline.account.isEmpty(); }
+
     /// Returns the token of SB_TOKEN_FILE, else that of the login. Empty without a login.
     [[nodiscard]] core::Result<core::SecretBytes> token();
     /// Sets the token for all later calls. Returns false after printing an error if there is none.
@@ -118,6 +123,7 @@ public:
     }
 
     /// If the error is that a recent login is needed, asks for one and returns true if it is there.
+    /// A pipeline whose login has ended logs in again.
     [[nodiscard]] bool provesAgain(const client::ApiError &error) const;
 
     /// The same with a few retries while the server is unavailable or busy. Only for idempotent
@@ -199,9 +205,13 @@ public:
     [[nodiscard]] int showObject(const QJsonValue &object, const std::vector<Column> &columns);
 
 private:
+    [[nodiscard]] client::ApiResult<void> renewPipelineLogin() const;
+
     SessionSettings m_settings;
     client::HttpClient m_http;
-    client::PeopleApi m_api;
+    /// Any call may replace the login of a pipeline.
+    mutable client::PeopleApi m_api;
+    mutable core::SecretBytes m_pipelineToken;
     client::RequestApi m_requests{m_api};
     TokenStore m_tokens;
     /// The token of SB_TOKEN_FILE. It may be a pipe, which can be read once.

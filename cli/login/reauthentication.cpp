@@ -51,7 +51,11 @@ bool proveWithPassword(const Session &session, const QString &email)
 
 bool Session::provesAgain(const client::ApiError &error) const
 {
-    if (error.error.code != core::ErrorCode::FreshLoginRequired || hasTokenFile())
+    if (isPipeline() && error.error.code == core::ErrorCode::Unauthenticated) {
+        orStop(renewPipelineLogin());
+        return true;
+    }
+    if (error.error.code != core::ErrorCode::FreshLoginRequired || hasTokenFile() || isPipeline())
         return false;
     const auto me =
         client::await<JsonResponse>([&](QObject *context, PeopleCallback<JsonResponse> callback) {

@@ -27,6 +27,9 @@ void refuseTokenFile(const Session &session)
     if (session.hasTokenFile())
         stop(u"SB_TOKEN_FILE is set, so sbctl uses its API token. Unset it to log in, to log out "
              u"or to change your password."_s);
+    if (session.isPipeline())
+        stop(u"SB_SERVICE_ACCOUNT is set, so sbctl logs in by itself for each command. Unset it to "
+             u"log in, to log out or to change your password."_s);
 }
 
 /// Otherwise it would stay open although nobody can use it any more.

@@ -79,9 +79,11 @@ int revokeAllTokens(Session &session, const QString &user)
     const auto answer = session.send("DELETE"_ba, contract::pathOf(routes::userTokens, {user}));
     const auto count = answer.document->root().member(u"revoked");
     const std::int64_t tokens = count ? count->toInteger() : 0;
-    return reportChange(session,
-                        tokens == 1 ? u"Revoked 1 token."_s : u"Revoked %1 tokens."_s.arg(tokens),
-                        {}, u"revoked"_s);
+    QString said = tokens == 1 ? u"Revoked 1 token."_s : u"Revoked %1 tokens."_s.arg(tokens);
+    const auto trusts = answer.document->root().member(u"trusts_deleted");
+    if (const std::int64_t deleted = trusts ? trusts->toInteger() : 0; deleted > 0)
+        said += deleted == 1 ? u" Deleted 1 trust."_s : u" Deleted %1 trusts."_s.arg(deleted);
+    return reportChange(session, said, {}, u"revoked"_s);
 }
 
 int revokeToken(Session &session, const Invocation &given)
@@ -130,7 +132,7 @@ std::vector<Command> tokenCommands()
         {.words = {u"token"_s, u"revoke"_s},
          .positionals = {u"user"_s},
          .optionalPositionals = {tokenName},
-         .options = {{allTokens, {}, u"Revoke all tokens of the account"_s}},
+         .options = {{allTokens, {}, u"Revoke all tokens of the account, and delete its trusts"_s}},
          .help = u"Revoke an API token at once"_s,
          .examples = {u"sbctl token revoke me laptop"_s, u"sbctl token revoke me --all"_s},
          .run = revokeToken},

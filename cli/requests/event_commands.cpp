@@ -74,10 +74,22 @@ int follow(Session &session, const Invocation &given)
     QObject::connect(&events, &EventStream::disconnected, &loop, [](const ApiError &error) {
         printError(harmless(error.toText()) + u" Retrying."_s);
     });
-    QObject::connect(&events, &EventStream::refused, &loop,
-                     [&](const ApiError &error) { loop.exit(session.complain(error)); });
+    std::optional<ApiError> refusal;
+    bool wasAccepted = false;
+    QObject::connect(&events, &EventStream::connected, &loop, [&] { wasAccepted = true; });
+    QObject::connect(&events, &EventStream::refused, &loop, [&](const ApiError &error) {
+        refusal = error;
+        loop.exit(exit_codes::refused);
+    });
     events.start(given.value(lastIdOption));
-    return loop.exec();
+    while (loop.exec() != exit_codes::done) {
+        // The login of a pipeline ends after an hour.
+        if (!std::exchange(wasAccepted, false) || !session.provesAgain(refusal.value()))
+            return session.complain(refusal.value());
+        events.setToken(orStop(session.token(), exit_codes::notLoggedIn));
+        events.start(events.lastEventId());
+    }
+    return exit_codes::done;
 }
 
 } // namespace

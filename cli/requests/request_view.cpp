@@ -96,6 +96,7 @@ std::vector<Column> requestColumns()
             {u"corrected by"_s, u"corrected_by_id"_s, Shown::AtTerminal},
             {u"requester"_s, u"requester_name"_s, Shown::InPipes},
             {u"requester"_s, u"requester_text"_s, Shown::AtTerminal},
+            {u"pipeline"_s, u"pipeline_text"_s, Shown::AtTerminal},
             {u"provider"_s, u"location/provider_type"_s},
             {u"cluster"_s, u"location/cluster_name"_s},
             {u"mount"_s, u"location/kv_mount"_s},
@@ -148,7 +149,8 @@ std::vector<Column> requestColumns()
             {u"secret id"_s, u"secret_id"_s, Shown::InPipes},
             {u"new due date"_s, u"due_at"_s, Shown::InPipes},
             {u"undone"_s, u"undo/at"_s, Shown::InPipes},
-            {u"undone by"_s, u"undo/request_id"_s, Shown::InPipes}};
+            {u"undone by"_s, u"undo/request_id"_s, Shown::InPipes},
+            {u"pipeline"_s, u"pipeline_text"_s, Shown::InPipes}};
 }
 
 /// Returns `“security” (Ana, Ben)`, or nothing.

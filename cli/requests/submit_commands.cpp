@@ -108,19 +108,6 @@ void applyOptions(Session &session, const Invocation &given, RequestDraft &draft
     draft.notBefore = *time;
 }
 
-/// Logs in.
-RequestDraft draftFrom(Session &session, const Invocation &given)
-{
-    if (given.options.value(alsoOption).size() >= api::maxAtOnce)
-        stop(u"You can request at most %1 secrets at once."_s.arg(api::maxAtOnce));
-    session.requireLogin();
-    RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
-                        .targetSecretRef = given.argument(u"secret"_s)},
-                       {}};
-    applyOptions(session, given, draft);
-    return draft;
-}
-
 /// Splits `KEY=PATH`. Both parts may contain `=`. The split is at the first `=` after which an
 /// existing file follows.
 std::pair<QString, QString> keyAndPath(const QString &pair)
@@ -509,6 +496,26 @@ Command correctCommand(std::vector<Option> options)
 
 } // namespace
 
+RequestDraft draftFrom(Session &session, const Invocation &given)
+{
+    if (given.options.value(alsoOption).size() >= api::maxAtOnce)
+        stop(u"You can request at most %1 secrets at once."_s.arg(api::maxAtOnce));
+    session.requireLogin();
+    RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
+                        .targetSecretRef = given.argument(u"secret"_s)},
+                       {}};
+    applyOptions(session, given, draft);
+    return draft;
+}
+
+std::vector<Option> readTargetOptions()
+{
+    std::vector<Option> options = targetOptions();
+    options.push_back({forOption, u"DURATION"_s,
+                       u"Ask for access for this time after the first reveal, such as 4h"_s});
+    return options;
+}
+
 ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
                                    const PatchValues &values)
 {
@@ -561,10 +568,8 @@ std::vector<Command> submitCommands()
     const Option withoutDoubts{
         withoutQuestionOption().name, {}, u"Do not ask about keys that look misspelt"_s};
     patchOptions.push_back(withoutDoubts);
-    std::vector<Option> readOptions = targetOptions();
+    std::vector<Option> readOptions = readTargetOptions();
     readOptions.push_back({keyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
-    readOptions.push_back({forOption, u"DURATION"_s,
-                           u"Ask for access for this time after the first reveal, such as 4h"_s});
     readOptions.push_back(withoutDoubts);
     return {
         {.words = {u"request"_s, u"patch"_s},

@@ -7,6 +7,11 @@
 
 namespace sb::cli {
 
+/// Returns the options of a new read request, except those for its keys.
+[[nodiscard]] std::vector<Option> readTargetOptions();
+/// Returns the request that these options and the arguments `provider` and `secret` name. Logs in.
+[[nodiscard]] client::RequestDraft draftFrom(Session &session, const Invocation &given);
+
 /// Send the request. Several attempts of one call create one request.
 [[nodiscard]] client::ApiResult<api::AccessRequest>
 sendPatch(Session &session, const client::RequestDraft &draft, const PatchValues &values);

@@ -2,6 +2,7 @@
 #include "console/forms/once_dialog.h"
 #include "console/identity/known_values.h"
 #include "console/identity/set_password_dialog.h"
+#include "console/identity/trusts.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
@@ -109,9 +110,10 @@ public:
         setObjectName(u"newUserDialog"_s);
         const Choices kinds{{tr("Person"), u"person"_s}, {tr("Service account"), u"service"_s}};
         api::Word<api::UserKind> NewAccount::*kind = &User::kind;
-        choice(u"kind"_s, tr("&Type"), kind, always(kinds),
-               {.hint = tr("A service account signs in with API tokens and cannot approve "
-                           "requests.")});
+        choice(
+            u"kind"_s, tr("&Type"), kind, always(kinds),
+            {.hint = tr("A service account signs in with trusts or API tokens, and cannot approve "
+                        "requests.")});
         QLineEdit *email =
             line(u"email"_s, tr("&E-mail"), &User::email,
                  {.hint = tr("Identifies the user. A person signs in with this address."),
@@ -202,7 +204,7 @@ private:
     {
         QString text = tr("%1 was created. %2").arg(oneLine(m_user.email), aboutRole);
         if (m_user.isService() && tone == Tone::Good)
-            text += u' ' + tr("Programs need an API token.");
+            text += u' ' + tr("Programs need a trust or an API token.");
         m_told({.text = text, .tone = tone});
         if (!isShowing())
             accept();
@@ -319,10 +321,11 @@ QDialog *userDisabling(const PageContext &context, const User &user, QWidget *pa
 {
     const Confirmation question{
         .title = tr("Disable user %1?").arg(oneLine(user.email)),
-        .what = tr("The user is signed out and cannot sign in. The user's approvals of pending "
-                   "requests no longer count. API tokens are revoked, and approved requests that "
-                   "have had no effect yet are rejected. Enabling the user again does not restore "
-                   "these."),
+        .what =
+            tr("The user is signed out and cannot sign in. The user's approvals of pending "
+               "requests no longer count. API tokens and trusts end, and approved requests that "
+               "have had no effect yet are rejected. Enabling the user again does not restore "
+               "these."),
         .action = tr("&Disable user")};
     const auto disable =
         callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
@@ -362,6 +365,12 @@ std::vector<RecordAction<User>> signInActions(Session &session)
          .icon = u"secret"_s,
          .dialog = std::bind_front(showTokens, std::ref(session)),
          .isShown = [=](const User &user) { return user.isService() || isSelf(user); }},
+        {.name = u"trusts"_s,
+         .text = tr("T&rusts…"),
+         .what = tr("Pipelines use them to sign in without a stored token"),
+         .icon = u"integration"_s,
+         .dialog = std::bind_front(showTrusts, std::ref(session)),
+         .isShown = [](const User &user) { return user.isService(); }},
         {.name = u"setPassword"_s,
          .text = tr("Set &password…"),
          .what = tr("For a user who has forgotten the password"),

@@ -58,6 +58,7 @@ void addIdentityRoutes(handlers::Routes &routes, const ServiceSet &set)
     addUserRoutes(routes, set.userAdmin, set.userDetailsAdmin);
     addUserIdentityRoutes(routes, set.identities);
     addTokenRoutes(routes, set.tokenAdmin);
+    addTrustRoutes(routes, set.trustAdmin, set.trustLogin);
     addSessionRoutes(routes, set.sessionAdmin);
     addRoleRoutes(routes, set.roleAdmin);
     addGrantRoutes(routes, set.grantAdmin);

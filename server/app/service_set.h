@@ -41,6 +41,8 @@
 #include "server/identity/second_factor/second_factor_admin.h"
 #include "server/identity/second_factor/second_factor_check.h"
 #include "server/identity/second_factor/security_keys.h"
+#include "server/identity/trusts/trust_admin.h"
+#include "server/identity/trusts/trust_login.h"
 #include "server/identity/users/user_admin.h"
 #include "server/identity/users/user_details_admin.h"
 #include "server/inventory/secret_inventory.h"
@@ -157,6 +159,14 @@ struct ServiceSet
     services::UserAdmin userAdmin;
     services::UserDetailsAdmin userDetailsAdmin;
     services::TokenAdmin tokenAdmin{unitOfWork, random};
+    services::TrustAdmin trustAdmin{unitOfWork, !config.publicUrl.isEmpty()};
+    services::TrustLogin trustLogin{{.unitOfWork = unitOfWork,
+                                     .failedAttempts = failedAttempts,
+                                     .throttle = throttle,
+                                     .random = random,
+                                     .clock = clock,
+                                     .audience = config.publicUrl,
+                                     .networks = {.allowed = config.outboundAllow}}};
     services::SessionAdmin sessionAdmin{unitOfWork};
     services::SessionUses sessionUses{unitOfWork};
     services::RoleAdmin roleAdmin{unitOfWork};

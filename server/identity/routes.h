@@ -20,6 +20,8 @@ class SecurityKeys;
 class SessionAdmin;
 class SessionService;
 class TokenAdmin;
+class TrustAdmin;
+class TrustLogin;
 class UserAdmin;
 class UserDetailsAdmin;
 } // namespace sb::services
@@ -43,6 +45,8 @@ struct LoginOffer
 void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
                     const services::SessionService &sessions, const http::SessionCookie &cookie);
 void addTokenRoutes(Routes &routes, const services::TokenAdmin &tokens);
+void addTrustRoutes(Routes &routes, const services::TrustAdmin &trusts,
+                    const services::TrustLogin &logins);
 void addSessionRoutes(Routes &routes, const services::SessionAdmin &sessions);
 void addSecondFactorRoutes(Routes &routes, const services::SecondFactorAdmin &factors);
 void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys);

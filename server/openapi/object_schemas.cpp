@@ -22,6 +22,7 @@
 #include "shared/api/secret_details.h"
 #include "shared/api/signed_in_user.h"
 #include "shared/api/store.h"
+#include "shared/api/trust.h"
 #include "shared/api/user_identity.h"
 #include "shared/api/user_session.h"
 #include "shared/api/workflow.h"
@@ -117,6 +118,7 @@ QJsonObject objectSchemas()
         {u"RequestReport"_s, answerSchema<api::Report<api::RequestReportRow>>()},
         {u"RequestReportRow"_s, answerSchema<api::RequestReportRow>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedTokens>()},
+        {u"RevokedTokens"_s, answerSchema<api::RevokedAccess>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},
         {u"RoleInput"_s, creationSchema<api::Role>()},
@@ -134,6 +136,8 @@ QJsonObject objectSchemas()
         {u"StoreAgent"_s, answerSchema<api::StoreAgent>()},
         {u"StoreDiscoveryEdit"_s, changeSchema<api::Store>()},
         {u"TimelineEvent"_s, answerSchema<api::TimelineEvent>()},
+        {u"Trust"_s, answerSchema<api::Trust>()},
+        {u"TrustInput"_s, creationSchema<api::Trust>()},
         {u"Undo"_s, answerSchema<api::Undo>()},
         {u"User"_s, answerSchema<api::User>()},
         {u"UserEdit"_s, changeSchema<api::UserEdit>()},

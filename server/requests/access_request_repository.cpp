@@ -1,5 +1,7 @@
 #include "server/requests/access_request_repository.h"
 
+#include "server/identity/trusts/pipeline_run.h"
+#include "server/platform/common/caller.h"
 #include "server/platform/database/object_rows.h"
 #include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/emergency_repository.h"
@@ -68,6 +70,7 @@ template <typename Request> Request requestFrom(const Row &row)
     readColumn(row, "access_is_running"_L1, request.accessIsRunning);
     request.emergency = emergencyFrom(row);
     readColumn(row, "undo"_L1, request.undo);
+    request.pipelineText = domain::pipelineText(request.pipelineRun);
     return request;
 }
 
@@ -141,7 +144,8 @@ OpenedRequest openedFrom(const Row &row, RequestExtras extras)
 }
 
 /// Calls `visit` with the columns of a new row. The database sets the times that every request has.
-/// What only the end of a request tells is NULL until then.
+/// It takes the pipeline's run from the caller's login. What only the end of a request tells is
+/// NULL until then.
 template <api::HasFields Object, typename Visit> void forEachInserted(Visit visit)
 {
     forEachColumn<Object>([&]<typename Field>(const Field &field) {
@@ -149,8 +153,9 @@ template <api::HasFields Object, typename Visit> void forEachInserted(Visit visi
             static constexpr std::array toldAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
                                                      "outcome"_L1, "version_before"_L1,
                                                      "version_after"_L1};
-            if (std::find(toldAtTheEnd.begin(), toldAtTheEnd.end(), field.name) ==
-                toldAtTheEnd.end())
+            if (field.name != "pipeline_run"_L1 &&
+                std::find(toldAtTheEnd.begin(), toldAtTheEnd.end(), field.name) ==
+                    toldAtTheEnd.end())
                 visit(field);
         }
     });
@@ -158,8 +163,10 @@ template <api::HasFields Object, typename Visit> void forEachInserted(Visit visi
 
 QString insertStatement()
 {
-    QStringList columns{u"expires_at"_s};
-    QStringList places{endOfLifetime};
+    QStringList columns{u"expires_at"_s, u"pipeline_run"_s};
+    QStringList places{
+        endOfLifetime,
+        u"coalesce((SELECT pipeline_run FROM api_tokens WHERE id = ?::uuid), '{}')"_s};
     const auto add = [&]<typename Field>(const Field &field) {
         columns.append(field.name);
         places.append(placeholderOf<typename Field::Type>());
@@ -179,7 +186,7 @@ bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qin
 {
     static const QString insertRequest = insertStatement();
 
-    std::vector<SqlValue> row{request.notBefore, ttlSeconds};
+    std::vector<SqlValue> row{request.notBefore, ttlSeconds, tx.call().actor.tokenId};
     forEachInserted<api::AccessRequest>(
         [&](const auto &field) { row.push_back(sqlValueOf(request.*field.member)); });
     forEachInserted<domain::Snapshot>(

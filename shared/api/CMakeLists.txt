@@ -15,5 +15,6 @@ sb_add_library(sb_api
         request_text.cpp
         store_names.cpp
         store_rules.cpp
+        trust.cpp
         value_json.cpp
     PUBLIC sb_codec sb_core)

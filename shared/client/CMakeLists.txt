@@ -30,6 +30,7 @@ sb_add_library(sb_client
         rule_api.cpp
         second_factor_api.cpp
         server_features.cpp
+        trust_api.cpp
         user_api.cpp
         user_session_api.cpp
     PUBLIC sb_api sb_codec sb_contract sb_model sb_core sb_crypto Qt6::Network

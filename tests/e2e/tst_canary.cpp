@@ -3,6 +3,7 @@
 // for them. Planted values prove that the search works.
 #include "shared/crypto/sha256.h"
 #include "tests/e2e/canary_search.h"
+#include "tests/support/fakes/pipeline_issuer.h"
 #include "tests/support/programs/program_fixture.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -99,6 +100,7 @@ private Q_SLOTS:
     void flows();
     void askedValues();
     void reportsOfSecrets();
+    void pipelines();
     void refusals();
     void answersAndMetrics();
     void tablesAndDump();
@@ -322,6 +324,31 @@ void TestCanary::reportsOfSecrets()
     QVERIFY(written.open(QIODevice::ReadOnly));
     watchDigest(written.readAll());
     QCOMPARE(m_search.in(u"details of secrets"_s, answers), QStringList());
+}
+
+/// The ID token of a pipeline is a credential, also one that a trust refuses.
+void TestCanary::pipelines()
+{
+    const test::PipelineIssuer issuer;
+    const Reply account = m_fixture->call("POST", u"/api/v1/users"_s, u"admin"_s,
+                                          R"({"email":"ci@example.org","kind":"service"})");
+    const QString trusts = u"/api/v1/users/%1/trusts"_s.arg(account.object()[u"id"].toString());
+    QCOMPARE(m_fixture
+                 ->call("POST", trusts, u"admin"_s,
+                        R"({"name":"ci","claims":{"repository_id":["456789"]},"issuer":")" +
+                            issuer.issuer().toLatin1() + R"(","keys":)" + issuer.keySet() + '}')
+                 .status,
+             201);
+    const auto bodyFor = [&](const QString &audience) -> QByteArray {
+        const QByteArray token = issuer.token(audience);
+        m_search.watch(u"signature of an ID token"_s, token.sliced(token.lastIndexOf('.') + 1));
+        return R"({"email":"ci@example.org","token":")" + token + "\"}";
+    };
+    const QString path = u"/api/v1/auth/trust-login"_s;
+    refuse("POST", path, {}, bodyFor(u"another service"_s));
+    const Reply login = m_fixture->call("POST", path, {}, bodyFor(u"https://broker.example.org"_s));
+    QCOMPARE(login.status, 200);
+    m_search.watch(u"login of a pipeline"_s, login.object()[u"token"].toString().toLatin1());
 }
 
 void TestCanary::refuse(const QByteArray &method, const QString &path, const QString &role,

@@ -120,6 +120,17 @@ class Keycloak:
     def id_of(self, kind, name):
         return next(each["id"] for each in self.admin("GET", f"main/{kind}") if name in (each.get("username"), each.get("name")))
 
+    def add_workload(self, name, audience):
+        """Creates a client that acts for itself. Returns its subject and a token."""
+        self.admin("POST", "main/clients", {
+            "clientId": name, "secret": PASSWORD, "serviceAccountsEnabled": True, "standardFlowEnabled": False,
+            "protocolMappers": [{"name": "audience", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
+                                 "config": {"included.custom.audience": audience, "access.token.claim": "true"}}]})
+        client = self.admin("GET", f"main/clients?clientId={name}")[0]["id"]
+        form = urllib.parse.urlencode({"grant_type": "client_credentials", "client_id": name, "client_secret": PASSWORD})
+        answer = self.call("POST", "realms/main/protocol/openid-connect/token", form.encode(), "application/x-www-form-urlencoded")
+        return self.admin("GET", f"main/clients/{client}/service-account-user")["id"], answer["access_token"]
+
     def add_person(self, name, *groups):
         """Creates a person and the groups. Returns the person's browser."""
         for group in groups:

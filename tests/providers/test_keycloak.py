@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Groups, leavers, fresh logins and a new address with Keycloak, which this test fetches with Maven."""
+"""Groups, leavers, fresh logins, pipelines and a new address with Keycloak, which this test fetches with Maven."""
 
 import json
 import os
@@ -33,7 +33,7 @@ class BesideKeycloak(unittest.TestCase):
         self.company = self.start(self.provider.issuer())
 
     def start(self, issuer):
-        company = Company(self.place, self.url, issuer, SB_OIDC_SESSION_CHECK="1s")
+        company = Company(self.place, self.url, issuer, SB_OIDC_SESSION_CHECK="1s", SB_OUTBOUND_ALLOW="127.0.0.1/32")
         self.addCleanup(company.stop)
         return company
 
@@ -59,6 +59,14 @@ class BesideKeycloak(unittest.TestCase):
             self.provider.admin("DELETE", f"main/users/{person}/groups/{self.provider.id_of('groups', group)}")
         # Keycloak sends no groups for a person without one.
         self.assertFalse(approves())
+
+    def test_a_pipeline_logs_in(self):
+        broker = self.company.broker
+        subject, token = self.provider.add_workload("deploy", self.url)
+        broker.trust(self.provider.issuer(), "--claim", f"sub={subject}")
+        self.assertEqual(broker.pipeline(token, "whoami")["email"], "ci@example.org")
+        self.assertEqual(broker.pipeline(self.provider.add_workload("other", self.url)[1], "whoami"), "sub")
+        self.assertEqual(broker.pipeline(self.provider.add_workload("elsewhere", "vault")[1], "whoami"), "aud")
 
     def test_leavers_are_logged_out(self):
         browsers = {name: self.provider.add_person(name) for name in ("stays", "disabled", "deleted", "logged-out")}

@@ -83,6 +83,21 @@ class Broker:
             raise AssertionError(f"sbctl {' '.join(arguments)}: {done.returncode} {done.stdout} {done.stderr}")
         return done.stdout
 
+    def trust(self, issuer, *options):
+        """Creates the service account of a pipeline, with a trust."""
+        self.sbctl("admin", "user", "add", "ci@example.org", "--service")
+        self.sbctl("admin", "grant", "add", "ci@example.org", "developer")
+        self.sbctl("admin", "trust", "add", "ci@example.org", "deploy", "--issuer", issuer, *options)
+
+    def pipeline(self, token, *arguments):
+        """Runs `sbctl` as that account. Returns its output, or else the claim that the audit trail blames."""
+        done = subprocess.run([f"{BIN}/sbctl", "-o", "json", *arguments], text=True, capture_output=True, check=False,
+                              env={**os.environ, "SB_SERVER": self.url, "SB_SERVICE_ACCOUNT": "ci@example.org", "SB_ID_TOKEN": token})
+        if done.returncode == 0:
+            return json.loads(done.stdout)
+        refusal = self.call("admin", "GET /audit-events?action=auth.trust_login")[0]["metadata"]
+        return refusal.get("claim", refusal)
+
     def call(self, role, route, body=None, status=None):
         """Calls a route such as `GET /stores` and returns the answer. It must have this status, or else one of success."""
         if role and role not in self.tokens:

@@ -13,6 +13,7 @@ import unittest
 from broker import BUILD, Broker, until
 from cluster import Kubernetes, Webhook, programs
 
+AUDIENCE = "https://broker.example.org"
 MANIFESTS = f"{os.environ['SB_SOURCE_DIR']}/packaging/kubernetes"
 
 
@@ -30,7 +31,7 @@ class BesideKubernetes(unittest.TestCase):
         cls.cluster.kubectl("--namespace", "shop", "create", "role", "new-secrets", "--verb", "create", "--resource", "secrets")
         cls.cluster.kubectl("--namespace", "shop", "create", "rolebinding", "new-secrets", "--role", "new-secrets",
                             "--serviceaccount", "secret-broker:secret-broker-agent")
-        cls.broker = Broker(f"{cls.place.name}/broker", "kubernetes")
+        cls.broker = Broker(f"{cls.place.name}/broker", "kubernetes", SB_PUBLIC_URL=AUDIENCE)
         cls.addClassCleanup(cls.broker.stop)
         cls.cluster.kubectl("--namespace", "secret-broker", "create", "role", "renew-token", "--verb", "create",
                             "--resource", "serviceaccounts/token", "--resource-name", "secret-broker-agent")
@@ -61,6 +62,24 @@ class BesideKubernetes(unittest.TestCase):
     def job(self, number):
         jobs = json.loads(self.broker.sbctl("admin", "job", "list"))
         return next(job for job in jobs if job.get("request_id") == number)
+
+    def test_a_pod_logs_in(self):
+        """As docs/pipelines.md describes it."""
+        keys = f"{self.place.name}/keys.json"
+        with open(keys, "w", encoding="utf-8") as file:
+            file.write(self.cluster.kubectl("get", "--raw", "/openid/v1/jwks"))
+        issuer = json.loads(self.cluster.kubectl("get", "--raw", "/.well-known/openid-configuration"))["issuer"]
+        self.broker.trust(issuer, "--claim", "sub=system:serviceaccount:shop:deploy", "--keys-file", keys)
+        for account in ("deploy", "other"):
+            self.cluster.kubectl("--namespace", "shop", "create", "serviceaccount", account)
+
+        def token(*words):
+            return self.cluster.kubectl("--namespace", "shop", "create", "token", *words).strip()
+
+        self.assertEqual(self.broker.pipeline(token("deploy"), "whoami"), "aud")
+        self.assertEqual(self.broker.pipeline(token("other", "--audience", AUDIENCE), "whoami"), "sub")
+        made = self.broker.pipeline(token("deploy", "--audience", AUDIENCE), "request", "read", "kubernetes", "shop/pod", "--justification", "a test")
+        self.assertEqual(made["pipeline_text"], "Requested by a pipeline as “system:serviceaccount:shop:deploy”.")
 
     def test_the_life_of_a_secret(self):
         self.ended(self.broker.patch("shop/new", "K", "first"), "executed")

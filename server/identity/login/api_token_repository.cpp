@@ -10,7 +10,7 @@ namespace {
 
 const QString selectToken = u"SELECT "_s + columnsOf<api::ApiToken>() + uR"(
     FROM (SELECT *, permissions IS NULL AS all_permissions FROM api_tokens
-          WHERE revoked_at IS NULL) AS live )"_s;
+          WHERE revoked_at IS NULL AND trust_id IS NULL) AS live )"_s;
 
 } // namespace
 

@@ -1,4 +1,5 @@
-// Table api_tokens: credentials of programs, stored as hashes.
+// Table api_tokens: credentials of programs, stored as hashes. Look-ups and lists leave out the
+// logins of trusts.
 #pragma once
 
 #include "server/platform/common/page.h"

@@ -2,6 +2,7 @@
 
 #include "server/identity/login/api_token_repository.h"
 #include "server/identity/roles/user_role_repository.h"
+#include "server/identity/trusts/trust_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
@@ -57,16 +58,15 @@ Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Caller 
     return user->user;
 }
 
-Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Caller &maker,
-                                               const api::User &owner,
-                                               const api::NewApiToken &wanted) const
+Result<QStringList> permissionsOfNewToken(Transaction &tx, const domain::Caller &maker,
+                                          const QUuid &ownerId,
+                                          const std::optional<QStringList> &wanted)
 {
     // A token of their own may keep what its maker holds only within a scope.
-    if (owner.id == maker.id && !wanted.permissions)
-        return storage::user_roles::permissionsOf(tx, owner.id);
-    QStringList permissions =
-        wanted.permissions ? *wanted.permissions : storage::user_roles::permissionsOf(tx, owner.id);
-    const auto may = owner.id == maker.id
+    if (ownerId == maker.id && !wanted)
+        return storage::user_roles::permissionsOf(tx, ownerId);
+    QStringList permissions = wanted ? *wanted : storage::user_roles::permissionsOf(tx, ownerId);
+    const auto may = ownerId == maker.id
                          ? domain::checkNoEscalation(maker, permissions)
                          : domain::checkMayTakeOver(maker, {.permissions = permissions});
     if (!may)
@@ -104,7 +104,7 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
         const auto owner = findManaged(tx, *actor, userId);
         if (!owner)
             return failure(owner);
-        const auto permissions = permissionsFor(tx, *actor, *owner, wanted);
+        const auto permissions = permissionsOfNewToken(tx, *actor, userId, wanted.permissions);
         if (!permissions)
             return failure(permissions);
         auto secret = crypto::makeApiToken(m_random);
@@ -153,9 +153,11 @@ Result<void> TokenAdmin::revoke(const domain::CallContext &call, const QUuid &us
     return revoked ? Result<void>() : Result<void>(failure(revoked));
 }
 
-Result<int> TokenAdmin::revokeAll(const domain::CallContext &call, const QUuid &userId) const
+Result<api::RevokedAccess> TokenAdmin::revokeAll(const domain::CallContext &call,
+                                                 const QUuid &userId) const
 {
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+    using Outcome = MaybeAudited<api::RevokedAccess>;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Outcome> {
         // Waits for a token that is being created.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
@@ -165,13 +167,16 @@ Result<int> TokenAdmin::revokeAll(const domain::CallContext &call, const QUuid &
             return failure(owner);
         if (actor->tokenId && userId == actor->id)
             return failure(onlyItself());
-        const int revoked = storage::api_tokens::revokeAllOf(tx, userId);
-        if (revoked == 0)
-            return MaybeAudited<int>{};
-        return MaybeAudited<int>{.value = revoked,
-                                 .events = {{.action = u"token.revoke"_s,
-                                             .resource = userResource(userId),
-                                             .metadata = {{u"tokens_revoked"_s, revoked}}}}};
+        api::RevokedAccess revoked;
+        revoked.trusts = storage::trusts::removeAllOf(tx, userId);
+        revoked.count = storage::api_tokens::revokeAllOf(tx, userId);
+        if (revoked.count + revoked.trusts == 0)
+            return Outcome{};
+        return Outcome{.value = revoked,
+                       .events = {{.action = u"token.revoke"_s,
+                                   .resource = userResource(userId),
+                                   .metadata = {{u"tokens_revoked"_s, revoked.count},
+                                                {u"trusts_deleted"_s, revoked.trusts}}}}};
     });
 }
 

@@ -3,6 +3,7 @@
 
 #include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/trust.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/crypto/random_source.h"
 
@@ -16,6 +17,13 @@ struct MadeToken
     /// `sbt_` and 43 characters, returned only once. Only the hash is stored.
     core::SecretBytes secret = {};
 };
+
+/// Returns the permissions that a new token or trust of `ownerId` keeps: `wanted`, or else all that
+/// the owner has now. Returns Escalation as TokenAdmin::add. Call it after
+/// storage::user_roles::lockChanges.
+[[nodiscard]] core::Result<QStringList>
+permissionsOfNewToken(storage::Transaction &tx, const domain::Caller &maker, const QUuid &ownerId,
+                      const std::optional<QStringList> &wanted);
 
 /// Users manage their own tokens. Holders of `user.edit` also manage the tokens of service
 /// accounts. For the tokens of other users they get Forbidden, and all other callers get NotFound.
@@ -41,18 +49,14 @@ public:
     /// revoked. A call with one of the user's own tokens can only revoke that same token.
     [[nodiscard]] core::Result<void> revoke(const domain::CallContext &call, const QUuid &userId,
                                             const QUuid &tokenId) const;
-    /// Revokes all tokens of a user and returns how many still worked. Not for calls with one of
-    /// the user's own tokens.
-    [[nodiscard]] core::Result<int> revokeAll(const domain::CallContext &call,
-                                              const QUuid &userId) const;
+    /// Revokes all tokens of a user, and deletes the trusts. Not for calls with one of the user's
+    /// own tokens.
+    [[nodiscard]] core::Result<api::RevokedAccess> revokeAll(const domain::CallContext &call,
+                                                             const QUuid &userId) const;
 
 private:
     [[nodiscard]] core::Result<api::User>
     findManaged(storage::Transaction &tx, const domain::Caller &manager, const QUuid &userId) const;
-    [[nodiscard]] core::Result<QStringList> permissionsFor(storage::Transaction &tx,
-                                                           const domain::Caller &maker,
-                                                           const api::User &owner,
-                                                           const api::NewApiToken &wanted) const;
     /// Sets the permissions of a token without its own list, as older servers made them, to those
     /// that its owner has now.
     void addPermissions(storage::Transaction &tx, api::ApiToken &token) const;

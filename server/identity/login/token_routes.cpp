@@ -33,8 +33,7 @@ void addTokenRoutes(Routes &routes, const services::TokenAdmin &tokens)
     });
 
     routes.remove(paths::userTokens, [&](const Request &request) {
-        const int revoked = orRefuse(tokens.revokeAll(request.call, idOf(request)));
-        return respondWith(api::RevokedTokens{.count = revoked});
+        return respondWith(orRefuse(tokens.revokeAll(request.call, idOf(request))));
     });
 }
 

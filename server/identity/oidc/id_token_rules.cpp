@@ -25,20 +25,9 @@ core::Failure claimFault(const QString &message)
     return failure(ErrorCode::InvalidValue, message);
 }
 
-/// Returns the texts of a claim that is one text or a list.
-QStringList textsIn(const QJsonValue &claim)
-{
-    if (claim.isString())
-        return {claim.toString()};
-    QStringList all;
-    for (const QJsonValue each : claim.toArray())
-        all.append(each.toString());
-    return all;
-}
-
 Result<void> checkAudience(const QJsonObject &claims, const QString &clientId)
 {
-    const QStringList audiences = textsIn(claims.value("aud"_L1));
+    const QStringList audiences = textsOfClaim(claims.value("aud"_L1));
     if (!audiences.contains(clientId))
         return claimFault(
             u"The token is for the client %1, not for %2. Check SB_OIDC_CLIENT_ID."_s.arg(
@@ -62,22 +51,6 @@ std::optional<std::int64_t> timeIn(const QJsonObject &claims, QLatin1StringView 
     return static_cast<std::int64_t>(value.toDouble());
 }
 
-Result<void> checkTimes(const QJsonObject &claims, std::int64_t now)
-{
-    const auto expires = timeIn(claims, "exp"_L1);
-    const auto issued = timeIn(claims, "iat"_L1);
-    if (!expires || !issued)
-        return claimFault(u"The token has no valid exp and iat."_s);
-    if (now > *expires + clockLeewaySeconds)
-        return claimFault(u"The token expired %1 s ago. Check the clocks of this server and of the "
-                          "provider."_s.arg(now - *expires));
-    const std::int64_t from = std::max(*issued, timeIn(claims, "nbf"_L1).value_or(std::int64_t(0)));
-    if (from > now + clockLeewaySeconds)
-        return claimFault(u"The token is valid only in %1 s. Check the clocks of this server and "
-                          "of the provider."_s.arg(from - now));
-    return {};
-}
-
 /// Checks what all tokens of the provider have in common.
 Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expected)
 {
@@ -87,7 +60,7 @@ Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expec
             core::quoted(issuer)));
     if (const auto fit = checkAudience(claims, expected.clientId); !fit)
         return fit;
-    return checkTimes(claims, expected.now);
+    return checkTokenTimes(claims, expected.now);
 }
 
 /// Returns an ID that the provider has chosen, or an empty text if it is not usable.
@@ -123,7 +96,7 @@ std::optional<QStringList> groupsIn(const QJsonObject &claims, const QString &na
     if (claims.value("_claim_names"_L1).toObject().contains(name) ||
         (name == "groups"_L1 && isTrue(claims.value("hasgroups"_L1))))
         return std::nullopt;
-    return textsIn(claims.value(name));
+    return textsOfClaim(claims.value(name));
 }
 
 /// Returns an empty text if the claim is no valid address.
@@ -133,6 +106,32 @@ QString addressIn(const QJsonObject &claims, QLatin1StringView name)
 }
 
 } // namespace
+
+QStringList textsOfClaim(const QJsonValue &claim)
+{
+    if (claim.isString())
+        return {claim.toString()};
+    QStringList all;
+    for (const QJsonValue each : claim.toArray())
+        all.append(each.toString());
+    return all;
+}
+
+Result<void> checkTokenTimes(const QJsonObject &claims, std::int64_t now)
+{
+    const auto expires = timeIn(claims, "exp"_L1);
+    const auto issued = timeIn(claims, "iat"_L1);
+    if (!expires || !issued)
+        return claimFault(u"The token has no valid exp and iat."_s);
+    if (now > *expires + clockLeewaySeconds)
+        return claimFault(u"The token expired %1 s ago. Check the clocks of this server and of the "
+                          "provider."_s.arg(now - *expires));
+    const std::int64_t from = std::max(*issued, timeIn(claims, "nbf"_L1).value_or(std::int64_t(0)));
+    if (from > now + clockLeewaySeconds)
+        return claimFault(u"The token is valid only in %1 s. Check the clocks of this server and "
+                          "of the provider."_s.arg(from - now));
+    return {};
+}
 
 Result<void> checkIdToken(const QJsonObject &claims, const ExpectedIdToken &expected)
 {

@@ -26,6 +26,12 @@ struct ExpectedIdToken
 /// Allowed difference between the clocks of the provider and this server.
 inline constexpr std::int64_t clockLeewaySeconds = 60;
 
+/// Returns the texts of a claim that is one text or a list.
+[[nodiscard]] QStringList textsOfClaim(const QJsonValue &claim);
+
+/// Fails with InvalidValue, and a message for an administrator, unless the token is valid at `now`.
+[[nodiscard]] core::Result<void> checkTokenTimes(const QJsonObject &claims, std::int64_t now);
+
 /// Fails with InvalidValue, and a message for an administrator, unless the token was issued for
 /// this client and this login, and is valid now.
 [[nodiscard]] core::Result<void> checkIdToken(const QJsonObject &claims,

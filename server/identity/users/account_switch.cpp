@@ -3,6 +3,7 @@
 #include "server/identity/login/api_token_repository.h"
 #include "server/identity/login/session_repository.h"
 #include "server/identity/scim/scim_user_repository.h"
+#include "server/identity/trusts/trust_repository.h"
 #include "server/identity/users/user_repository.h"
 
 namespace sb::services {
@@ -30,6 +31,8 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
         metadata.insert(u"requests_too_late"_s, ended.tooLate);
         metadata.insert(u"links_ended"_s, ended.links);
         metadata.insert(u"sessions_ended"_s, storage::sessions::revokeAllOf(tx, user.id));
+        if (user.isService())
+            metadata.insert(u"trusts_deleted"_s, storage::trusts::removeAllOf(tx, user.id));
         metadata.insert(u"tokens_revoked"_s, storage::api_tokens::revokeAllOf(tx, user.id));
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);

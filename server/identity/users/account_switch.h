@@ -31,7 +31,7 @@ class AccountSwitch
 public:
     explicit AccountSwitch(RequestEnder endRequests) : m_endRequests(std::move(endRequests)) {}
 
-    /// Disabling ends the user's sessions, tokens and links, and stops approved requests.
+    /// Disabling ends the user's sessions, tokens, trusts and links, and stops approved requests.
     /// Enabling does not restore them. The caller holds the lock of the user's row
     /// and writes the events in the same transaction. Returns LastAdmin, and the caller rolls back.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>

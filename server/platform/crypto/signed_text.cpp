@@ -155,4 +155,13 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
     return signatureFault(u"The token's signature is wrong."_s);
 }
 
+Result<QJsonObject> unverifiedContent(QByteArrayView text)
+{
+    const qsizetype headerEnd = text.indexOf('.');
+    const qsizetype payloadEnd = text.lastIndexOf('.');
+    if (payloadEnd <= headerEnd)
+        return signatureFault(u"The token is malformed."_s);
+    return jsonPart(text.sliced(headerEnd + 1, payloadEnd - headerEnd - 1));
+}
+
 } // namespace sb::crypto

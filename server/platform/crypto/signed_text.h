@@ -16,4 +16,7 @@ namespace sb::crypto {
 /// faults are InvalidValue. The messages are for an administrator and never quote the text.
 [[nodiscard]] core::Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys);
 
+/// Returns the JSON object without any check. It may only choose the keys for `verifySigned`.
+[[nodiscard]] core::Result<QJsonObject> unverifiedContent(QByteArrayView text);
+
 } // namespace sb::crypto

@@ -91,15 +91,16 @@ void appendQuery(QByteArray &query, QByteArrayView name, const QString &value)
 
 } // namespace
 
-Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer)
+Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer, Use use)
 {
     const auto parsed = codec::JsonDocument::parseObject(document);
     if (!parsed)
         return failure(ErrorCode::InvalidValue, u"The answer is no JSON object."_s);
     const QJsonObject root = parsed->root().toQJson().toObject();
     const QString named = root.value("issuer"_L1).toString();
+    const bool isForLogins = use == Use::Logins;
     // Microsoft Entra ID answers so for the addresses that serve several tenants.
-    if (named.contains(u'{'))
+    if (isForLogins && named.contains(u'{'))
         return failure(
             ErrorCode::InvalidValue,
             u"This address is for the people of many companies. Set SB_OIDC_ISSUER to the "
@@ -108,8 +109,8 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer)
     if (named != issuer)
         return failure(
             ErrorCode::InvalidValue,
-            u"The provider calls itself %1. Set SB_OIDC_ISSUER to exactly this value."_s.arg(
-                core::quoted(named)));
+            u"The provider calls itself %1. Set %2 to exactly this value."_s.arg(
+                core::quoted(named), isForLogins ? u"SB_OIDC_ISSUER"_s : u"the issuer"_s));
     const bool mayBePlain = issuer.startsWith("http://"_L1);
     QString fault;
     const auto urlOf = [&](QLatin1StringView name, bool isRequired) -> QUrl {
@@ -122,8 +123,8 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer)
             fault = u"%1 is no https URL."_s.arg(name);
         return url;
     };
-    Metadata metadata{.authorization = urlOf("authorization_endpoint"_L1, true),
-                      .token = urlOf("token_endpoint"_L1, true),
+    Metadata metadata{.authorization = urlOf("authorization_endpoint"_L1, isForLogins),
+                      .token = urlOf("token_endpoint"_L1, isForLogins),
                       .keys = urlOf("jwks_uri"_L1, true),
                       .userInfo = urlOf("userinfo_endpoint"_L1, false),
                       .endSession = urlOf("end_session_endpoint"_L1, false)};
@@ -138,6 +139,10 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer)
 Provider::Provider(ClientSettings settings)
     : m_settings(std::move(settings)),
       m_https(outbound::everyNetwork(), outbound::Connections::Kept)
+{}
+
+Provider::Provider(const QString &issuer, outbound::NetworkRules networks)
+    : m_settings{.issuer = issuer}, m_use(Use::KeysOnly), m_https(std::move(networks))
 {}
 
 /// Calls run without the lock, so that a slow provider delays only those who need a new value.
@@ -185,7 +190,7 @@ outbound::HttpsRequest Provider::requestTo(const QUrl &url) const
     return {.url = url,
             .headers = {{"Accept", "application/json"}},
             .caPem = m_settings.caPem,
-            .caSetting = u"SB_OIDC_CA_FILE"_s,
+            .caSetting = m_use == Use::Logins ? u"SB_OIDC_CA_FILE"_s : QString(),
             .timeout = m_settings.timeout,
             .mayBePlain = m_settings.issuer.startsWith("http://"_L1)};
 }
@@ -212,7 +217,7 @@ Result<Metadata> Provider::metadata() const
         const auto document = fetch(url);
         if (!document)
             return failure(document);
-        auto metadata = metadataFrom(*document, m_settings.issuer);
+        auto metadata = metadataFrom(*document, m_settings.issuer, m_use);
         if (!metadata)
             return providerFault(url, metadata.error().message);
         return metadata;

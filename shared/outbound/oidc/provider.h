@@ -66,11 +66,14 @@ struct Tokens
     core::SecretBytes refreshToken = {};
 };
 
+/// An issuer of tokens for pipelines has keys, but no pages for people.
+enum class Use { Logins, KeysOnly };
+
 /// Reads a discovery document. Fails with InvalidValue if the document is incomplete, if its
 /// endpoints are not https, or if its issuer is not exactly `issuer`. If `issuer` is an http URL,
 /// the endpoints may be http, too.
-[[nodiscard]] core::Result<Metadata> metadataFrom(const QByteArray &document,
-                                                  const QString &issuer);
+[[nodiscard]] core::Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
+                                                  Use use = Use::Logins);
 
 /// Safe for concurrent use from any thread. All errors have a message for an administrator. They
 /// are Unavailable if a later attempt may succeed, Unauthenticated if the provider rejects this
@@ -79,6 +82,8 @@ class Provider
 {
 public:
     explicit Provider(ClientSettings settings);
+    /// For an issuer that a user has named. Only its keys can be used.
+    Provider(const QString &issuer, outbound::NetworkRules networks);
 
     [[nodiscard]] const ClientSettings &settings() const { return m_settings; }
 
@@ -128,6 +133,7 @@ private:
     [[nodiscard]] core::Result<codec::JsonDocument> askForTokens(QByteArray &form) const;
 
     ClientSettings m_settings;
+    Use m_use = Use::Logins;
     outbound::HttpsClient m_https;
     mutable std::mutex m_mutex;
     mutable Kept<Metadata> m_metadata;

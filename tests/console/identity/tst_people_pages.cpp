@@ -16,6 +16,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTest>
 
@@ -426,6 +427,47 @@ private Q_SLOTS:
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.call("GET", me, {}, {}, bearer).status, 401);
+    }
+
+    void trustsAreCreatedAndRemoved()
+    {
+        ConsoleFixture fixture([](config::ServerConfig &config) {
+            config.publicUrl = u"https://broker.example.org"_s;
+        });
+        fixture.broker.addServiceAccount(u"robot"_s, {u"developer"_s});
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
+        chooseRow(page, u"robot"_s);
+        clickOn(page, u"trusts"_s);
+        auto *trusts = fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
+        clickOn(trusts, u"newTrust"_s);
+        const QPointer<QDialog> form = fixture.dialog<QDialog>(u"newTrustDialog"_s);
+        typeInto(form, u"name"_s, u"deploy"_s);
+        typeInto(form, u"issuer"_s, u"https://ci.example.org"_s);
+        const auto *fault = ConsoleFixture::child<QLabel>(form, u"fault-claims"_s);
+        const auto send = [&](const QString &claims) {
+            ConsoleFixture::child<QPlainTextEdit>(form, u"claims"_s)->setPlainText(claims);
+            clickOn(form, u"send"_s);
+        };
+        send(u"project_id"_s);
+        QVERIFY(fault->text().contains(u"is no claim"));
+        send(u"ref=main"_s);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fault->text().contains(u"Name your pipeline"); }));
+        form->grab().save(u"/tmp/trusts_form.png"_s); // LOOK
+        send(u"project_id=42\n\n ref=main\nref=next\n"_s);
+        waitUntilClosed(form);
+        console::TablePanel &list = test::listIn(trusts, u"trusts"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return list.shownState() == u"table"_s; }));
+        QVERIFY(list.view().table()->table().searchText(0).contains(
+            u"project_id=42, ref=main or next"));
+        list.view().selectSourceRow(0);
+        trusts->grab().save(u"/tmp/trusts_list.png"_s); // LOOK
+        clickOn(trusts, u"removeTrust"_s);
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
+        clickOn(confirm, u"send"_s);
+        waitUntilClosed(confirm);
+        QCOMPARE(fixture.broker.count("user_trusts"), 0);
     }
 
     void whoMayNotIsNotOfferedThePages()

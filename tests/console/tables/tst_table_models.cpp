@@ -5,6 +5,7 @@
 #include "console/audit/reports.h"
 #include "console/dashboard/dashboard_stats.h"
 #include "console/identity/known_values.h"
+#include "console/identity/trusts.h"
 #include "console/pages/records.h"
 #include "console/requests/considered_policy_columns.h"
 #include "console/requests/request_columns.h"
@@ -165,6 +166,9 @@ void liveOfAdministrators()
     live<api::ApiToken>(tokens(session, {}).columns,
                         {{.id = one, .name = u"ci"_s, .hasAllPermissions = true},
                          {.id = two, .name = u"old"_s, .permissions = {u"a.b"_s}}});
+    live<api::Trust>(trusts(session, {}).columns,
+                     {{.id = one, .name = u"deploy"_s, .issuer = u"https://gitlab.com"_s},
+                      {.id = two, .name = u"cluster"_s, .permissions = QStringList{u"a.b"_s}}});
     live<api::Workflow>(workflows(session, names).columns,
                         {{.id = one, .name = u"standard"_s},
                          {.id = two, .name = u"two"_s, .minApprovers = 2, .approverRoleId = one}});

@@ -76,6 +76,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/requests/{id}/gitops", "request", 5},
         {"/api/v1/users/{id}/sessions", "user", 4},
         {"/api/v1/users/{id}/tokens", "user", 5},
+        {"/api/v1/users/{id}/trusts", "user", 5},
         {"/api/v1/users/{id}/roles", "user", 5},
         {"/api/v1/projects/{id}/environments", "project", 2},
         {"/api/v1/requests", "", 8},

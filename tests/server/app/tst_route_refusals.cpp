@@ -349,6 +349,8 @@ void TestRouteRefusals::withABrokenDatabase()
         test::Call call = callOf(fixture, route, agent);
         if (route.path.endsWith("login") && route.auth == http::AuthClass::Public)
             call.body = R"({"email":"admin@example.org","password":"x"})";
+        if (route.path.endsWith("trust-login"))
+            call.body = R"({"email":"admin@example.org","token":"x"})";
         if (route.path == enrollPath)
             call.body = enrollment;
         if (route.path.startsWith("/api/v1/links/"))

@@ -29,6 +29,7 @@ const std::set<QByteArray> &sessionsOnly()
         "PUT /api/v1/users/{id}",
         "PUT /api/v1/users/{id}/password",
         "POST /api/v1/users/{id}/tokens",
+        "POST /api/v1/users/{id}/trusts",
         "POST /api/v1/user-roles",
         "PUT /api/v1/users/{id}/identity",
         "POST /api/v1/group-roles",

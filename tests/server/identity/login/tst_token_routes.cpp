@@ -328,11 +328,13 @@ void TestTokenRoutes::allAtOnce()
     QCOMPARE(with(fixture, first, "DELETE", path).error(), u"forbidden"_s);
     QCOMPARE(revokeAll(u"approver"_s).status, 404);
     QCOMPARE(revokeAll(u"admin"_s).error(), u"forbidden"_s);
-    QCOMPARE(revokeAll(u"developer"_s).object(), (QJsonObject{{u"revoked"_s, 2}}));
+    QCOMPARE(revokeAll(u"developer"_s).object(),
+             (QJsonObject{{u"revoked"_s, 2}, {u"trusts_deleted"_s, 0}}));
     for (const QByteArray &token : {first, second})
         QCOMPARE(with(fixture, token, "GET", mePath).status, 401);
     QCOMPARE(with(fixture, others, "GET", mePath).status, 200);
-    QCOMPARE(revokeAll(u"developer"_s).object(), (QJsonObject{{u"revoked"_s, 0}}));
+    QCOMPARE(revokeAll(u"developer"_s).object(),
+             (QJsonObject{{u"revoked"_s, 0}, {u"trusts_deleted"_s, 0}}));
     QCOMPARE(fixture.count("audit_events WHERE action = 'token.revoke'"), 1);
 }
 
@@ -364,7 +366,7 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
     const Reply revoked = fixture.call("DELETE", tokensOf(developer), u"developer"_s);
     isAnswered = true;
     creation.join();
-    QCOMPARE(revoked.object(), (QJsonObject{{u"revoked"_s, 1}}));
+    QCOMPARE(revoked.object(), (QJsonObject{{u"revoked"_s, 1}, {u"trusts_deleted"_s, 0}}));
 }
 
 void TestTokenRoutes::serviceAccounts()

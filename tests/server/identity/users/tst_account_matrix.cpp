@@ -33,6 +33,7 @@ const std::map<QByteArray, const char *> &harmless()
         {"DELETE /api/v1/users/{id}/sessions/{session_id}", "ends access"},
         {"DELETE /api/v1/users/{id}/tokens", "ends access"},
         {"DELETE /api/v1/users/{id}/tokens/{token_id}", "ends access"},
+        {"DELETE /api/v1/users/{id}/trusts/{trust_id}", "ends access"},
         {"DELETE /api/v1/user-roles/{id}", "takes a role away, which must always be possible"},
         {"DELETE /api/v1/group-roles/{id}", "takes a role away, which must always be possible"},
         {"DELETE /api/v1/scim-tokens/{id}", "ends access"},
@@ -158,6 +159,7 @@ QString TestAccountMatrix::waysIn()
         R"(SELECT string_agg(concat_ws('|', u.email, u.password_hash, u.enabled,
                (SELECT string_agg(i.subject, ',') FROM user_identities i WHERE i.user_id = u.id),
                (SELECT count(*) FROM api_tokens t WHERE t.user_id = u.id),
+               (SELECT count(*) FROM user_trusts t WHERE t.user_id = u.id),
                (SELECT string_agg(r.name || r.permissions, ',' ORDER BY r.name)
                 FROM user_roles g JOIN roles r ON r.id = g.role_id WHERE g.user_id = u.id)),
                E'\n' ORDER BY u.id)

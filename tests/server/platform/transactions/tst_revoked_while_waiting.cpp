@@ -52,7 +52,8 @@ const std::set<QByteArray> &excused()
 void allFeaturesOn(config::ServerConfig &config)
 {
     config.gitops.enabled = true;
-    config.pagesUrl = u"https://sb.example.org"_s;
+    config.publicUrl = u"https://sb.example.org"_s;
+    config.pagesUrl = config.publicUrl;
 }
 
 QByteArray jsonOf(const QJsonObject &object)
@@ -158,6 +159,12 @@ void TestRevokedWhileWaiting::addAccounts()
     add("DELETE", "/api/v1/users/{id}/tokens/{token_id}", {boss, made(tokens, token)});
     add("POST", "/api/v1/users/{id}/tokens", {boss}, token);
     add("DELETE", "/api/v1/users/{id}/tokens", {boss});
+    const QString robot = core::toText(m_fixture->addServiceAccount(u"pipeline"_s));
+    QJsonObject trust = test::bodies().at("POST /api/v1/users/{id}/trusts").valid;
+    trust.insert(u"name"_s, u"old"_s);
+    add("POST", "/api/v1/users/{id}/trusts", {robot});
+    add("DELETE", "/api/v1/users/{id}/trusts/{trust_id}",
+        {robot, made(u"/api/v1/users/%1/trusts"_s.arg(robot), trust)});
     add("POST", "/api/v1/roles");
     add("PUT", "/api/v1/roles/{id}/permissions", {role},
         {{u"permissions"_s, QJsonArray{u"audit.read"_s}}});

@@ -1,0 +1,125 @@
+#include "cli/core/pipeline_login.h"
+
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/stop.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/await.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::ApiError;
+using client::apiFailure;
+using client::ApiResult;
+using core::SecretBytes;
+
+namespace {
+
+const QString idTokenVariable = u"SB_ID_TOKEN"_s;
+const QString githubUrlVariable = u"ACTIONS_ID_TOKEN_REQUEST_URL"_s;
+const QString githubTokenVariable = u"ACTIONS_ID_TOKEN_REQUEST_TOKEN"_s;
+
+SecretBytes tokenOfSetting(const QString &name, const core::Result<SecretBytes> &content)
+{
+    auto token = content ? tokenIn(*content) : core::Result<SecretBytes>(core::failure(content));
+    if (!token)
+        stop(harmless(u"%1: %2"_s.arg(name, token.error().message)), exit_codes::notLoggedIn);
+    return std::move(*token);
+}
+
+SecretBytes tokenOfVariable(const QString &name, const QProcessEnvironment &environment)
+{
+    QByteArray text = environment.value(name).toUtf8();
+    return tokenOfSetting(name, SecretBytes::takeFrom(text));
+}
+
+ApiResult<SecretBytes> textMemberOf(const codec::JsonNode &answer, QStringView name)
+{
+    codec::ObjectReader reader(answer, codec::Strictness::Lenient);
+    if (auto text = reader.secret(name))
+        return std::move(*text);
+    return apiFailure(ApiError::malformed(u"The response has no token."_s, 200));
+}
+
+/// The audience is the address that sbctl calls. A server that could choose it would get tokens for
+/// other services.
+ApiResult<SecretBytes> askGithub(const QProcessEnvironment &environment, const QUrl &server)
+{
+    QUrl url(environment.value(githubUrlVariable), QUrl::StrictMode);
+    const bool isLocal = url.scheme() == "http"_L1 && client::isThisMachine(url.host());
+    if (url.scheme() != "https"_L1 && !isLocal)
+        stop(githubUrlVariable + u" must be an https URL."_s, exit_codes::notLoggedIn);
+    QString audience = server.toString(QUrl::FullyEncoded);
+    while (audience.endsWith(u'/'))
+        audience.chop(1);
+    const QString query = url.hasQuery() ? url.query(QUrl::FullyEncoded) + u'&' : QString();
+    url.setQuery(query + u"audience="_s + QString::fromLatin1(QUrl::toPercentEncoding(audience)));
+    const SecretBytes bearer = tokenOfVariable(githubTokenVariable, environment);
+    // SB_CA_FILE is only for the server.
+    client::HttpClient github({.userAgent = "sbctl"});
+    const auto answer = client::await<client::HttpResponse>([&](QObject *context, auto done) {
+        github.send(
+            {.url = url, .headers = {{"Authorization", "Bearer " + viewOf(bearer).toByteArray()}}},
+            context, std::move(done));
+    });
+    const QString fault = u"GitHub Actions gave no ID token: "_s;
+    if (!answer)
+        return apiFailure(ApiError::unreachable(fault + answer.error().error.message));
+    const QString status = fault + u"Its response has the status %1."_s.arg(answer->status);
+    if (client::refusalOf(*answer).isTransient())
+        return apiFailure(ApiError::unreachable(status));
+    const auto body = codec::JsonDocument::parseObject(answer->text());
+    if (answer->status != 200 || !body)
+        stop(status, exit_codes::notLoggedIn);
+    return textMemberOf(body->root(), u"value");
+}
+
+ApiResult<SecretBytes> idTokenOf(const PipelineSettings &settings, const QUrl &server)
+{
+    // Kubernetes replaces the file before its token expires, and lets all users of the pod read it.
+    if (!settings.idTokenFile.isEmpty())
+        return tokenOfSetting(u"SB_ID_TOKEN_FILE"_s, readSecretFromFile(settings.idTokenFile));
+    if (settings.environment.contains(idTokenVariable))
+        return tokenOfVariable(idTokenVariable, settings.environment);
+    if (settings.environment.contains(githubUrlVariable))
+        return askGithub(settings.environment, server);
+    stop(u"SB_SERVICE_ACCOUNT is set, but there is no ID token. Set SB_ID_TOKEN or "
+         "SB_ID_TOKEN_FILE. In GitHub Actions, give the job the permission “id-token: write”."_s,
+         exit_codes::notLoggedIn);
+}
+
+} // namespace
+
+const QStringList &tokenVariables()
+{
+    static const QStringList names{u"SB_TOKEN_FILE"_s, u"SB_SERVICE_ACCOUNT"_s,
+                                   idTokenVariable,    u"SB_ID_TOKEN_FILE"_s,
+                                   githubUrlVariable,  githubTokenVariable};
+    return names;
+}
+
+ApiResult<SecretBytes> logInAsPipeline(const client::PeopleApi &api, const QUrl &server,
+                                       const PipelineSettings &settings)
+{
+    const auto idToken = idTokenOf(settings, server);
+    if (!idToken)
+        return apiFailure(idToken);
+    codec::JsonWriter json;
+    json.beginObject().field(u"email", settings.account).key(u"token").utf8(idToken->view());
+    json.endObject();
+    const auto answer = client::await<client::DocumentResponse>([&](QObject *context, auto done) {
+        api.exchange({.method = "POST",
+                      .path = contract::pathOf(contract::routes::trustLogin),
+                      .body = json.take()},
+                     context, std::move(done));
+    });
+    if (!answer)
+        return apiFailure(answer);
+    if (!answer->document)
+        return apiFailure(ApiError::malformed(u"The response is empty."_s, answer->status));
+    return textMemberOf(answer->document->root(), u"token");
+}
+
+} // namespace sb::cli

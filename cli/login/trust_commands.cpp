@@ -1,0 +1,126 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/named_objects.h"
+#include "cli/core/report.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/trust_api.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString trustWord = u"trust"_s;
+const QString trustIssuer = u"--issuer"_s;
+const QString trustClaim = u"--claim"_s;
+const QString trustKeys = u"--keys-file"_s;
+const QString trustPermission = u"--permission"_s;
+
+/// Logs in.
+QString accountOfTrusts(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    return lookUpUser(session, given.argument(u"user"_s));
+}
+
+int addTrust(Session &session, const Invocation &given)
+{
+    if (given.value(trustIssuer).isEmpty() || !given.has(trustClaim))
+        stop(u"Name the issuer of the tokens with --issuer, and your pipeline with --claim."_s);
+    api::Trust trust{.name = given.argument(u"name"_s),
+                     .issuer = given.value(trustIssuer),
+                     .claims = orStop(api::claimsFrom(given.options.value(trustClaim)))};
+    if (given.has(trustKeys)) {
+        const auto content = orStop(readSecretFromFile(given.value(trustKeys)));
+        const auto keys = api::keySetFrom(viewOf(content).toByteArray());
+        if (!keys)
+            stop(harmless(u"%1: %2"_s.arg(given.value(trustKeys), keys.error().message)));
+        trust.keys = *keys;
+    }
+    if (given.has(trustPermission))
+        trust.permissions = given.options.value(trustPermission);
+    const QUuid user(accountOfTrusts(session, given));
+    const api::Trust made = session.orStop(session.tryCall(
+        client::TrustApi(session.api()).create, user, trust, client::makeIdempotencyKey()));
+    const int code = reportCreation(session, u"Created trust “%1”."_s.arg(made.name), made.source);
+    const QStringList kept = made.permissions.value_or(QStringList());
+    if (session.form() == OutputForm::Table)
+        printError(harmless(
+            kept.isEmpty()
+                ? u"The trust has no permissions. Grant the account a role, and add the trust "
+                  "again."_s
+                : u"The trust keeps these permissions, and does not gain those of a later role: %1."_s
+                      .arg(kept.join(u", "_s))));
+    return code;
+}
+
+int listTrusts(Session &session, const Invocation &given)
+{
+    QJsonArray trusts = fetchAll(
+        session, contract::pathOf(contract::routes::userTrusts, {accountOfTrusts(session, given)}));
+    if (session.form() == OutputForm::Table) {
+        for (QJsonValueRef each : trusts) {
+            QJsonObject trust = each.toObject();
+            trust[u"claims"] = api::claimsText(trust.value(u"claims").toObject());
+            each = trust;
+        }
+    }
+    return session.showList(trusts, {{u"ID"_s, u"id"_s},
+                                     {u"NAME"_s, u"name"_s},
+                                     {u"ISSUER"_s, u"issuer"_s},
+                                     {u"CLAIMS"_s, u"claims"_s},
+                                     {u"LAST USED"_s, u"last_used_at"_s},
+                                     {u"PERMISSIONS"_s, u"permissions"_s, Shown::InPipes},
+                                     {u"PERMISSIONS"_s, u"permissions"_s, Shown::AtWideTerminal}});
+}
+
+int deleteTrust(Session &session, const Invocation &given)
+{
+    const ObjectRoutes kind{
+        .all = contract::routes::userTrusts, .one = contract::routes::userTrust, .noun = trustWord};
+    const QString user = accountOfTrusts(session, given);
+    const QString name = given.argument(trustWord);
+    const QString id = lookUpIdIn(session, contract::pathOf(kind.all, {user}), kind, name);
+    session.send("DELETE"_ba, contract::pathOf(kind.one, {user, id}));
+    return reportChange(session, u"Deleted trust “%1”. Its logins have ended."_s.arg(name), id,
+                        u"deleted"_s);
+}
+
+} // namespace
+
+std::vector<Command> trustCommands()
+{
+    return {
+        {.words = {trustWord, u"list"_s},
+         .positionals = {u"user"_s},
+         .help = u"List the trusts of a service account"_s,
+         .examples = {u"sbctl trust list ci@example.org"_s},
+         .run = listTrusts},
+        {.words = {trustWord, u"add"_s},
+         .positionals = {u"user"_s, u"name"_s},
+         .options = {{trustIssuer, u"URL"_s,
+                      u"Issuer of the tokens, exactly as their claim “iss”"_s},
+                     {trustClaim, u"NAME=VALUE"_s, u"Claim that a token must have"_s, true},
+                     {trustKeys, u"FILE"_s,
+                      u"The issuer's public keys, if the server cannot fetch them"_s},
+                     {trustPermission, u"PERMISSION"_s,
+                      u"Permission of its logins (default: all that the account has now)"_s, true}},
+         .help =
+             u"Let a pipeline log in as a service account\n\nOne claim must name the pipeline: "
+             u"sub, "
+             "repository_id, repository_owner_id, project_id or namespace_id. Prefer IDs, because "
+             "others can take a name later. A repeated claim means “or”. The values of other "
+             "claims may end with *."_s,
+         .examples = {u"sbctl trust add ci@example.org deploy --issuer https://gitlab.com --claim "
+                      "project_id=42"_s},
+         .run = addTrust},
+        {.words = {trustWord, u"delete"_s},
+         .positionals = {u"user"_s, trustWord},
+         .help = u"Delete a trust, and end its logins at once"_s,
+         .examples = {u"sbctl trust delete ci@example.org deploy"_s},
+         .run = deleteTrust}};
+}
+
+} // namespace sb::cli

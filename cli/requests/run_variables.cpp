@@ -1,0 +1,68 @@
+#include "cli/requests/run_variables.h"
+
+#include "cli/terminal/value_lines.h"
+#include "shared/core/system.h"
+#include "shared/core/wording.h"
+
+#include <utility>
+#include <vector>
+
+#include <QRegularExpression>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Loaders, shells and interpreters read these. Windows ignores the case of a name.
+bool choosesCode(const QString &name)
+{
+    static const QRegularExpression names(
+        QRegularExpression::anchoredPattern(
+            u"(LD_|DYLD_|BASH_|GIT_CONFIG).*|PATH|PATHEXT|COMSPEC|HOME|SHELL|ENV|IFS|CDPATH|PS4|"
+            "SHELLOPTS|BASHOPTS|PROMPT_COMMAND|ZDOTDIR|GCONV_PATH|GLIBC_TUNABLES|LOCPATH|"
+            "OPENSSL_(CONF|MODULES|ENGINES)|NODE_(OPTIONS|PATH)|PYTHON(PATH|HOME|STARTUP|WARNINGS)|"
+            "PERL5?(OPT|LIB)|RUBY(OPT|LIB)|CLASSPATH|(_JAVA|JAVA_TOOL|JDK_JAVA)_OPTIONS|"
+            "DOTNET_STARTUP_HOOKS|GIT_(SSH|SSH_COMMAND|ASKPASS|EXEC_PATH)|SSH_ASKPASS|PAGER|EDITOR|"
+            "VISUAL|BROWSER"_s),
+        QRegularExpression::CaseInsensitiveOption);
+    return names.match(name).hasMatch();
+}
+
+} // namespace
+
+core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys,
+                                                         const QStringList &pairs)
+{
+    const auto refuse = [](const QString &why) {
+        return core::failure(core::ErrorCode::InvalidValue, why);
+    };
+    std::vector<std::pair<QString, QString>> named;
+    named.reserve(static_cast<std::size_t>(keys.size() + pairs.size()));
+    for (const QString &key : keys)
+        named.emplace_back(key, key);
+    for (const QString &pair : pairs)
+        named.emplace_back(pair.section(u'=', 0, 0), pair.section(u'=', 1));
+    if (named.empty())
+        return refuse(u"Name the keys that the command gets, with --key KEY or --env NAME=KEY."_s);
+    std::map<QString, QString> variables;
+    QStringList names;
+    for (const auto &[name, key] : named) {
+        if (key.isEmpty())
+            return refuse(u"A key is missing. Write --key KEY or --env NAME=KEY."_s);
+        if (!isVariableName(name))
+            return refuse(u"%1 cannot be the name of a variable. Choose another with --env "
+                          "NAME=KEY."_s.arg(core::quoted(name)));
+        if (choosesCode(name))
+            return refuse(u"The variable %1 decides which code runs, so no secret may set it. "
+                          "Choose another name with --env NAME=KEY."_s.arg(name));
+        if (names.contains(name, core::isWindows ? Qt::CaseInsensitive : Qt::CaseSensitive))
+            return refuse(u"The variable %1 is named twice."_s.arg(name));
+        names.append(name);
+        variables.emplace(name, key);
+    }
+    return variables;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,47 @@
+#include "cli/terminal/other_program.h"
+
+#include <QProcess>
+#include <qt_windows.h>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The child gets these events, too, and decides whether it ends.
+BOOL WINAPI leaveToChild(DWORD event)
+{
+    return event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT ? TRUE : FALSE;
+}
+
+} // namespace
+
+/// On Windows, sbctl changes none of them, and Qt's texts lose nothing.
+void rememberStart(int /*argc*/, char * /*argv*/[])
+{}
+
+core::Result<int> runInstead(const OtherProgram &program)
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &name : program.without)
+        environment.remove(name);
+    for (const auto &[name, value] : program.variables) {
+        if (!core::viewOf(value).isValidUtf8())
+            return core::failure(core::ErrorCode::InvalidValue,
+                                 u"The value for %1 is no text, which Windows needs"_s.arg(name));
+        environment.insert(name, core::toText(value));
+    }
+    QProcess child;
+    child.setProcessEnvironment(environment);
+    child.setProcessChannelMode(QProcess::ForwardedChannels);
+    child.setInputChannelMode(QProcess::ForwardedInputChannel);
+    ::SetConsoleCtrlHandler(leaveToChild, TRUE);
+    child.start(program.path, program.words.mid(1));
+    if (!child.waitForStarted(-1))
+        return core::failure(core::ErrorCode::Unavailable, child.errorString());
+    child.waitForFinished(-1);
+    return child.exitCode();
+}
+
+} // namespace sb::cli

@@ -1,0 +1,13 @@
+// The trusts with which pipelines sign in as a service account.
+#pragma once
+
+#include "console/pages/record.h"
+#include "shared/api/trust.h"
+
+namespace sb::console {
+
+/// `session` must outlive the results.
+[[nodiscard]] Record<api::Trust> trusts(Session &session, const api::User &account);
+[[nodiscard]] QDialog *showTrusts(Session &session, const api::User &account, QWidget *parent);
+
+} // namespace sb::console

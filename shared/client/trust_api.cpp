@@ -1,0 +1,19 @@
+#include "shared/client/trust_api.h"
+
+#include "shared/client/typed_method.h"
+
+namespace sb::client {
+
+namespace routes = contract::routes;
+
+TrustApi::TrustApi(const PeopleApi &people)
+    : list(people, PagesAt{routes::userTrusts}),
+      create(people,
+             [](const QUuid &userId, const api::Trust &trust, const KeyText &key) {
+                 return creation(contract::pathOf(routes::userTrusts, userId), key,
+                                 api::creationBody(trust));
+             }),
+      remove(people, deletionAt(routes::userTrust))
+{}
+
+} // namespace sb::client

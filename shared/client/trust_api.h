@@ -1,0 +1,21 @@
+// Typed client for the trusts of a service account.
+#pragma once
+
+#include "shared/api/trust.h"
+#include "shared/client/typed_response.h"
+
+namespace sb::client {
+
+class TrustApi
+{
+public:
+    /// `people` must outlive this object and its calls.
+    explicit TrustApi(const PeopleApi &people);
+
+    /// The first argument of each method is the account.
+    const Method<Page<api::Trust>, QUuid, PageRequest> list;
+    const Method<api::Trust, QUuid, api::Trust, KeyText> create;
+    const Method<void, QUuid, QUuid> remove;
+};
+
+} // namespace sb::client
