@@ -117,7 +117,6 @@ QJsonObject objectSchemas()
         {u"RequestPreview"_s, answerSchema<api::RequestPreview>()},
         {u"RequestReport"_s, answerSchema<api::Report<api::RequestReportRow>>()},
         {u"RequestReportRow"_s, answerSchema<api::RequestReportRow>()},
-        {u"RevokedTokens"_s, answerSchema<api::RevokedTokens>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedAccess>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},

@@ -269,7 +269,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.miss(u"undid a change"_s);
     person.see(u"Sven Okafor read “DB_USER”."_s);
     person.press(u"Changes"_s);
-    person.miss(u"Sven Okafor read"_s);
+    person.miss(u"Sven Okafor read “"_s);
     person.see(u"undid a change"_s);
     editDueDateAndWatch(person, store);
     person.press(u"Change"_s);

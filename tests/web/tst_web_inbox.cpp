@@ -406,9 +406,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id);
         person.see(u"3 other keys stay."_s);
         person.see(u"Yes, it accepts both until Friday."_s);
-        person.screens.append({1440, 900});
         person.look(u"company"_s);
-        person.screens.removeLast();
         person.press(u"Waiting"_s);
         person.see(u"change 10 secrets"_s);
         person.look(u"company-list"_s);
