@@ -161,7 +161,7 @@ private Q_SLOTS:
         decide();
         const QString report = writeFile(m_dir.path(), u"report"_s,
                                          "printf '%s\\n' \"$1\"; env | sort; ls /proc/$$/fd; "
-                                         "grep '^Sig[IB]' /proc/$$/status");
+                                         "exec grep '^Sig[IB]' /proc/self/status");
         const auto reportAfter = [&](const QString &start) {
             QProcess process;
             process.setProcessEnvironment(m_fixture->environmentOf(u"developer"_s));
@@ -169,7 +169,7 @@ private Q_SLOTS:
                 u"sh"_s,
                 {u"-c"_s, uR"sh(export ODD="$(printf '\377')"; exec %1 sh %2 "$ODD")sh"_s.arg(
                               start, report)});
-            return endOf(process).out;
+            return endOf(process).out.split('\n');
         };
         QCOMPARE(reportAfter(u"%1 run --request %2 --key USER --"_s.arg(programPath(u"sbctl"_s),
                                                                         newestId())),

@@ -454,7 +454,6 @@ private Q_SLOTS:
         send(u"ref=main"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return fault->text().contains(u"Name your pipeline"); }));
-        form->grab().save(u"/tmp/trusts_form.png"_s); // LOOK
         send(u"project_id=42\n\n ref=main\nref=next\n"_s);
         waitUntilClosed(form);
         console::TablePanel &list = test::listIn(trusts, u"trusts"_s);
@@ -462,7 +461,6 @@ private Q_SLOTS:
         QVERIFY(list.view().table()->table().searchText(0).contains(
             u"project_id=42, ref=main or next"));
         list.view().selectSourceRow(0);
-        trusts->grab().save(u"/tmp/trusts_list.png"_s); // LOOK
         clickOn(trusts, u"removeTrust"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
