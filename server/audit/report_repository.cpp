@@ -41,7 +41,7 @@ domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
                coalesce(u.email, a.name, s.name, e.actor) AS granted_by, e.granted_at, e.ends_at, e.last_login_at,
                (SELECT max(q.created_at) FROM access_requests q WHERE q.requester_id = e.user_id) AS last_request_at,
                (SELECT max(v.created_at) FROM approvals v WHERE v.approver_id = e.user_id) AS last_vote_at,
-               (SELECT count(*) FROM api_tokens t WHERE t.user_id = e.user_id AND t.revoked_at IS NULL AND t.expires_at > now()) AS tokens,
+               (SELECT count(*) FROM api_tokens t WHERE t.user_id = e.user_id AND t.trust_id IS NULL AND t.revoked_at IS NULL AND t.expires_at > now()) AS tokens,
                (SELECT count(*) FROM user_trusts t WHERE t.user_id = e.user_id) AS trusts, e.id
         FROM (SELECT g.*, g.granted_by AS actor, h.email, h.display_name, h.kind, h.enabled, h.second_factor, h.last_login_at
               FROM held_roles g JOIN users h ON h.id = g.user_id
