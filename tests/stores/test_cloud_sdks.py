@@ -124,7 +124,10 @@ class ByGoogle(Judge, unittest.TestCase):
 
     def test_the_agent_signs_what_the_sdk_signs(self):
         def signed(by_agent):
-            header, claims = (json.loads(base64.urlsafe_b64decode(part + "==")) for part in self.form("/token", by_agent)["assertion"].split(".")[:2])
+            # The path of an exchange ends with the same word.
+            forms = [dict(urllib.parse.parse_qsl(body)) for body in self.posts("/token", by_agent)]
+            assertion = next(form["assertion"] for form in forms if "assertion" in form)
+            header, claims = (json.loads(base64.urlsafe_b64decode(part + "==")) for part in assertion.split(".")[:2])
             return header, {**claims, "iat": 0, "exp": 0}
 
         self.assertEqual(signed(by_agent=True), signed(by_agent=False))

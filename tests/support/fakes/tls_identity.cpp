@@ -25,27 +25,28 @@ QByteArray opensslFile(const QString &path)
 
 TlsIdentity makeTlsIdentity(const QString &host)
 {
+    // Python compares an address only with names of the type IP.
+    const QString address = QHostAddress(host).isNull() ? QString() : u",IP:"_s + host;
     const QTemporaryDir folder;
     const QString key = folder.filePath(u"key.pem"_s);
     const QString certificate = folder.filePath(u"certificate.pem"_s);
-    const QStringList arguments{
-        u"req"_s,
-        u"-x509"_s,
-        u"-newkey"_s,
-        u"ec"_s,
-        u"-pkeyopt"_s,
-        u"ec_paramgen_curve:prime256v1"_s,
-        u"-nodes"_s,
-        u"-days"_s,
-        u"2"_s,
-        u"-subj"_s,
-        u"/CN="_s + host,
-        u"-addext"_s,
-        u"subjectAltName=%1:%2"_s.arg(QHostAddress(host).isNull() ? u"DNS"_s : u"IP"_s, host),
-        u"-keyout"_s,
-        key,
-        u"-out"_s,
-        certificate};
+    const QStringList arguments{u"req"_s,
+                                u"-x509"_s,
+                                u"-newkey"_s,
+                                u"ec"_s,
+                                u"-pkeyopt"_s,
+                                u"ec_paramgen_curve:prime256v1"_s,
+                                u"-nodes"_s,
+                                u"-days"_s,
+                                u"2"_s,
+                                u"-subj"_s,
+                                u"/CN="_s + host,
+                                u"-addext"_s,
+                                u"subjectAltName=DNS:"_s + host + address,
+                                u"-keyout"_s,
+                                key,
+                                u"-out"_s,
+                                certificate};
     QProcess openssl;
     openssl.start(u"openssl"_s, arguments);
     if (!openssl.waitForFinished() || openssl.exitCode() != 0)
