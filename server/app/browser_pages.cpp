@@ -32,7 +32,7 @@ constexpr char pagePolicy[] =
 
 QByteArray contentOfWebFile(const QString &name)
 {
-    QFile file(qEnvironmentVariable("WEBDIR", u":/web"_s) + u"/"_s + name);
+    QFile file(u":/web/"_s + name);
     if (!file.open(QIODevice::ReadOnly))
         throw std::logic_error("the program lacks the file " + name.toStdString());
     return file.readAll();
