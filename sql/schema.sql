@@ -102,6 +102,10 @@ CREATE TABLE access_requests (
     undone_by_id uuid,
     due_at timestamp with time zone,
     key_results jsonb,
+    ticket text DEFAULT ''::text NOT NULL,
+    pipeline_run jsonb DEFAULT '{}'::jsonb NOT NULL,
+    justification_pattern text DEFAULT ''::text NOT NULL,
+    justification_hint text DEFAULT ''::text NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -187,6 +191,10 @@ CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURN
             FROM emergencies e JOIN users u ON u.id = e.user_id LEFT JOIN users v ON v.id = e.reviewer_id
             WHERE e.request_id = request.id);
     END $$;
+
+CREATE FUNCTION sb_folded_name(provider_type text, name text) RETURNS text
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$ SELECT CASE WHEN provider_type = 'azure-kv' THEN lower(name COLLATE "C") ELSE name END $$;
 
 CREATE FUNCTION sb_foreign_values(request access_requests) RETURNS jsonb
     LANGUAGE plpgsql STABLE
@@ -369,6 +377,9 @@ CREATE FUNCTION sb_keep_which_votes_counted() RETURNS trigger
 CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
+    IF keys = '[]' THEN
+        RETURN NULL;
+    END IF;
     RETURN (
         SELECT jsonb_object_agg(name, sb_us(set_at))
         FROM (SELECT named.name, max(n.finished_at) AS set_at
@@ -641,7 +652,8 @@ CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS bo
             'environment', nullif(request.environment, ''),
             'environment_type', request.environment_type,
             'provider_type', nullif(request.target_provider_type, ''),
-            'secret_ref_prefix', CASE WHEN starts_with(request.effective_ref, nullif(scope ->> 'secret_ref_prefix', ''))
+            'secret_ref_prefix', CASE WHEN starts_with(request.effective_ref, sb_folded_name(
+                                               request.target_provider_type, nullif(scope ->> 'secret_ref_prefix', '')))
                                       THEN scope ->> 'secret_ref_prefix' END,
             'cluster_name', nullif(request.cluster_name, ''),
             'kv_mount', nullif(request.kv_mount, '')])))
@@ -937,6 +949,8 @@ CREATE TABLE api_tokens (
     expires_at timestamp with time zone NOT NULL,
     last_used_at timestamp with time zone,
     revoked_at timestamp with time zone,
+    trust_id uuid,
+    pipeline_run jsonb,
     CONSTRAINT api_tokens_permissions_check CHECK (((permissions IS NULL) OR (jsonb_typeof(permissions) = 'array'::text)))
 );
 
@@ -1346,7 +1360,8 @@ END) STORED NOT NULL,
     requester_id uuid,
     turn_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
     actor_id uuid,
-    report jsonb
+    report jsonb,
+    burst uuid[] DEFAULT '{}'::uuid[] NOT NULL
 );
 
 CREATE TABLE open_asks (
@@ -1701,6 +1716,21 @@ UNION
      JOIN scim_users u ON ((u.id = m.scim_user_id)))
      JOIN scim_groups g ON ((g.id = m.group_id)));
 
+CREATE TABLE user_trusts (
+    id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    name text NOT NULL,
+    issuer text NOT NULL,
+    claims jsonb NOT NULL,
+    keys jsonb NOT NULL,
+    permissions jsonb NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    last_used_at timestamp with time zone,
+    CONSTRAINT user_trusts_claims_check CHECK ((jsonb_typeof(claims) = 'object'::text)),
+    CONSTRAINT user_trusts_keys_check CHECK ((jsonb_typeof(keys) = 'object'::text)),
+    CONSTRAINT user_trusts_permissions_check CHECK ((jsonb_typeof(permissions) = 'array'::text))
+);
+
 CREATE TABLE users (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     email text NOT NULL,
@@ -1816,6 +1846,9 @@ CREATE TABLE workflow_definitions (
     remind_after_seconds bigint DEFAULT 0 NOT NULL,
     emergency_role_id uuid,
     max_access_seconds bigint DEFAULT 0 NOT NULL,
+    justification_pattern text DEFAULT ''::text NOT NULL,
+    justification_hint text DEFAULT ''::text NOT NULL,
+    awaits_mail_server boolean DEFAULT false NOT NULL,
     CONSTRAINT workflow_definitions_check CHECK (((jsonb_array_length(further_groups) <= 2) AND ((min_approvers > 0) OR (further_groups = '[]'::jsonb)))),
     CONSTRAINT workflow_definitions_fresh_login_seconds_check CHECK ((fresh_login_seconds >= 0)),
     CONSTRAINT workflow_definitions_max_access_seconds_check CHECK ((max_access_seconds >= 0)),
@@ -2033,6 +2066,9 @@ ALTER TABLE ONLY user_identities
 ALTER TABLE ONLY user_roles
     ADD CONSTRAINT user_roles_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY user_trusts
+    ADD CONSTRAINT user_trusts_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY users
     ADD CONSTRAINT users_email_key UNIQUE (email);
 
@@ -2077,7 +2113,11 @@ CREATE INDEX agents_by_creation ON agents USING btree (created_at, id);
 
 CREATE UNIQUE INDEX agents_by_look ON agents USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
 
+CREATE INDEX api_tokens_by_trust ON api_tokens USING btree (trust_id, expires_at) WHERE (trust_id IS NOT NULL);
+
 CREATE INDEX api_tokens_by_user ON api_tokens USING btree (user_id, created_at);
+
+CREATE INDEX approvals_by_approver ON approvals USING btree (approver_id, created_at);
 
 CREATE UNIQUE INDEX argocd_endpoints_by_look ON argocd_endpoints USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND (deleted_at IS NULL));
 
@@ -2253,6 +2293,8 @@ CREATE INDEX user_roles_oldest ON user_roles USING btree (granted_at, id);
 
 CREATE UNIQUE INDEX user_roles_once ON user_roles USING btree (user_id, role_id, sb_scope_key(scope), ((ends_at IS NULL)));
 
+CREATE UNIQUE INDEX user_trusts_by_name ON user_trusts USING btree (user_id, sb_name_key(name));
+
 CREATE INDEX users_oldest ON users USING btree (created_at, id);
 
 CREATE UNIQUE INDEX workflow_definitions_by_look ON workflow_definitions USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
@@ -2325,6 +2367,9 @@ CREATE TRIGGER workflow_definitions_touch BEFORE UPDATE ON workflow_definitions 
 
 ALTER TABLE ONLY access_requests
     ADD CONSTRAINT access_requests_requester_id_fkey FOREIGN KEY (requester_id) REFERENCES users(id);
+
+ALTER TABLE ONLY api_tokens
+    ADD CONSTRAINT api_tokens_trust_id_fkey FOREIGN KEY (trust_id) REFERENCES user_trusts(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY api_tokens
     ADD CONSTRAINT api_tokens_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
@@ -2454,6 +2499,9 @@ ALTER TABLE ONLY user_roles
 
 ALTER TABLE ONLY user_roles
     ADD CONSTRAINT user_roles_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY user_trusts
+    ADD CONSTRAINT user_trusts_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY workflow_definitions
     ADD CONSTRAINT workflow_definitions_approver_role_id_fkey FOREIGN KEY (approver_role_id) REFERENCES roles(id) ON DELETE RESTRICT;
