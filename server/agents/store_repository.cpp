@@ -134,6 +134,15 @@ std::optional<api::Store> stores::lock(Transaction &tx, const QUuid &id)
     return objectFrom<api::Store>(tx.queryRow(lockStore, {id}));
 }
 
+QString stores::mountOfAgent(Transaction &tx, const QUuid &id, const QUuid &agentId)
+{
+    static const QString findMount =
+        u"SELECT report ->> 'default_mount' AS mount FROM store_agents WHERE store_id = ? AND agent_id = ?"_s;
+
+    const auto row = tx.queryRow(findMount, {id, agentId});
+    return row ? row->text("mount"_L1) : QString();
+}
+
 std::optional<StoreRow> stores::find(Transaction &tx, const QUuid &id)
 {
     static const QString findStore = selectStore + u"WHERE s.id = ?"_s;
@@ -174,14 +183,15 @@ std::vector<DueStore> stores::listDue(Transaction &tx, std::chrono::milliseconds
                              ORDER BY j.created_at DESC LIMIT 1) AS newest
                 WHERE newest.status IN ('queued', 'claimed')
                    OR newest.status <> 'expired' AND newest.created_at > now() - ? * interval '1 millisecond'))
-        SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +
+        SELECT * FROM (SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +
                                       storeColumns + uR"(
         FROM due s JOIN store_agents sa ON sa.store_id = s.id JOIN agents a ON a.id = sa.agent_id
         WHERE EXISTS (SELECT FROM due) AND a.last_seen_at > now() - interval '5 minutes' AND NOT jsonb_exists(sa.report, 'trouble')
           AND (s.name <> '' OR jsonb_exists(a.abilities, 'discover_unnamed'))
           AND NOT EXISTS (SELECT FROM store_agents own JOIN sync_jobs j ON j.discover_target = 'store:' || own.store_id
                           WHERE own.agent_id = a.id AND j.status IN ('queued', 'claimed'))
-        ORDER BY s.id, a.last_seen_at DESC)"_s;
+        ORDER BY s.id, a.last_seen_at DESC) AS ready
+        ORDER BY (SELECT max(j.created_at) FROM sync_jobs j WHERE j.discover_target = 'store:' || ready.id) NULLS FIRST)"_s;
 
     std::vector<DueStore> due;
     for (const Row &row : tx.query(listStores, {interval.count()})) {

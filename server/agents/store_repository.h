@@ -50,6 +50,8 @@ bool addDiscovered(Transaction &tx, const QString &providerType, const QString &
 [[nodiscard]] std::optional<api::Store> lock(Transaction &tx, const QUuid &id);
 
 [[nodiscard]] std::optional<StoreRow> find(Transaction &tx, const QUuid &id);
+/// Returns the default mount that this agent reports for the store. Empty if it reports none.
+[[nodiscard]] QString mountOfAgent(Transaction &tx, const QUuid &id, const QUuid &agentId);
 /// Oldest first, keyset (created_at, id).
 [[nodiscard]] domain::Page<StoreRow> list(Transaction &tx, const domain::PageRequest &page);
 /// Leaves out stores with a discovery that waits, runs or was queued within `interval`.

@@ -86,19 +86,17 @@ AuditEvents noticeOutsideChange(Transaction &tx, const domain::EarlierState &ear
 /// A listing of the default mount belongs to the same secrets as a request without a mount. So it
 /// has the store's default, and none while that is not known. An agent with another default has
 /// listed that one.
-void setMount(domain::DiscoveryReport &report, const api::Store &store, const QUuid &agentId,
+void setMount(domain::DiscoveryReport &report, const api::Store &store, const QString &agentMount,
               const std::optional<storage::RunningDiscovery> &job)
 {
     const bool isOfDefault =
         !report.providerConfig.contains("kvMount"_L1) ||
         (job && !job->payload["target_provider_config"_L1]["kvMount"_L1].isString());
-    const auto agent = std::ranges::find(store.agents, agentId, &api::StoreAgent::id);
-    const bool hasOwn = agent != store.agents.end() && !agent->defaultMount.isEmpty();
     if (isOfDefault && store.defaultMount.isEmpty())
         report.providerConfig.remove("kvMount"_L1);
     else if (!report.providerConfig.contains("kvMount"_L1))
         report.providerConfig.insert("kvMount"_L1,
-                                     hasOwn ? agent->defaultMount : store.defaultMount);
+                                     agentMount.isEmpty() ? store.defaultMount : agentMount);
 }
 
 void foldNames(domain::DiscoveryReport &report)
@@ -180,7 +178,7 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
     const auto store = storage::stores::lock(tx, report.providerType, report.clusterName);
     if (!store)
         return failure(ErrorCode::Unavailable, u"The store was just forgotten. Try again."_s);
-    setMount(report, *store, call.actor.id, job);
+    setMount(report, *store, storage::stores::mountOfAgent(tx, store->id, call.actor.id), job);
     storage::secret_identity::completePlaces(tx, std::nullopt, placesBeforeListing);
 
     const auto sightings = domain::foldedByRef(report.items);

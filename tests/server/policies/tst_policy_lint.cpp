@@ -141,8 +141,10 @@ private Q_SLOTS:
             world({rule(1, {{u"provider_type"_s, u"vault"_s}}, strict),
                    rule(2, {{u"provider_type"_s, u"file"_s}}, strict),
                    rule(3, {{u"provider_type"_s, u"aws-sm"_s}}, strict),
-                   rule(4, {{u"provider_type"_s, u"kubernetes"_s}}, strict), rule(5, {}, strict)}),
-            {u"shadowed:5>2"_s});
+                   rule(4, {{u"provider_type"_s, u"kubernetes"_s}}, strict),
+                   rule(5, {{u"provider_type"_s, u"azure-kv"_s}}, strict),
+                   rule(6, {{u"provider_type"_s, u"gcp-sm"_s}}, strict), rule(7, {}, strict)}),
+            {u"shadowed:7>2"_s});
         row("half shadowed", world({rule(1, reads, strict), rule(2, app, strict)}), {});
         row("not by what is off", world({rule(1, {}, off, 200), rule(2, app, strict)}),
             {u"never_matches:1"_s});

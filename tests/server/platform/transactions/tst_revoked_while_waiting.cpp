@@ -270,6 +270,9 @@ void TestRevokedWhileWaiting::addFollowUps()
         return QStringList{id};
     };
     add("POST", "/api/v1/requests/{id}/comments", {m_fixture->submitPatch()});
+    for (const char *path :
+         {"/api/v1/requests/{id}/remind", "/api/v1/requests/{id}/call-emergency"})
+        add("POST", path, {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/redact", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/decline",
         {m_fixture->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});

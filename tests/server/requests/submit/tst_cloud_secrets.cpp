@@ -122,19 +122,20 @@ void TestCloudSecrets::aTargetInAzureIsInLowerCase()
     SecretFixture fixture;
     const QString project =
         fixture.create(u"/projects"_s, {{u"name"_s, u"shop"_s}})["id"_L1].toString();
+    const QString environment = fixture
+                                    .create(u"/environments"_s, {{u"project_id"_s, project},
+                                                                 {u"name"_s, u"prod"_s}})["id"_L1]
+                                    .toString();
     const auto claiming = [&](const QString &prefix) {
         const QJsonObject target{{u"provider_type"_s, u"azure-kv"_s},
                                  {u"secret_ref_prefix"_s, prefix}};
-        return fixture.send("POST", u"/environments"_s,
-                            {{u"project_id"_s, project},
-                             {u"name"_s, u"prod"_s},
-                             {u"type"_s, u"prod"_s},
-                             {u"targets"_s, QJsonArray{target}}});
+        return fixture.send("PUT", u"/environments/%1/targets"_s.arg(environment),
+                            {{u"targets"_s, QJsonArray{target}}});
     };
     const test::Reply refused = claiming(u"Prod-"_s);
     QCOMPARE(refused.status, 422);
     QVERIFY2(refused.body.contains("Use “prod-”"), refused.body.constData());
-    QCOMPARE(claiming(u"prod-"_s).status, 201);
+    QCOMPARE(claiming(u"prod-"_s).status, 200);
     QCOMPARE(
         fixture.submit(inAzure(u"PROD-db"_s)).value("target_scope"_L1)["environment"_L1].toString(),
         u"prod"_s);
