@@ -87,15 +87,17 @@ void drawInboxRow(QPainter &painter, const QRect &room, const InboxRow &row)
     int tags = 0;
     for (const InboxTag &tag : row.tags)
         tags += widthOfTag(tag, metrics) + spacing::half;
-    const int free = upper.width() - QFontMetrics(bold).horizontalAdvance(row.person) -
-                     metrics.horizontalAdvance(row.action) - 2 * gapInRow;
+    const int person = QFontMetrics(bold).horizontalAdvance(row.person) + gapInRow;
+    const int action = metrics.horizontalAdvance(row.action) + gapInRow;
+    const int free = upper.width() - person - action;
     const int place = metrics.horizontalAdvance(row.place) + gapInRow;
     const bool isPlaceAbove = place <= free;
     const int spare = free - tags - (isPlaceAbove ? place : 0);
     drawTags(painter, spare >= 0 ? upper : lower, row.tags, tags);
     // With room to spare, the actions and the secrets of usual rows stand in columns.
     const int column = metrics.horizontalAdvance(u"change 10 secrets"_s) + spacing::three;
-    const int step = isPlaceAbove && spare >= 2 * column ? column : 0;
+    const int padding = std::max(2 * column, std::max(column, person) + action) - person - action;
+    const int step = isPlaceAbove && spare >= padding ? column : 0;
     painter.setFont(bold);
     drawFromLeft(painter, upper, row.person, colours.text);
     upper.setLeft(std::max(upper.left(), room.left() + step));

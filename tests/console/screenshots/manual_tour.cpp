@@ -48,6 +48,16 @@ const QByteArray earlierDays = R"(
 
 const QString shopDatabase = u"shop/prod/database"_s;
 
+/// Hides a column, as a user does whose screen is too narrow for all.
+void hideColumnOf(console::Page *page, const QString &title)
+{
+    console::TableView &view = qobject_cast<console::TablePage *>(page)->panel().view();
+    for (const int column : view.shownColumns()) {
+        if (view.model()->headerData(column, Qt::Horizontal) == title)
+            view.showColumn(column, false);
+    }
+}
+
 class ManualTour
 {
 public:
@@ -99,6 +109,7 @@ public:
     {
         m_fixture.signIn(u"marta"_s);
         m_fixture.window().showPage(u"secret"_s, m_vault.argumentOf(shopDatabase));
+        hideColumnOf(m_fixture.window().currentPage(), u"Requester"_s);
         m_photographer.shoot(u"manual-secret"_s);
         m_fixture.window().showPage(u"secret"_s, m_vault.argumentOf(u"shop/prod/search"_s));
         settle(m_fixture.session());
@@ -139,6 +150,7 @@ public:
         m_fixture.window().showPage(u"dashboard"_s);
         m_photographer.shoot(u"manual-dashboard"_s);
         auto *audit = m_fixture.page<console::AuditPage>(u"audit"_s);
+        hideColumnOf(audit, u"More"_s);
         audit->search({.action = u"request.approve"_s, .lastSeconds = 7 * 24 * 3600});
         settle(m_fixture.session());
         audit->panel().view().selectSourceRow(1);
@@ -177,6 +189,7 @@ private:
         m_fixture.broker.sql(R"(SET session_replication_role = replica;
             UPDATE access_requests SET created_at = created_at - BY, decided_at = decided_at - BY,
                 finished_at = finished_at - BY, updated_at = updated_at - BY;
+            UPDATE secrets SET changed_at = changed_at - BY;
             UPDATE audit_events SET occurred_at = occurred_at - BY;
             UPDATE approvals SET created_at = created_at - BY;
             SET session_replication_role = origin)"_ba.replace("BY", "interval '" + by + '\''));
@@ -188,10 +201,10 @@ private:
                    "Quarterly rotation"),
                "9 days 3 hours");
         finish(ask(u"marta"_s, shopDatabase, R"("key_values":{"DB_HOST":"v","DB_PORT":"v"})",
-                   "Move to the new server, OPS-761"),
+                   "New server, OPS-761"),
                "2 days 95 minutes");
         finish(ask(u"marta"_s, shopDatabase, R"("key_values":{"DB_USER":"v"})",
-                   "A user with fewer rights, OPS-790"),
+                   "Fewer rights, OPS-790"),
                "22 hours");
         finish(ask(u"dev"_s, u"billing/staging/smtp"_s, R"("key_values":{"HOST":"v"})",
                    "New mail provider"),
@@ -252,6 +265,7 @@ void photographManual(ConsoleFixture &fixture, Photographer &photographer)
         fixture.window().findChild<console::EnvironmentStrip *>()->show(
             {}, console::Tone::Muted, u"Example Inc.  ·  https://broker.example.org"_s,
             fixture.session().user().name());
+        settle();
     });
     ManualTour tour(fixture, photographer);
     tour.approver();

@@ -76,7 +76,6 @@ template <typename Grab> void Photographer::inBothThemes(const QString &name, Gr
         // A new style sheet causes a new layout.
         QTest::qWait(50);
         m_prepare();
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         const QString path = m_directory.filePath(name + suffix + u".png"_s);
         if (!grab().save(path))
             qFatal("%s cannot be written", qPrintable(path));
@@ -87,6 +86,7 @@ template <typename Grab> void Photographer::inBothThemes(const QString &name, Gr
 void Photographer::shoot(QWidget &widget, const QString &name)
 {
     inBothThemes(name, [&widget] { return widget.grab(); });
+    m_prepare();
     examine(widget, name);
     m_seen.insert(widget.objectName());
     if (&widget == &m_fixture.window() && m_fixture.session().isSignedIn())
