@@ -123,9 +123,12 @@ private Q_SLOTS:
             [&] { return ConsoleFixture::child<QWidget>(policy, u"doubt"_s)->isVisible(); }));
         clickOn(policy, u"send"_s);
         waitUntilClosed(policy.data());
-        // The new policy is selected. The role that counts is the workflow's.
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return factIn(page, u"Can approve"_s) == u"bea (security), zoe (security)"_s; }));
+        // The new policy is selected. The role that counts is the workflow's. A grant with a scope
+        // leaves out requests for a KV mount that its environment does not own.
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return factIn(page, u"Can approve"_s) ==
+                   u"Only some of these requests: bea (security), zoe (security)"_s;
+        }));
         QCOMPARE(factIn(page, u"Workflow"_s), u"production"_s);
         QVERIFY(selectedRow(page).contains(u"environment: prod"_s));
     }

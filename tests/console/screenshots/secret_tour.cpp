@@ -155,7 +155,8 @@ private:
 void photographSecrets(ConsoleFixture &fixture, Photographer &photographer)
 {
     // The agent of `seed` serves every store, and reports no default mount.
-    const QString old = fixture.broker.value("SELECT id FROM agents WHERE name = 'agent-1'");
+    const QString old = fixture.broker.value(
+        "SELECT id FROM agents WHERE name LIKE 'agent-%' ORDER BY created_at LIMIT 1");
     if (fixture.broker.post(u"/api/v1/agents/%1/revoke"_s.arg(old), u"admin"_s).status / 100 != 2)
         qFatal("the agent was not revoked");
     SecretTour tour(fixture, photographer);
