@@ -67,7 +67,7 @@ class WaitingWork(DatabaseTest):
 
     def assert_requests_go_on(self, facts, mails):
         self.assertRegex(mails, r"approver@example.org: .* asks to change .*pending")
-        self.assertRegex(mails, r"developer@example.org: .*approved.* was approved")
+        self.assertRegex(mails, r"developer@example.org: (.*approved.* was|Your 4 requests .* were) approved")
         self.log_in("approver", "developer")
         agent = self.start_agent(NEW, facts["agent"])
         self.wait_until_executed(facts["approved"], self.approve(facts["pending"]))
@@ -81,7 +81,7 @@ class WaitingWork(DatabaseTest):
         keys = json.loads(released_file("keys.json"))
         self.restore("database.sql")
         mails = self.upgrade(SB_JWT_SECRET=keys["SB_JWT_SECRET"], SB_WRAP_MASTER_KEY=keys["SB_WRAP_MASTER_KEY"])
-        self.assertRegex(mails, r"developer@secret-broker.dev: .*shop/database was executed")
+        self.assertRegex(mails, r"developer@secret-broker.dev: Your request to change shop/database is done")
 
     def test_version_0_2_0(self):
         self.restore("0.2.0.sql")
@@ -94,7 +94,7 @@ class WaitingWork(DatabaseTest):
         with open(f"{self.folder}/secrets/removal.json", "w", encoding="utf-8") as file:
             json.dump({"OLD": "goes", "OTHER": "stays"}, file)
         mails = self.upgrade()
-        self.assertRegex(mails, r"developer@example.org: .*pending.* has a new comment")
+        self.assertRegex(mails, r"developer@example.org: .* commented on your request to change pending")
         self.assertRegex(mails, r"approver@example.org: .*withdrawn.* was withdrawn")
 
         agent = self.assert_requests_go_on(facts, mails)
