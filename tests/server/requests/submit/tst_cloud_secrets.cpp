@@ -135,7 +135,7 @@ void TestCloudSecrets::aTargetInAzureIsInLowerCase()
     const test::Reply refused = claiming(u"Prod-"_s);
     QCOMPARE(refused.status, 422);
     QVERIFY2(refused.body.contains("Use “prod-”"), refused.body.constData());
-    QCOMPARE(claiming(u"prod-"_s).status, 200);
+    QCOMPARE(claiming(u"prod-"_s).status, 204);
     QCOMPARE(
         fixture.submit(inAzure(u"PROD-db"_s)).value("target_scope"_L1)["environment"_L1].toString(),
         u"prod"_s);
