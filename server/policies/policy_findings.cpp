@@ -75,9 +75,8 @@ std::vector<LintFinding> PolicyFindings::notes(Transaction &tx, const domain::Ca
             workflow.notificationChannels.isEmpty())
             notes.push_back(
                 {.code = api::LintCode::ChannelNotServed,
-                 .detail =
-                     u"The workflow %1 tells nobody of a new request. Give it a channel, such as email:approvers."_s
-                         .arg(core::quoted(workflow.name))});
+                 .detail = u"%1 tells nobody of new requests. Give this workflow a channel."_s.arg(
+                     core::quoted(workflow.name))});
     }
     return notes;
 }

@@ -265,7 +265,7 @@ private Q_SLOTS:
         vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
         fixture.signIn(u"admin"_s);
         for (const auto &[id, row] :
-             {std::pair(u"jobs"_s, u"write"_s), std::pair(u"audit"_s, u"Ask agent for keys"_s)}) {
+             {std::pair(u"jobs"_s, u"change"_s), std::pair(u"audit"_s, u"Ask agent for keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
             auto *list = fixture.page<console::ObjectPage>(id);
             test::typeInto(list, u"quickFilter"_s, database + u' ' + row);

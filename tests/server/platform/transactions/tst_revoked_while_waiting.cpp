@@ -272,7 +272,12 @@ void TestRevokedWhileWaiting::addFollowUps()
     add("POST", "/api/v1/requests/{id}/comments", {m_fixture->submitPatch()});
     for (const char *path :
          {"/api/v1/requests/{id}/remind", "/api/v1/requests/{id}/call-emergency"})
-        add("POST", path, {m_fixture->submitPatch()});
+        add("POST", path,
+            prepared(
+                m_fixture->submitPatch(),
+                "UPDATE access_requests SET notification_channels = '[\"email:approvers\"]', "
+                "emergency_role_id = (SELECT id FROM roles WHERE name = 'admin'), requester_id = "
+                "(SELECT id FROM users WHERE email = 'boss@example.org') WHERE id = $id"));
     add("POST", "/api/v1/requests/{id}/redact", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/decline",
         {m_fixture->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
