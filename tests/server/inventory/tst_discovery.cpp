@@ -41,7 +41,7 @@ private Q_SLOTS:
             R"({"target_provider_type":"aws-sm","target_provider_config":{"tagFilter":{"k":"v"}}})");
         good(R"({"target_provider_type":"vault","target_provider_config":{}})");
         bad("{}", u"/payload/target_provider_type"_s);
-        bad(R"({"target_provider_type":"gcp-sm"})", u"/payload/target_provider_type"_s);
+        bad(R"({"target_provider_type":"keepass"})", u"/payload/target_provider_type"_s);
         // An object as scope would make agents fail.
         bad(R"({"target_provider_type":"vault","scope":{"prefix":"a"}})", u"/payload/scope"_s);
         bad(R"({"target_provider_type":"vault","scope":""})", u"/payload/scope"_s);
@@ -104,8 +104,8 @@ private Q_SLOTS:
         bad(R"([{"cluster":"eu","provider_type":"vault"}])", u"[0].name must be a string"_s);
         bad(R"([{"name":"a","provider_type":"vault"}])", u"[0].cluster must be a string"_s);
         bad(R"([{"name":"a","cluster":"eu"}])", u"[0].provider_type must be a string"_s);
-        bad(R"([{"name":"a","cluster":"eu","provider_type":"gcp-sm"}])",
-            u"Unknown provider type “gcp-sm”. Use vault, "_s);
+        bad(R"([{"name":"a","cluster":"eu","provider_type":"keepass"}])",
+            u"Unknown provider type “keepass”. Use vault, "_s);
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault","scope":{}}])",
             u"[0].scope must be a string"_s);
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault","provider_config":7}])",

@@ -144,7 +144,7 @@ private Q_SLOTS:
                    rule(4, {{u"provider_type"_s, u"kubernetes"_s}}, strict),
                    rule(5, {{u"provider_type"_s, u"azure-kv"_s}}, strict),
                    rule(6, {{u"provider_type"_s, u"gcp-sm"_s}}, strict), rule(7, {}, strict)}),
-            {u"shadowed:7>2"_s});
+            {u"shadowed:7>6"_s});
         row("half shadowed", world({rule(1, reads, strict), rule(2, app, strict)}), {});
         row("not by what is off", world({rule(1, {}, off, 200), rule(2, app, strict)}),
             {u"never_matches:1"_s});

@@ -188,9 +188,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<bool>("known");
-        for (const auto *type : {"vault", "aws-sm", "kubernetes", "file"})
+        for (const auto *type : {"vault", "aws-sm", "kubernetes", "file", "azure-kv", "gcp-sm"})
             QTest::newRow(type) << QString::fromLatin1(type) << true;
-        for (const auto *type : {"", "Vault", "vault ", "gcp-sm", "azure-kv"})
+        for (const auto *type : {"", "Vault", "vault ", "keepass"})
             QTest::addRow("'%s'", type) << QString::fromLatin1(type) << false;
     }
 
