@@ -72,6 +72,11 @@ QJsonObject googleMapIn(const JsonNode &resource, QStringView name)
     return map ? map->toQJson().toObject() : QJsonObject();
 }
 
+core::Failure goneFromGoogle(const QString &version)
+{
+    return failure(ErrorCode::InvalidValue, u"Google no longer has the version %1."_s.arg(version));
+}
+
 /// The result of a write that began at the version `read`, and has made the version `number`.
 Settled googleWriteOf(const QString &read, qint64 number)
 {
@@ -231,12 +236,6 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
                                                  const EarlierVersion &version,
                                                  const std::stop_token &stop)
 {
-    // The clocks of Google and of the server may differ.
-    constexpr qint64 skewSeconds = 60;
-    const auto lost = [](const QString &number) {
-        return failure(ErrorCode::InvalidValue,
-                       u"Google no longer has the version %1."_s.arg(number));
-    };
     for (const QString &number : {version.name, version.next}) {
         // Google would take it for an alias.
         if (!number.isEmpty() && (number.toLongLong() < 1 || !number.front().isDigit()))
@@ -247,7 +246,7 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
     if (!version.name.isEmpty()) {
         const auto found = access(target.secretRef, version.name, stop);
         if (!found || found->number == 0)
-            return found ? lost(version.name) : failure(found);
+            return found ? goneFromGoogle(version.name) : failure(found);
         if (!found->bytes) {
             const auto gone = checkIsDestroyed(target.secretRef, *found, stop);
             return gone ? failure(ErrorCode::InvalidValue,
@@ -258,10 +257,22 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
     }
     if (version.next.isEmpty())
         return earlier;
-    // A secret that is created again counts from 1.
-    const auto next = describe(target.secretRef, version.next, stop);
+    const auto remark = checkTimeOfNext(target.secretRef, version, stop);
+    if (!remark)
+        return failure(remark);
+    earlier.remark = *remark;
+    return earlier;
+}
+
+Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const EarlierVersion &version,
+                                                const std::stop_token &stop)
+{
+    // The clocks of Google and of the server may differ.
+    constexpr qint64 skewSeconds = 60;
+    const auto next = describe(name, version.next, stop);
     if (!next)
-        return hasGoogleError(next, ErrorCode::NotFound) ? lost(version.next) : failure(next);
+        return hasGoogleError(next, ErrorCode::NotFound) ? goneFromGoogle(version.next)
+                                                         : failure(next);
     const auto made = googleTimeIn(next->root(), u"createTime");
     if (!made)
         return googleNonsense();
@@ -271,10 +282,9 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
                        u"The version %1 in Google is not from the time of the change. The secret "
                        "was created again, or this is another project."_s.arg(version.next));
     if (version.executedAt && *made > *version.executedAt)
-        earlier.remark =
-            u"The version %1 in Google is younger than the undone change. Either the server's "
-            "clock is slow, or the secret was created again. Check it."_s.arg(version.next);
-    return earlier;
+        return u"The version %1 in Google is younger than the undone change. Either the server's "
+               "clock is slow, or the secret was created again. Check it."_s.arg(version.next);
+    return QString();
 }
 
 Result<void> GoogleProvider::create(const Target &target, const std::stop_token &stop)

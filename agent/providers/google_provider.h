@@ -59,6 +59,11 @@ private:
                                                       const std::stop_token &stop);
     [[nodiscard]] core::Result<StoredSecret> contentOf(const Target &target,
                                                        const std::stop_token &stop);
+    /// A secret that is created again counts from 1. So this fails unless `version.next` is from
+    /// the time of its patch. Returns a remark if that is in doubt.
+    [[nodiscard]] core::Result<QString> checkTimeOfNext(const QString &name,
+                                                        const EarlierVersion &version,
+                                                        const std::stop_token &stop);
     /// Also succeeds if the secret exists.
     [[nodiscard]] core::Result<void> create(const Target &target, const std::stop_token &stop);
     /// Returns nullopt for a secret that is not to be reported.
