@@ -117,7 +117,8 @@ private Q_SLOTS:
         MailSettings settings = inTheClear(server);
         settings.url.setPath(path);
         const Notifier notifier({.addresses = {.server = publicUrl}, .mail = std::move(settings)});
-        QVERIFY(notifier.deliver({.channel = u"email:ops@example.net"_s}, {}));
+        QVERIFY(notifier.deliver(
+            {.channel = u"email:ops@example.net"_s, .requests = {domain::ToldRequest()}}, {}));
         QCOMPARE(server.mails().at(0).client, name);
         QVERIFY(server.mails().at(0).content.contains("0000@" + name + ">\r\n"));
     }

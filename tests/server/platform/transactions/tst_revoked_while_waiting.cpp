@@ -54,6 +54,8 @@ void allFeaturesOn(config::ServerConfig &config)
     config.gitops.enabled = true;
     config.publicUrl = u"https://sb.example.org"_s;
     config.pagesUrl = config.publicUrl;
+    config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
+    config.notifications.mail.from = u"sb@example.org"_s;
 }
 
 QByteArray jsonOf(const QJsonObject &object)

@@ -106,7 +106,9 @@ void TestRequestSubmission::theAnswerIsWhatAReadFinds()
     for (const services::Submission *submission : {&patch, &patch, &read}) {
         const auto made = fixture.submission.submit(fixture.as(user), *submission);
         QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
-        const auto found = fixture.query.get(fixture.as(user), made->id);
+        auto found = fixture.query.get(fixture.as(user), made->id);
+        // Only a read has them, because they cost a statement.
+        QVERIFY(std::exchange(found->reminders, std::nullopt));
         QCOMPARE(textOf(*made), textOf(*found));
         QVERIFY(api::AccessRequest(*made) == *found);
         const auto stored = fixture.stored(made->id);
@@ -480,3 +482,5 @@ void TestRequestSubmission::warnsWithoutALiveAgent()
 
 QTEST_GUILESS_MAIN(TestRequestSubmission)
 #include "tst_request_submission.moc"
+
+#include <utility>

@@ -1,5 +1,5 @@
 // A request waits for its values, and each value has one supplier.
-#include "server/notifications/notification_outbox_repository.h"
+#include "server/notifications/notification_outbox.h"
 #include "server/notifications/notification_text.h"
 #include "server/notifications/reminder_repository.h"
 #include "server/requests/decide/emergency_rules.h"
@@ -60,11 +60,10 @@ private:
     /// Returns the text of the only mail that is due.
     QString mail()
     {
-        storage::Transaction tx(m_fixture->db.database.connection());
+        const services::NotificationOutbox outbox(m_fixture->unitOfWork, std::chrono::hours(1));
         const auto due =
-            storage::deliveries::claimDue(tx, QUuid::createUuid(), {.overall = 9, .each = 9}, {});
-        tx.execute(u"DELETE FROM notification_outbox"_s, {});
-        tx.commit();
+            outbox.claimDue(JobFixture::asSystem(), {.overall = 9, .each = 9}).notifications;
+        m_fixture->sql("DELETE FROM notification_outbox");
         return due.size() == 1 ? notify::mailTextOf(due.front(), {}) : QString();
     }
 
