@@ -149,7 +149,7 @@ std::vector<Command> kmsCommands()
         {.words = {u"kms"_s, u"rewrap"_s},
          .help = u"Encrypt all stored values with the current key of the key service\n\nYou can "
                  u"interrupt the command and run it again. The exit code is 0 only if no value is "
-                 u"left under an older key. Then you can delete that key."_s,
+                 u"left under an older key. Keep that key for as long as a backup needs it."_s,
          .examples = {u"sbctl kms rewrap"_s},
          .run = rewrap},
     };

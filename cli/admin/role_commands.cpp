@@ -207,8 +207,8 @@ std::vector<Command> roleCommands()
                u"Last day by your clock, such as 2027-01-10, or a time, a duration such as 14d, or never"_s}},
          .help =
              u"Give a role to a user\n\nKeys of --scope: %1. Without kv_mount, a scope covers "
-             "secrets in a KV mount only if it names the project or environment whose targets "
-             "they are in.\n\nTo move the end of a grant, give it again with another --until. Without --until, a new grant has no end, and an existing one keeps its end."_s
+             "the default mount, and other mounts only if it names the project or environment "
+             "whose targets they are in.\n\nTo move the end of a grant, give it again with another --until. Without --until, a new grant has no end, and an existing one keeps its end."_s
                  .arg(scopeKeys().join(u", "_s)),
          .examples = {u"sbctl grant add ada@example.org approver"_s,
                       u"sbctl grant add ada@example.org approver --until 14d"_s,

@@ -418,7 +418,7 @@ Command undoCommand(std::vector<Option> options)
         .options = std::move(options),
         .help = u"Request the keys of an executed change as they were before\n\nAfter the "
                 u"approval, an agent writes the previous values and removes added keys. Nobody "
-                u"sees the values. This works in Vault and AWS."_s,
+                u"sees the values. This works in Vault, AWS, Azure and Google."_s,
         .examples = {u"sbctl request undo d68d11b5 --justification \"the shop cannot log in\""_s},
         .run = requestUndo};
 }
