@@ -3,6 +3,8 @@
 #include "shared/core/wording.h"
 #include "tests/support/services/request_fixture.h"
 
+#include <utility>
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -482,5 +484,3 @@ void TestRequestSubmission::warnsWithoutALiveAgent()
 
 QTEST_GUILESS_MAIN(TestRequestSubmission)
 #include "tst_request_submission.moc"
-
-#include <utility>
