@@ -3,6 +3,7 @@
 #include "agent/retry.h"
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/process/json_log.h"
 
 #include <algorithm>
 
@@ -21,9 +22,7 @@ const QString jobTag = u"secret-broker-job"_s;
 constexpr qsizetype maxAzureTags = 15;
 constexpr std::size_t maxComparedVersions = 1000;
 
-const QString uncheckedRaceNote =
-    u"The agent could not check whether somebody else wrote the secret at the same time. For that, "
-    "it must list the versions, and at most 1,000."_s;
+const QString versionsUnlisted = u"It may not list the versions, or they are more than 1,000."_s;
 const QString unclearRaceNote =
     u"Somebody else wrote the secret at about the same time, and Azure does not tell the order. "
     "One of the changes may be lost. Check the versions of the secret."_s;
@@ -61,12 +60,12 @@ const AzureVersion *onlyNewest(const std::vector<AzureVersion> &versions)
 }
 
 /// `others` were made after the version that the agent had read. Some may be newer than `own`.
+/// Another `current` does not prove that, because Azure does not promise that reads are up to date.
 Aftermath aftermathOf(const AzureVersion &own, std::vector<AzureVersion> others,
                       const QString &current)
 {
     std::erase_if(others, [&](const AzureVersion &other) {
-        return other.version == own.version || other.version == current ||
-               other.created > own.created;
+        return other.version == own.version || other.created > own.created;
     });
     if (others.empty())
         return {};
@@ -100,6 +99,22 @@ QString expiryNote(const AzureVersion &version)
                : QString();
 }
 
+/// The write has succeeded, so the error must not fail its job.
+void logUnchecked(const QString &why)
+{
+    process::logLine(process::LogLevel::Warning, u"sb.agent.job",
+                     u"The agent cannot tell which version its write has replaced.",
+                     [&](auto &json) { json.field(u"error", why); });
+}
+
+Aftermath raceUnchecked(const QString &why)
+{
+    logUnchecked(why);
+    return {.note = u"The agent could not check whether somebody else wrote the secret at the same "
+                    "time. "_s +
+                    why};
+}
+
 Settled writtenAs(const AzureVersion &own, Aftermath aftermath)
 {
     aftermath.note = (aftermath.note + u' ' + expiryNote(own)).trimmed();
@@ -108,9 +123,8 @@ Settled writtenAs(const AzureVersion &own, Aftermath aftermath)
 
 } // namespace
 
-AzureProvider::AzureProvider(AzureSettings settings, crypto::RandomSource &random,
-                             std::chrono::milliseconds lateWrite)
-    : CloudProvider(u"azure-kv"_s, random, lateWrite), m_vault(std::move(settings))
+AzureProvider::AzureProvider(AzureSettings settings, crypto::RandomSource &random)
+    : CloudProvider(u"azure-kv"_s, random), m_vault(std::move(settings))
 {}
 
 Result<StoredSecret> AzureProvider::readNewest(const Target &target, const std::stop_token &stop)
@@ -164,19 +178,22 @@ AzureProvider::versionsOf(const QString &name, const std::stop_token &stop)
 Aftermath AzureProvider::checkRace(const AzureVersion &own, const std::optional<Versions> &known,
                                    const std::stop_token &stop)
 {
-    if (!known)
-        return {.note = uncheckedRaceNote};
-    auto listed = versionsOf(own.name, stop).value_or(std::nullopt);
-    if (!listed || !findVersion(*listed, own.version))
-        return {.note = uncheckedRaceNote};
-    std::erase_if(*listed, [&](const AzureVersion &each) {
+    auto listed = known ? versionsOf(own.name, stop) : std::optional<Versions>();
+    if (!listed || !known || !*listed)
+        return raceUnchecked(listed ? versionsUnlisted : listed.error().message);
+    Versions added = std::move(**listed);
+    if (!findVersion(added, own.version))
+        return raceUnchecked(u"Azure does not list the new version yet."_s);
+    std::erase_if(added, [&](const AzureVersion &each) {
         return findVersion(*known, each.version) != nullptr;
     });
-    if (listed->size() == 1)
+    if (added.size() == 1)
         return {};
     const auto current = retryProvider<AzureVersion>(
         random(), stop, [&] { return m_vault.get(own.name, {}, stop); });
-    return aftermathOf(own, std::move(*listed), current ? current->version : QString());
+    if (!current)
+        logUnchecked(current.error().message);
+    return aftermathOf(own, std::move(added), current ? current->version : QString());
 }
 
 Result<Settled> AzureProvider::addVersion(const Target &target, const StoredSecret &before,
@@ -236,8 +253,8 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
         return failure(listed);
     if (!*listed) {
         auto guessed = Provider::settle(target, version, now, holds, stop);
-        if (guessed)
-            guessed->aftermath.note = uncheckedRaceNote;
+        if (guessed && guessed->fate == Fate::Written)
+            guessed->aftermath = raceUnchecked(versionsUnlisted);
         return guessed;
     }
     Versions later = std::move(**listed);

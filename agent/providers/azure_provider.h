@@ -14,8 +14,7 @@ class AzureProvider final : public CloudProvider
 {
 public:
     /// Makes no call. `random` must outlive this object.
-    AzureProvider(AzureSettings settings, crypto::RandomSource &random,
-                  std::chrono::milliseconds lateWrite = usualLateWrite);
+    AzureProvider(AzureSettings settings, crypto::RandomSource &random);
 
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,

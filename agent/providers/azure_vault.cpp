@@ -35,13 +35,25 @@ core::Failure azureDenial(const QStringList &codes, const QString &right)
             u"This version of the secret is disabled. Enable it in Azure, and request again."_s);
     if (codes.contains(u"ForbiddenByGovernancePolicy"_s) ||
         codes.contains(u"RequestDisallowedByPolicy"_s))
-        return failure(ErrorCode::InvalidValue,
-                       u"An Azure policy rejects the secret. If it demands an expiry date, set "
-                       "SB_AZURE_NEW_SECRETS_VALID for the agent."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"An Azure policy rejects the secret. If it demands an expiry date, give the "
+            "secret one in Azure. For new secrets, set SB_AZURE_NEW_SECRETS_VALID for the agent."_s);
     return failure(
         ErrorCode::Forbidden,
         u"Azure denies the agent the right to %1 this secret. Grant it in the key vault."_s.arg(
             right));
+}
+
+/// Only the words tell it. But the messages of other causes have names such as `db-readonly`.
+bool isVaultReadOnly(const QStringList &codes, const QString &message)
+{
+    static const QRegularExpression otherCause(
+        u"\\A(AccessDenied|BadParameter|ForbiddenBy|ObjectIs|RequestDisallowed)"_s);
+    static const QRegularExpression readOnly(u"read.?only"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    return codes.filter(otherCause).isEmpty() &&
+           readOnly.match(codes.join(u' ') + message).hasMatch();
 }
 
 /// Never quotes the message of the response, which may have the value.
@@ -52,8 +64,6 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
     const auto error = body ? objectIn(body->root(), u"error") : std::nullopt;
     const QStringList codes{textIn(error, u"code").left(longestCode),
                             textIn(objectIn(error, u"innererror"), u"code")};
-    static const QRegularExpression readOnly(u"read.?only"_s,
-                                             QRegularExpression::CaseInsensitiveOption);
     if (response.status == 429)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,
@@ -69,8 +79,7 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
     if (response.status == 401)
         return storeTrouble(u"The key vault rejects a new token of this agent. Check that both "
                             "belong to the same tenant."_s);
-    if (right == "set"_L1 &&
-        readOnly.match(codes.join(u' ') + textIn(error, u"message")).hasMatch())
+    if (right == "set"_L1 && isVaultReadOnly(codes, textIn(error, u"message")))
         return writeTrouble(
             u"The key vault is read-only, as after a failover. Wait for Azure to end that."_s);
     if (response.status == 403)

@@ -8,6 +8,8 @@
 #include "shared/codec/value_hints.h"
 #include "shared/core/base64_text.h"
 
+#include <chrono>
+
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
@@ -18,6 +20,9 @@ using core::Result;
 using core::SecretBytes;
 
 namespace {
+
+/// For so long after it was sent, a write without an answer may still take effect.
+constexpr auto lateCloudWrite = 60s;
 
 bool isOneValue(const StoredSecret &secret)
 {
@@ -115,7 +120,7 @@ std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const
         return secret.content.equals(sent.content) ? Holds::Yes : Holds::No;
     };
     client::Backoff backoff(m_random, {.first = 100ms, .max = 5s});
-    const auto end = std::chrono::steady_clock::now() + m_lateWrite;
+    const auto end = std::chrono::steady_clock::now() + lateCloudWrite;
     do {
         // An error proves nothing. The next claim looks again.
         const auto now = readNewest(target, stop);

@@ -6,12 +6,7 @@
 #include "agent/providers/provider.h"
 #include "shared/crypto/random_source.h"
 
-#include <chrono>
-
 namespace sb::agent {
-
-/// For so long after it was sent, a write without an answer may still take effect.
-inline constexpr std::chrono::milliseconds usualLateWrite = std::chrono::seconds(60);
 
 /// Returns a version as reads and patches see it. It has the only key `value`, unless it is a JSON
 /// object and the target means its members.
@@ -42,8 +37,8 @@ public:
 
 protected:
     /// `random` must outlive this object.
-    CloudProvider(QString type, crypto::RandomSource &random, std::chrono::milliseconds lateWrite)
-        : m_type(std::move(type)), m_random(random), m_lateWrite(lateWrite)
+    CloudProvider(QString type, crypto::RandomSource &random)
+        : m_type(std::move(type)), m_random(random)
     {}
 
     [[nodiscard]] crypto::RandomSource &random() const { return m_random; }
@@ -74,7 +69,6 @@ private:
 
     const QString m_type;
     crypto::RandomSource &m_random;
-    const std::chrono::milliseconds m_lateWrite;
 };
 
 } // namespace sb::agent

@@ -106,7 +106,7 @@ QString noteOnAliases(const JsonNode &secret, const QString &version)
 } // namespace
 
 GoogleProvider::GoogleProvider(GoogleSettings settings, crypto::RandomSource &random)
-    : CloudProvider(u"gcp-sm"_s, random, usualLateWrite), m_settings(std::move(settings)),
+    : CloudProvider(u"gcp-sm"_s, random), m_settings(std::move(settings)),
       m_channel({.name = u"Google Secret Manager"_s,
                  .caPem = m_settings.caPem,
                  .caSetting = u"SB_GCP_CA_FILE"_s},

@@ -1,5 +1,7 @@
 #include "agent/providers/token_cache.h"
 
+#include "shared/process/json_log.h"
+
 #include <algorithm>
 
 namespace sb::agent {
@@ -18,6 +20,10 @@ core::Result<core::SecretBytes> TokenCache::token(const std::stop_token &stop)
     if (fresh) {
         m_token = std::move(fresh->text);
         m_end = now + fresh->life;
+    } else {
+        process::logLine(process::LogLevel::Warning, u"sb.agent.job",
+                         u"The token for the secret store cannot be renewed. It is still valid.",
+                         [&](auto &json) { json.field(u"error", fresh.error().message); });
     }
     // A metadata service gives out the same token until shortly before its end, and a login that
     // fails can take long. Neither is repeated for each call.

@@ -22,10 +22,11 @@ ScriptedResponse azureResponse(const QJsonObject &body, int status = 200)
             .body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
-ScriptedResponse azureError(int status, const QString &code, const QString &inner = {})
+ScriptedResponse azureError(int status, const QString &code, const QString &inner = {},
+                            const QString &message = u"A fault."_s)
 {
     const QJsonObject error{{u"code"_s, code},
-                            {u"message"_s, u"A fault."_s},
+                            {u"message"_s, message},
                             {u"innererror"_s, QJsonObject{{u"code"_s, inner}}}};
     return azureResponse({{u"error"_s, error}}, status);
 }
@@ -92,8 +93,14 @@ QString AzureVaultServer::put(const QString &name, const QByteArray &value,
 void AzureVaultServer::remove(const QString &name)
 {
     const std::scoped_lock lock(m_mutex);
-    m_secrets.erase(name.toLower());
+    purge(name);
     m_deleted.insert(name.toLower());
+}
+
+void AzureVaultServer::purge(const QString &name)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_secrets.erase(name.toLower());
 }
 
 std::vector<QJsonObject> AzureVaultServer::versions(const QString &name) const
@@ -132,7 +139,7 @@ ScriptedResponse AzureVaultServer::answer(const ScriptedRequest &request)
     const auto decide = m_fault;
     const auto fault = decide ? decide(operation) : std::nullopt;
     if (fault && fault->kind == AzureFault::Kind::Refused)
-        return azureError(fault->status, u"Refused"_s, fault->code);
+        return azureError(fault->status, u"Refused"_s, fault->code, fault->message);
     if (fault && fault->kind == AzureFault::Kind::CutBefore)
         return {.cut = true};
     ScriptedResponse done = operation == "token" ? logIn(request) : perform(request, operation);

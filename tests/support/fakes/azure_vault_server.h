@@ -21,6 +21,7 @@ struct AzureFault
     int status = 403;
     /// Of the inner error, such as `ForbiddenByFirewall`.
     QString code = {};
+    QString message = QStringLiteral("A fault.");
 };
 
 class AzureVaultServer
@@ -41,6 +42,8 @@ public:
     QString put(const QString &name, const QByteArray &value, const QJsonObject &members = {});
     /// Deletes a secret so that it can be recovered.
     void remove(const QString &name);
+    /// Deletes a secret so that its name is free.
+    void purge(const QString &name);
     /// Returns all versions as Azure shows them, oldest first.
     [[nodiscard]] std::vector<QJsonObject> versions(const QString &name) const;
     [[nodiscard]] QByteArray content(const QString &name) const;

@@ -1,0 +1,130 @@
+// What the refusals of Azure Key Vault mean for a job, and how long a token is used. All addresses
+// that are called are those of fakes.
+#include "agent/providers/azure_provider.h"
+#include "tests/support/fakes/azure_vault_server.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using namespace sb::agent;
+using namespace sb::test;
+
+class TestAzureProvider : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<AzureVaultServer> m_vault;
+    crypto::SystemRandom m_random;
+    const QString m_name = u"db-readonly"_s;
+    Aftermath m_aftermath;
+
+    [[nodiscard]] AzureSettings settingsFor(const QUrl &vault) const
+    {
+        return {.vault = vault,
+                .resource = u"https://vault.azure.net"_s,
+                .login = AzureSettings::Login::Machine,
+                .loginUrl = m_vault->url().resolved(QUrl(u"/metadata/identity/oauth2/token"_s))};
+    }
+
+    core::Result<QString> write()
+    {
+        AzureProvider provider(settingsFor(m_vault->url()), m_random);
+        const Target target{.secretRef = m_name, .aftermath = &m_aftermath};
+        const StoredSecret before = provider.read(target, {}).value();
+        return provider.write(target, before, core::SecretBytes::copyOf(R"({"K":"new"})"), {});
+    }
+
+private Q_SLOTS:
+
+    void init() { m_vault = std::make_unique<AzureVaultServer>(); }
+
+    /// Azure's messages name the secret.
+    void onlyAFaultOfTheVaultHoldsUpOtherJobs_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QString>("code");
+        QTest::addColumn<QString>("told");
+        QTest::addColumn<bool>("waits");
+        QTest::newRow("role") << 403 << u"ForbiddenByRbac"_s << u"right to set"_s << false;
+        QTest::newRow("access policy") << 403 << u"AccessDenied"_s << u"right to set"_s << false;
+        QTest::newRow("deleted") << 409 << u"ObjectIsDeletedButRecoverable"_s << u"Recover"_s
+                                 << false;
+        QTest::newRow("firewall") << 403 << u"ForbiddenByFirewall"_s << u"network"_s << true;
+        QTest::newRow("failover") << 403 << QString() << u"failover"_s << true;
+        QTest::newRow("tenant") << 401 << QString() << u"same tenant"_s << true;
+    }
+
+    void onlyAFaultOfTheVaultHoldsUpOtherJobs()
+    {
+        QFETCH(int, status);
+        QFETCH(QString, code);
+        QFETCH(QString, told);
+        QFETCH(bool, waits);
+        const AzureFault fault{.status = status,
+                               .code = code,
+                               .message = code.isEmpty() ? u"The vault is read-only."_s : m_name};
+        m_vault->intercept([fault](const QByteArray &operation) {
+            return operation == "set" ? std::optional(fault) : std::nullopt;
+        });
+        const auto written = write();
+        QVERIFY(!written);
+        QVERIFY2(written.error().message.contains(told), qPrintable(written.error().message));
+        QCOMPARE(isStoreTrouble(written.error()), waits);
+    }
+
+    void aRaceIsToldAlthoughTheOtherVersionIsCurrent()
+    {
+        m_vault->put(m_name, "{}");
+        m_vault->intercept([this](const QByteArray &operation) {
+            if (operation == "versions" && m_vault->versions(m_name).size() == 2)
+                m_vault->put(m_name, R"({"K":"other"})", m_vault->versions(m_name).back());
+            return std::nullopt;
+        });
+        QVERIFY(write());
+        QVERIFY2(m_aftermath.note.contains("may be lost"_L1), qPrintable(m_aftermath.note));
+    }
+
+    void aFailedCheckForARaceNamesItsCause()
+    {
+        m_vault->intercept([this](const QByteArray &operation) {
+            return operation == "versions" && m_vault->count("set") > 0
+                       ? std::optional(AzureFault{.code = u"ForbiddenByFirewall"_s})
+                       : std::nullopt;
+        });
+        QVERIFY(write());
+        QVERIFY2(m_aftermath.note.contains("network rules"_L1), qPrintable(m_aftermath.note));
+    }
+
+    void theTokenFollowsNoLinkToAnotherServer()
+    {
+        const ScriptedHttpServer vault([this](const ScriptedRequest &) -> ScriptedResponse {
+            return {.body = R"({"value":[],"nextLink":")" + m_vault->url().toEncoded() +
+                            R"(/secrets?api-version=7.4"})"};
+        });
+        const auto listed = AzureProvider(settingsFor(vault.url()), m_random).list({}, {});
+        QVERIFY(!listed && listed.error().message.contains("another address"_L1));
+        QCOMPARE(m_vault->count("list"), 0);
+    }
+
+    void aTokenIsRenewedEarlyAndOutlastsAFailedLogin()
+    {
+        int logins = 0;
+        TokenCache cache([&](const std::stop_token &) -> core::Result<AccessToken> {
+            if (++logins > 1)
+                return storeTrouble(u"No login."_s);
+            return AccessToken{.text = core::SecretBytes::copyOf("first"), .life = 5min};
+        });
+        const auto token = [&] { return core::toText(cache.token({}).value()); };
+        QTRY_VERIFY_WITH_TIMEOUT(token() == "first"_L1 && logins == 2, 60'000);
+        QCOMPARE(token(), u"first"_s);
+        QCOMPARE(logins, 2);
+        cache.drop(core::SecretBytes::copyOf("first"));
+        QVERIFY(!cache.token({}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAzureProvider)
+#include "tst_azure_provider.moc"
