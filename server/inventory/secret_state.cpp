@@ -2,6 +2,8 @@
 
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/sentence_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
 
 namespace sb::domain {
@@ -39,7 +41,11 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const QJsonObject &payload,
     for (auto tag = tags.begin(); tag != tags.end(); ++tag)
         labels.insert(tag.key(), tag.value());
     QString prefix = payload.value("scope"_L1).toString(config.value("kvPrefix"_L1).toString());
-    if (!prefix.isEmpty() && !prefix.endsWith(u'/'))
+    // In a store without folders, a scope can only be the beginning of a name.
+    const QString type = payload.value("target_provider_type"_L1).toString();
+    const bool hasFolders = api::validateStoreName(type, u"a/b"_s).isEmpty();
+    prefix = api::foldedName(type, prefix);
+    if (hasFolders && !prefix.isEmpty() && !prefix.endsWith(u'/'))
         prefix += u'/';
     std::vector<DiscoveredPlace> places;
     for (const QString &folder : listedOnly.value_or(QStringList{prefix})) {

@@ -231,7 +231,8 @@ EarlierState secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
                                       const SecretState &after)
 {
     // An undo or a mere removal gives the secret no new value. Nor does a patch that writes the
-    // values which it has, if the store keeps its version then.
+    // values which it has, if the store keeps its version then. The store's expiry belongs to a
+    // version, and the next discovery tells that of the new one.
     static const QString takeWritten = uR"(
         WITH seen AS (
             SELECT seen.*, r.due_at, r.undoes_id IS NULL AND NOT r.removed_keys @> r.target_keys
@@ -242,6 +243,7 @@ EarlierState secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
         UPDATE secrets s
         SET version = seen.version, known_since = now(), changed_at = CASE WHEN seen.is_renewed THEN now() ELSE s.changed_at END,
             own_due_at = coalesce(seen.due_at, CASE WHEN s.own_due_at > now() OR NOT seen.is_renewed THEN s.own_due_at END),
+            expires_at_source = CASE WHEN s.version = seen.version THEN s.expires_at_source END,
             never_due = s.never_due AND seen.due_at IS NULL, )"_s +
                                        setState + uR"(
         FROM seen WHERE s.id = seen.id

@@ -9,13 +9,13 @@ foreach(test test_aws test_cloud_sdks test_kubernetes test_manifests test_openba
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 LABELS all-only SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};LC_ALL=C.UTF-8")
 endforeach()
-# The same tests for each kind of store. Files need no package.
-foreach(store Files BusyFiles OpenBao Aws Kubernetes)
+# The same tests for each kind of store. Files and our fakes need no package.
+foreach(store Files BusyFiles OpenBao Aws Azure Google Kubernetes)
     string(TOLOWER test_life_in_${store} test)
     add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_life.py In${store})
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 SKIP_RETURN_CODE 77 ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};LC_ALL=C.UTF-8")
 endforeach()
-set_tests_properties(test_life_in_busyfiles PROPERTIES LABELS long)
+set_tests_properties(test_life_in_busyfiles test_life_in_azure test_life_in_google PROPERTIES LABELS long)
 set_tests_properties(test_life_in_openbao test_life_in_aws test_life_in_kubernetes PROPERTIES LABELS all-only)
 # Our fakes of Google and Azure as a process: for the real server and agent, and for the official SDKs.
 sb_add_program(sb_fake_clouds TEST SOURCES fake_clouds.cpp LIBS sb_test_peers)

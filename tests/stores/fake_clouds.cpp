@@ -1,5 +1,6 @@
 // Serves the fakes of the clouds until its input ends. The first line of its output has what their
-// clients need. For each name of a cloud in its input, it prints the calls that this fake has got.
+// clients need. Then it answers each line of its input, which is a JSON list: a cloud, an order,
+// and its arguments.
 #include "tests/support/fakes/azure_vault_server.h"
 #include "tests/support/fakes/google_secrets_server.h"
 #include "tests/support/fakes/tls_identity.h"
@@ -34,6 +35,20 @@ QJsonArray callsOf(const ScriptedHttpServer &server)
     return calls;
 }
 
+/// Returns the calls that the fake has got, or else the content of the secret after the order.
+template <typename Fake>
+QJsonArray obey(Fake &fake, void (Fake::*erase)(const QString &), const QJsonArray &order)
+{
+    if (order[1] == "calls"_L1)
+        return callsOf(fake.server());
+    const QString name = order[2].toString();
+    if (order[1] == "put"_L1)
+        fake.put(name, order[3].toString().toUtf8());
+    if (order[1] == "delete"_L1)
+        (fake.*erase)(name);
+    return {QString::fromUtf8(fake.content(name))};
+}
+
 void print(const QJsonDocument &document)
 {
     std::cout << document.toJson(QJsonDocument::Compact).toStdString() << '\n' << std::flush;
@@ -54,7 +69,11 @@ int main(int argc, char **argv)
     const QJsonObject ofAzure{{u"settings"_s, objectOf(azure.settings())},
                               {u"certificate"_s, QString::fromLatin1(identity.certificatePem)}};
     print(QJsonDocument(QJsonObject{{u"google"_s, ofGoogle}, {u"azure"_s, ofAzure}}));
-    for (std::string cloud; std::getline(std::cin, cloud);)
-        print(QJsonDocument(callsOf(cloud == "azure" ? azure.server() : google.server())));
+    for (std::string line; std::getline(std::cin, line);) {
+        const QJsonArray order = QJsonDocument::fromJson(QByteArray::fromStdString(line)).array();
+        print(QJsonDocument(order[0] == "azure"_L1
+                                ? obey(azure, &AzureVaultServer::purge, order)
+                                : obey(google, &GoogleSecretsServer::remove, order)));
+    }
     return 0;
 }

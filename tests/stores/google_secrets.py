@@ -18,10 +18,13 @@ class FakeClouds:
         self.process = subprocess.Popen([f"{BUILD}/tests/sb_fake_clouds"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.facts = json.loads(self.process.stdout.readline())
 
+    def order(self, *words):
+        print(json.dumps(words), file=self.process.stdin, flush=True)
+        return json.loads(self.process.stdout.readline())
+
     def calls(self, cloud):
         """Returns the calls that a fake has got so far."""
-        print(cloud, file=self.process.stdin, flush=True)
-        return json.loads(self.process.stdout.readline())
+        return self.order(cloud, "calls")
 
     def stop(self):
         self.process.communicate()

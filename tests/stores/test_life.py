@@ -14,6 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from aws import Aws
 from broker import BUILD, Broker, until
 from cluster import Kubernetes, programs
+from google_secrets import FakeClouds
 from openbao import OpenBao, program
 
 SEED = int(os.environ.get("SB_TEST_SEED", "1"))
@@ -28,6 +29,7 @@ class Life:
 
     name = "day"
     mount = None
+    shop = "shop/"
     keeps_versions = False
 
     @classmethod
@@ -37,13 +39,13 @@ class Life:
         cls.directory = f"{place.name}/store"
         os.makedirs(cls.directory, mode=0o700)
         settings = cls.start_store()
-        cls.put("shop/db", {"DB_USER": "shop", "DB_PASSWORD": "old"})
+        cls.put(f"{cls.shop}db", {"DB_USER": "shop", "DB_PASSWORD": "old"})
         cls.broker = Broker(place.name, cls.provider, SB_RATE_LIMIT="0")
         cls.addClassCleanup(cls.broker.stop)
         cls.call = cls.broker.call
         project = cls.call("admin", "POST /projects", {"name": "shop"})["id"]
         environment = cls.call("admin", "POST /environments", {"project_id": project, "name": "prod", "type": "prod"})["id"]
-        cls.call("admin", f"PUT /environments/{environment}/targets", {"targets": [{"provider_type": cls.provider, "secret_ref_prefix": "shop/"}]})
+        cls.call("admin", f"PUT /environments/{environment}/targets", {"targets": [{"provider_type": cls.provider, "secret_ref_prefix": cls.shop}]})
         cls.call("admin", f"PUT /environments/{environment}/watch", {"outside_changes": True})
         for agent in ("first", "second"):
             cls.broker.agent(agent, SB_CLUSTER_NAME=cls.name, **settings)
@@ -55,9 +57,9 @@ class Life:
     def listed(cls, query=""):
         return {secret["secret_ref"]: secret for secret in cls.call("developer", f"GET /secrets?limit=1000&{query}")["items"]}
 
-    def discover(self):
+    def discover(self, **more):
         store = {"cluster_name": self.name} if self.name else {}
-        job = self.call("admin", "POST /jobs", {"job_type": "discover", "payload": {"target_provider_type": self.provider, **store}})["id"]
+        job = self.call("admin", "POST /jobs", {"job_type": "discover", "payload": {"target_provider_type": self.provider, **store, **more}})["id"]
         self.assertEqual(self.ended("admin", f"/jobs/{job}")["status"], "succeeded")
 
     def ended(self, role, path):
@@ -103,24 +105,24 @@ class Life:
     def test_one_life(self):
         (store,) = self.call("admin", "GET /stores")
         self.assertEqual((store["name"], store.get("default_mount")), (self.name, self.mount))
-        self.assertEqual(self.first_listed["shop/db"]["cluster_name"], self.name)
-        secret = self.first_listed["shop/db"]["id"]
+        self.assertEqual(self.first_listed[f"{self.shop}db"]["cluster_name"], self.name)
+        secret = self.first_listed[f"{self.shop}db"]["id"]
 
-        misspelt = self.with_known_keys(self.submit("shop/db", key_values={"DB_PASWORD": "new"}))
+        misspelt = self.with_known_keys(self.submit(f"{self.shop}db", key_values={"DB_PASWORD": "new"}))
         self.assertEqual((misspelt["status"], misspelt["secret_id"]), ("pending", secret))
         self.assertIn("similar_key", misspelt["warnings"])
         (key,) = misspelt["key_changes"]["keys"]
         self.assertEqual((key["state"], key["similar_key"]), ("new", "DB_PASSWORD"))
         self.call("approver", f"POST /requests/{misspelt['id']}/reject", {"reason": "misspelt"})
 
-        request = self.submit("shop/db", key_values={"DB_PASSWORD": "new", "PORT": "5432"})
+        request = self.submit(f"{self.shop}db", key_values={"DB_PASSWORD": "new", "PORT": "5432"})
         self.assertNotIn("similar_key", request.get("warnings", []))
         change = self.carry_out(request)
         done = change["key_changes"]
         self.assertEqual({key["key_name"]: key["state"] for key in done["keys"]}, {"DB_PASSWORD": "replaced", "PORT": "new"})
         self.assertEqual((done["is_result"], done["other_key_count"]), (True, 1))
         self.assertIn("Added, because the secret had no such key: “PORT”.", change["note"])
-        self.carry_out(self.submit("shop/db", "/read", target_keys=["DB_PASSWORD"]))
+        self.carry_out(self.submit(f"{self.shop}db", "/read", target_keys=["DB_PASSWORD"]))
         history, keys = ["changed", "read"], ["DB_PASSWORD", "DB_USER", "PORT"]
         if self.keeps_versions:
             self.carry_out(self.call("developer", f"POST /requests/{change['id']}/undo", {"justification": "back"}))
@@ -130,32 +132,32 @@ class Life:
         self.discover()
         self.assertEqual(self.history(secret), history)
         self.assertEqual([key["name"] for key in self.details(secret)["keys"]], keys)
-        self.assertEqual(sorted(self.values("shop/db")), keys)
+        self.assertEqual(sorted(self.values(f"{self.shop}db")), keys)
 
-        self.change_by_hand("shop/db", {"DB_USER": "shop", "DB_PASSWORD": "by hand"})
+        self.change_by_hand(f"{self.shop}db", {"DB_USER": "shop", "DB_PASSWORD": "by hand"})
         self.discover()
         self.assertEqual(self.history(secret), history + ["changed_outside"])
-        self.assertEqual(self.changed_outside("shop/db"), ["shop/db"])
+        self.assertEqual(self.changed_outside(f"{self.shop}db"), [f"{self.shop}db"])
 
-        request = self.submit("shop/db", key_values={"DB_PASSWORD": "newer"}, due_at=in_seconds(3))
+        request = self.submit(f"{self.shop}db", key_values={"DB_PASSWORD": "newer"}, due_at=in_seconds(3))
         self.assertIn("changed_outside", request["warnings"])
         self.assertEqual(self.listed(f"due_before={in_seconds(3600)}"), {})
         self.carry_out(request)
-        until(lambda: "shop/db" in self.listed(f"due_before={in_seconds(0)}"), "the secret comes due")
+        until(lambda: f"{self.shop}db" in self.listed(f"due_before={in_seconds(0)}"), "the secret comes due")
         self.assertEqual(self.details(secret)["due_source"], "own_date")
 
     def test_a_change_of_an_existing_secret_never_creates_it(self):
-        self.put("shop/lost", {"K": "old", "OTHER": "1"})
-        request = self.with_known_keys(self.submit("shop/lost", key_values={"K": "new"}))
+        self.put(f"{self.shop}lost", {"K": "old", "OTHER": "1"})
+        request = self.with_known_keys(self.submit(f"{self.shop}lost", key_values={"K": "new"}))
         self.assertEqual(request["key_changes"]["keys"][0]["state"], "replaced")
-        self.delete("shop/lost")
+        self.delete(f"{self.shop}lost")
         self.assertIn("was deleted", self.carry_out(request, "failed")["failure_reason"])
-        self.assertIsNone(self.values("shop/lost"))
+        self.assertIsNone(self.values(f"{self.shop}lost"))
         self.assertEqual(self.details(request["secret_id"])["state"], "missing")
-        again = self.submit("shop/lost", key_values={"K": "new"})
+        again = self.submit(f"{self.shop}lost", key_values={"K": "new"})
         self.assertIn("this change creates it", self.with_known_keys(again)["key_changes"]["summary_text"])
         self.carry_out(again)
-        self.assertEqual(self.values("shop/lost"), {"K": "new"})
+        self.assertEqual(self.values(f"{self.shop}lost"), {"K": "new"})
         self.assertEqual(self.details(request["secret_id"])["state"], "present")
 
 
@@ -166,7 +168,7 @@ class BusyLife(Life):
         print(f"SB_TEST_SEED={SEED}")
         chance = random.Random(SEED)
         # The first change of each creates it. Some repeat a value, which makes no new version.
-        changes = [(f"shop/busy{chance.randrange(12)}", {f"K{chance.randrange(3)}": str(chance.randrange(9))}) for _ in range(200)]
+        changes = [(f"{self.shop}busy{chance.randrange(12)}", {f"K{chance.randrange(3)}": str(chance.randrange(9))}) for _ in range(200)]
         is_over = threading.Event()
 
         def discover():
@@ -187,12 +189,12 @@ class BusyLife(Life):
         self.discover()
         jobs = self.call("admin", "GET /jobs?limit=1000")
         self.assertEqual(len({job["claimed_by"] for job in jobs if job["job_type"] == "patch" and "claimed_by" in job}), 2)
-        self.assertEqual(self.changed_outside("shop/busy"), [])
+        self.assertEqual(self.changed_outside(f"{self.shop}busy"), [])
         self.assertLessEqual({ref for ref, _ in changes}, set(self.listed("status=present")))
         # These secrets are watched.
         self.change_by_hand(changes[0][0], {"K0": "by hand"})
         self.discover()
-        self.assertEqual(self.changed_outside("shop/busy"), [changes[0][0]])
+        self.assertEqual(self.changed_outside(f"{self.shop}busy"), [changes[0][0]])
 
 
 class InFiles(Life, unittest.TestCase):
@@ -304,6 +306,53 @@ class InAws(BusyLife, unittest.TestCase):
         request = self.submit("shop/file", key_values={"value": '{"key": "new"}'}, target_provider_config={"wholeValue": True})
         self.assertEqual([key["state"] for key in self.carry_out(request)["key_changes"]["keys"]], ["replaced"])
         self.assertEqual([key["name"] for key in self.details(request["secret_id"])["keys"]], ["key"])
+
+
+class InFakeCloud(BusyLife):
+    shop = "shop-"
+    keeps_versions = True
+
+    @classmethod
+    def start_store(cls):
+        cls.fakes = FakeClouds()
+        cls.addClassCleanup(cls.fakes.stop)
+        with open(f"{cls.directory}/ca.pem", "w", encoding="utf-8") as file:
+            file.write(cls.fakes.facts["azure"]["certificate"])
+        return {**cls.fakes.facts[cls.cloud]["settings"], "SB_AZURE_CA_FILE": file.name}
+
+    @classmethod
+    def put(cls, ref, values):
+        cls.fakes.order(cls.cloud, "put", ref, json.dumps(values))
+
+    def values(self, ref):
+        return json.loads(self.fakes.order(self.cloud, "get", ref)[0] or "null")
+
+    def delete(self, ref):
+        self.fakes.order(self.cloud, "delete", ref)
+
+
+class InGoogle(InFakeCloud, unittest.TestCase):
+    cloud = "google"
+    provider = "gcp-sm"
+
+
+class InAzure(InFakeCloud, unittest.TestCase):
+    cloud = "azure"
+    provider = "azure-kv"
+
+    def change_by_hand(self, ref, values):
+        # A listing does not tell the order of the versions of one second.
+        time.sleep(1)
+        self.put(ref, values)
+
+    def test_a_discovery_of_a_prefix_misses_a_secret(self):
+        for ref in ("Part-gone", "Part-stays", "other"):
+            self.put(ref, {"K": "old"})
+        self.discover()
+        self.delete("part-gone")
+        self.discover(scope="PART-")
+        self.assertLessEqual({"part-stays", "other"}, set(self.listed("status=present")))
+        self.assertIn("part-gone", self.listed("status=missing"))
 
 
 class InKubernetes(BusyLife, unittest.TestCase):

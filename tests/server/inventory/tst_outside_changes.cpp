@@ -34,6 +34,7 @@ private Q_SLOTS:
     void overlappingListingsWithoutAClaimAreNotNew();
     void aPatchUnderAnotherNameOfTheStoreIsNone();
     void recreatingADeletedSecretIsNone();
+    void aListingOfGoogleMayLagForHours();
 
 private:
     /// Returns such as "changed shop/db, gone shop/web".
@@ -203,6 +204,22 @@ void TestOutsideChanges::recreatingADeletedSecretIsNone()
     QCOMPARE(m_agent->call(job, u"write"_s, {{u"version"_s, u"1"_s}}).status, 204);
     m_agent->complete(job, {{u"version_before"_s, u"1"_s}, {u"version_after"_s, u"2"_s}});
     QCOMPARE(noticed(), u"gone shop/db"_s);
+}
+
+void TestOutsideChanges::aListingOfGoogleMayLagForHours()
+{
+    PlayedAgent google(*m_fixture,
+                       {{u"provider_type"_s, u"gcp-sm"_s}, {u"cluster_name"_s, u"us"_s}});
+    google.discover({{u"db"_s, 2}, {u"new"_s, 1}});
+    const auto knownAfter = [&](const QByteArray &time) {
+        m_fixture->sql("UPDATE secrets SET known_until = now() - interval '" + time + "'");
+        google.discover({{u"db"_s, 1}});
+        return m_fixture->value(
+            "SELECT string_agg(status || ' ' || version, ', ' ORDER BY secret_ref) FROM secrets "
+            "WHERE provider_type = 'gcp-sm'");
+    };
+    QCOMPARE(knownAfter("2 hours"), u"present 2, present 1"_s);
+    QCOMPARE(knownAfter("4 hours"), u"present 1, missing 1"_s);
 }
 
 QTEST_GUILESS_MAIN(TestOutsideChanges)

@@ -236,6 +236,9 @@ void TestSecretPages::theOwnDateComesBeforeTheStoresAndTheAge()
     QCOMPARE(m_fixture->listed(u"due_before="_s + inDays(9000)), QStringList());
     QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {}).status, 200);
     QVERIFY(isDueIn(40));
+    // That was the expiry of the replaced version.
+    change({u"A"_s});
+    QVERIFY(isDueIn(90));
 }
 
 void TestSecretPages::onlyNewValuesRenewASecret()
