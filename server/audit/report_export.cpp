@@ -1,5 +1,6 @@
 #include "server/audit/report_export.h"
 
+#include "shared/api/provider_types.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -101,6 +102,8 @@ Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &cal
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<RequestsReportPage> {
         auto rows = storage::reports::requests(tx, filter, page);
+        for (api::RequestReportRow &row : rows.items)
+            row.allKeys = row.allKeys || api::isValueKey(row.provider, row.keys.value(0));
         const QString note = archiveNoteOf(tx, filter.since, u"This report lacks them."_s);
         return RequestsReportPage{.report = {.items = std::move(rows.items), .archiveNote = note},
                                   .next = rows.next};

@@ -24,7 +24,7 @@ void appendCsvCell(QString &row, const QString &text)
     if (!text.isEmpty() && isLayoutOfRows(text.front()))
         row += u'\'';
     // Where lists are separated by semicolons, as in Germany, a spreadsheet misses the quotation
-    // marks of a cell. It then begins new cells inside of it.
+    // marks of a cell. It then begins new cells inside of it. Some also trim spaces.
     bool mayBeginCell = true;
     bool needsQuotes = false;
     for (const QChar letter : text) {
@@ -36,7 +36,7 @@ void appendCsvCell(QString &row, const QString &text)
             row += letter;
         const bool separates = letter == u';' || isLayoutOfRows(letter);
         needsQuotes = needsQuotes || separates || isQuote || letter == u',';
-        mayBeginCell = separates || (mayBeginCell && isQuote);
+        mayBeginCell = separates || (mayBeginCell && (isQuote || letter == u' '));
     }
     if (needsQuotes)
         row.insert(begin, u'"').append(u'"');

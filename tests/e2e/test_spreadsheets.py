@@ -10,7 +10,8 @@ import programs
 
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../..")
 TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
-TEXTS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", "\t=1+1", "\r=1+1", '=HYPERLINK("#A1","x")', 'a",=1+1,"', "a;=1+1;", 'a;"=1+1";', "a\n=1+1", "Größe"]
+TEXTS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", "\t=1+1", "\r=1+1", '=HYPERLINK("#A1","x")', 'a",=1+1,"', "a;=1+1;", 'a;"=1+1";', "a\n=1+1", "a; =1+1;",
+         " =1+1", "Größe"]
 # More than a page has.
 COPIES = 1100
 # Comma; semicolon, as in Germany; and both with the tab.
@@ -22,8 +23,8 @@ class Spreadsheets(programs.ProgramTest):
         """Returns the rows that LibreOffice reads, each as a list of cells."""
         with open(f"{self.folder}/report.csv", "wb") as file:
             file.write(content)
-        # Double quotes, UTF-8, from line 1. The last option evaluates formulas.
-        subprocess.run(["soffice", "--headless", f"--infilter=CSV:{separators},34,76,1,,0,false,true,false,false,false,0,true",
+        # Double quotes, UTF-8, from line 1. The last options trim spaces and evaluate formulas.
+        subprocess.run(["soffice", "--headless", f"--infilter=CSV:{separators},34,76,1,,0,false,true,false,false,true,0,true",
                         "--convert-to", "fods", "--outdir", self.folder, file.name],
                        env=self.home_of("auditor"), check=True, capture_output=True, timeout=300)
         rows = ElementTree.parse(f"{self.folder}/report.fods").iter(TABLE + "table-row")

@@ -77,6 +77,7 @@ private Q_SLOTS:
         QTest::newRow("at") << u"@A1"_s << "'@A1"_ba;
         QTest::newRow("tab") << u"\tx"_s << "\"'\tx\""_ba;
         QTest::newRow("return") << u"\rx"_s << "\"'\rx\""_ba;
+        QTest::newRow("after spaces") << u"  =1"_s << "  '=1"_ba;
         QTest::newRow("after a semicolon") << u"a;=1"_s << R"("a;'=1")"_ba;
         QTest::newRow("in quotes after a line") << u"a\n\"=1"_s << "\"a\n\"\"'=1\""_ba;
     }

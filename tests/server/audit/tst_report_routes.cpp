@@ -156,6 +156,18 @@ private Q_SLOTS:
         QCOMPARE(ada().value(u"from_groups"), QJsonArray{u"leads"_s});
     }
 
+    void theKeyValueIsAllKeysOnlyInSomeStores()
+    {
+        BrokerFixture fixture;
+        fixture.submitRead();
+        for (const QByteArray &type : {"azure-kv"_ba, "gcp-sm"_ba, "file"_ba}) {
+            fixture.sql(
+                R"(UPDATE access_requests SET target_keys = '["value"]', target_provider_type = ')" +
+                type + "'");
+            QCOMPARE(rowsOf(fixture, requestsPath).at(0).value(u"all_keys"), type != "file");
+        }
+    }
+
     void aRequestHasItsVotesAndWhatIsUnusual()
     {
         BrokerFixture fixture;
