@@ -28,6 +28,8 @@ def settings_of(page, program):
     settings = []
     for line in section.group(1).splitlines():
         row = ROW.match(line)
+        if not row and re.match(r"\| `[A-Z0-9_]+`", line):
+            raise ValueError(f"a row needs one name and three cells: {line}")
         if not row:
             continue
         name, default, meaning = (cell.strip() for cell in row.groups())
