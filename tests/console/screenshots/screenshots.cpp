@@ -332,6 +332,7 @@ public:
         token->close();
         shoot(*tokens, u"tokens"_s);
         tokens->close();
+        trusts(*users);
         auto *roles = m_fixture.page<console::ObjectPage>(u"roles"_s);
         test::chooseRow(roles, u"approver"_s);
         shoot(u"roles"_s);
@@ -440,6 +441,23 @@ private:
     void shoot(QWidget &widget, const QString &name) { m_photographer.shoot(widget, name); }
 
     /// Takes the question before a user is disabled, and the values that the user knows.
+    void trusts(console::ObjectPage &users)
+    {
+        test::clickOn(&users, u"trusts"_s);
+        auto *list = m_fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
+        test::clickOn(list, u"newTrust"_s);
+        auto *form = m_fixture.dialog<console::FormDialog>(u"newTrustDialog"_s);
+        test::typeInto(form, u"name"_s, u"deploy"_s);
+        test::typeInto(form, u"issuer"_s, u"https://token.actions.githubusercontent.com"_s);
+        ConsoleFixture::child<QPlainTextEdit>(form, u"claims"_s)
+            ->setPlainText(u"repository_id=456789\nref=refs/heads/main"_s);
+        shoot(*form, u"new-trust"_s);
+        test::clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        shoot(*list, u"trusts"_s);
+        list->close();
+    }
+
     void leaving(console::ObjectPage &users)
     {
         test::chooseRow(&users, u"dora@"_s);

@@ -8,6 +8,7 @@
 #include "console/forms/confirm_dialog.h"
 #include "console/identity/known_values.h"
 #include "console/identity/set_password_dialog.h"
+#include "console/identity/trusts.h"
 #include "console/login/change_password_dialog.h"
 #include "console/login/reauthentication_dialog.h"
 #include "console/login/second_factor_dialog.h"
@@ -103,8 +104,8 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
           console::newEnvironment(session, project),
           console::newUser(session, names, [](const console::Notice &) {}),
           console::editUser(session, robot), console::newToken(session, robot),
-          console::showTokens(session, robot), console::newEndpoint(session),
-          console::newMapping(session, names, {})})
+          console::showTokens(session, robot), console::showTrusts(session, robot, nullptr),
+          console::newEndpoint(session), console::newMapping(session, names, {})})
         dialogs.emplace_back(dialog);
     dialogs.emplace_back(console::editRole(session, {}));
     dialogs.emplace_back(console::editWorkflow(
