@@ -249,7 +249,7 @@ void TestCommandLine::completes_data()
     row("environment delete ", {u"some project/environment"_s});
     row("policy simulate f", {u"file"_s});
     row("-o ", {u"table"_s, u"json"_s});
-    row("audit ", {u"export"_s});
+    row("audit ", {u"export"_s, u"mirror"_s});
     row("login ", {u"some email"_s});
 }
 

@@ -1,0 +1,16 @@
+// Reads the server's export of the audit trail as it arrives.
+#pragma once
+
+#include "cli/core/session.h"
+
+#include <functional>
+
+namespace sb::cli {
+
+/// Gives `take` one or more complete lines at a time, until it returns false. Returns an error if
+/// the export was refused or interrupted. Needs a login.
+[[nodiscard]] client::ApiResult<void>
+readAuditExport(Session &session, const client::Query &filters,
+                const std::function<bool(const QByteArray &lines)> &take);
+
+} // namespace sb::cli

@@ -1,0 +1,244 @@
+#include "cli/admin/audit_mirror_command.h"
+
+#include "cli/admin/audit_export.h"
+#include "cli/admin/audit_mirror_file.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/base_url.h"
+#include "shared/contract/routes.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace names = contract::query_names;
+
+namespace {
+
+const QString mirrorDaysOption = u"--days"_s;
+const QString mirrorAcceptOption = u"--accept"_s;
+/// An event may be this long on its way into the export.
+constexpr qint64 settlingSeconds = 5 * 60;
+
+QString wholeSecondsOf(core::Timestamp time)
+{
+    return QString::fromLatin1(core::toTextTs(time));
+}
+
+int mirrorDaysOf(const Invocation &given)
+{
+    const int days = given.has(mirrorDaysOption) ? given.value(mirrorDaysOption).toInt() : 400;
+    if (days < 1 || days > 36'500)
+        stop(u"--days must be a whole number from 1 to 36500."_s);
+    return days;
+}
+
+client::ApiError noAuditEvent()
+{
+    return client::ApiError::malformed(u"The server sent something that is no audit event."_s, 200);
+}
+
+/// Returns an event that a complete export has, if there is any. An export can end early without an
+/// error: it stops at the oldest open transaction, which the list does not.
+std::optional<EventPrint> newestSettledEvent(Session &session, core::Timestamp since,
+                                             core::Timestamp start)
+{
+    const client::Query query{{names::since, wholeSecondsOf(since)},
+                              {names::until, wholeSecondsOf(start.plusSeconds(-settlingSeconds))},
+                              {names::limit, u"1"_s}};
+    const QJsonValue list =
+        session.get(contract::pathOf(contract::routes::auditEvents), query).value;
+    const auto newest = printOfEvent(list[0].toObject());
+    if (!newest && list != QJsonArray())
+        throw Stop{session.complain(noAuditEvent())};
+    return newest;
+}
+
+/// Returns an empty object for anything else. Parses it one level deep, as it will stand in the
+/// copy, because the parser limits the depth.
+QJsonObject exportedEventOf(const QByteArray &line)
+{
+    const QJsonArray one = QJsonDocument::fromJson('[' + line + ']').array();
+    return one.size() == 1 ? one.first().toObject() : QJsonObject();
+}
+
+core::Result<void> copyEvent(MirrorFile &file, const QJsonObject &event, const EventPrint &facts)
+{
+    if (const auto type = file.state().compare(facts, core::SystemClock().now())) {
+        const QJsonObject members = type == MirrorLine::Back
+                                        ? QJsonObject{{u"id"_s, core::toText(facts.id)}}
+                                        : QJsonObject{{u"event"_s, event}};
+        if (auto written = file.append(*type, members); !written)
+            return written;
+    }
+    file.state().markExported(facts.id);
+    return {};
+}
+
+/// Ends the command if the file cannot be written.
+client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Timestamp since)
+{
+    core::Result<void> written;
+    bool hasOnlyEvents = true;
+    // No exception may pass through the event loop that calls this.
+    const auto take = [&](const QByteArray &lines) {
+        for (const QByteArray &line : lines.chopped(1).split('\n')) {
+            const QJsonObject event = exportedEventOf(line);
+            // The lines after a bad one are still worth keeping.
+            if (const auto facts = printOfEvent(event))
+                written = copyEvent(file, event, *facts);
+            else
+                hasOnlyEvents = false;
+            if (!written)
+                return false;
+        }
+        return true;
+    };
+    auto exported = readAuditExport(session, {{names::since, wholeSecondsOf(since)}}, take);
+    orStop(written, exit_codes::refused);
+    if (exported && !hasOnlyEvents)
+        return tl::unexpected(noAuditEvent());
+    return exported;
+}
+
+/// Only a complete export shows what is missing.
+void noteCompleteExport(MirrorFile &file, core::Timestamp since, core::Timestamp start)
+{
+    for (const QUuid &id : file.state().missingSince(since))
+        orStop(file.append(MirrorLine::Missing, {{u"id"_s, core::toText(id)}}),
+               exit_codes::refused);
+    orStop(file.append(MirrorLine::Checked,
+                       {{u"since"_s, wholeSecondsOf(since)}, {u"at"_s, wholeSecondsOf(start)}}),
+           exit_codes::refused);
+}
+
+QString jsonTextOfMember(const QJsonValue &value)
+{
+    const QByteArray list = QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact);
+    return QString::fromUtf8(list.sliced(1).chopped(1));
+}
+
+/// Either event may be empty.
+void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObject &now)
+{
+    const QJsonObject &event = before.isEmpty() ? now : before;
+    const EventPrint facts = printOfEvent(event).value();
+    const QString actor = event[u"actor_display"].toString(event[u"actor"].toString());
+    print(harmless(u"%1  %2  %3  %4 by %5 on %6"_s.arg(
+        api::toWord(type).leftJustified(9), localTime(facts.time), core::toText(facts.id),
+        event[u"action"].toString(), actor, event[u"resource"].toString())));
+    if (before.isEmpty() || now.isEmpty())
+        return;
+    const QJsonObject was = lastingPartOf(before);
+    const QJsonObject is = lastingPartOf(now);
+    for (const QString &name : was.keys()) {
+        if (was[name] != is[name])
+            print(harmless(u"    %1 was %2, and is now %3"_s.arg(name, jsonTextOfMember(was[name]),
+                                                                 jsonTextOfMember(is[name]))));
+    }
+}
+
+/// Prints the differences that nobody has accepted. Returns their numbers: `1 changed, 20 missing`.
+QString printDifferences(const Session &session, MirrorFile &file, bool isAccepted)
+{
+    std::map<MirrorLine, qint64> counts;
+    for (const MirrorDifference &difference : file.state().differences()) {
+        ++counts[difference.type];
+        QJsonObject line = file.lineAt(difference.line);
+        if (difference.earlierLine)
+            line.insert(u"before"_s, file.lineAt(*difference.earlierLine).value(u"event"));
+        line.insert(u"accepted"_s, isAccepted);
+        if (session.form() == OutputForm::Json)
+            print(QString::fromUtf8(QJsonDocument(line).toJson(QJsonDocument::Compact)));
+        else
+            printDifference(difference.type, line.value(u"before").toObject(),
+                            line.value(u"event").toObject());
+    }
+    QStringList parts;
+    for (const auto &[type, count] : counts)
+        parts.append(QString::number(count) + u' ' + api::toWord(type));
+    return parts.join(u", "_s);
+}
+
+/// Comes before the export, so that nobody accepts a difference that no run has shown yet.
+void acceptDifferences(const Session &session, MirrorFile &file, const QString &reason)
+{
+    if (file.state().differences().empty()) {
+        printError(u"Nothing was accepted, because earlier runs have left no difference."_s);
+        return;
+    }
+    const QString counts = printDifferences(session, file, true);
+    orStop(file.append(MirrorLine::Accepted, {{u"reason"_s, reason}}), exit_codes::refused);
+    orStop(file.sync(), exit_codes::refused);
+    printError(u"Accepted these events: %1."_s.arg(counts));
+}
+
+int mirrorAudit(Session &session, const Invocation &given)
+{
+    const QString path = given.argument(u"file"_s);
+    if (path.isEmpty() || path == "-"_L1)
+        stop(u"Name a file for the copy, because later runs read it again."_s);
+    if (given.has(mirrorAcceptOption) && given.value(mirrorAcceptOption).trimmed().isEmpty())
+        stop(u"--accept needs a reason, such as \"restore of 3 May\"."_s);
+    const auto start = core::Timestamp::fromSeconds(core::SystemClock().now().seconds());
+    const core::Timestamp since = start.plusSeconds(mirrorDaysOf(given) * qint64{-86'400});
+    session.requireLogin();
+    // This call comes first, so that no file is created for a wrong address.
+    const auto settled = newestSettledEvent(session, since, start);
+    MirrorFile file(path, client::baseOf(session.server().adjusted(QUrl::RemoveUserInfo)));
+    if (given.has(mirrorAcceptOption))
+        acceptDifferences(session, file, given.value(mirrorAcceptOption));
+
+    int exitCode = exit_codes::done;
+    if (const auto exported = copyExport(session, file, since); !exported) {
+        exitCode = session.complain(exported.error());
+    } else if (settled && !file.state().isExported(settled->id)) {
+        printError(u"The export lacks the event of %1, which the server lists. An open transaction "
+                   u"in PostgreSQL may hold it back."_s.arg(localTime(settled->time)));
+        exitCode = exit_codes::unavailable;
+    } else {
+        noteCompleteExport(file, since, start);
+    }
+    orStop(file.sync(), exit_codes::refused);
+    if (exitCode != exit_codes::done)
+        printError(u"The copy is not complete. The next run continues it."_s);
+    if (!file.state().differences().empty())
+        stop(u"The server's audit trail has differed from the copy: %1. If you know why, as after "
+             u"a restore or an archive, run this again with --accept REASON."_s.arg(
+                 printDifferences(session, file, false)),
+             exit_codes::refused);
+    // Cron mails any output.
+    if (exitCode == exit_codes::done && session.form() == OutputForm::Table && terminalWidth())
+        print(u"The copy has all events since %1. Nothing differs."_s.arg(localTime(since)));
+    return exitCode;
+}
+
+} // namespace
+
+Command auditMirrorCommand()
+{
+    return {.words = {u"audit"_s, u"mirror"_s},
+            .positionals = {u"file"_s},
+            .options = {{mirrorDaysOption, u"NUMBER"_s,
+                         u"Copy and compare the events of so many days (default: 400)"_s},
+                        {mirrorAcceptOption, u"REASON"_s,
+                         u"Note in the file that the differences of earlier runs are in order"_s}},
+            .help =
+                u"Keep a copy of the audit trail, and report where the server's differs\n\n"
+                u"Appends new events to the file, and prints those that are changed, missing, sent "
+                u"twice, over an hour in the future, or backdated: new, but over an hour older "
+                u"than a run that should have seen them. The exit code is then 1 until you accept "
+                u"them. With -o json, each is one line of JSON.\n\n"
+                u"Exit code 0 means that nothing differs, and that the copy is complete. Events of "
+                u"the last 5 minutes may follow with the next run."_s,
+            .examples = {u"sbctl audit mirror audit-copy.ndjson"_s,
+                         u"sbctl audit mirror audit-copy.ndjson --accept \"restore of 3 May\""_s},
+            .run = mirrorAudit};
+}
+
+} // namespace sb::cli
