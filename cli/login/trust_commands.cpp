@@ -49,8 +49,8 @@ int addTrust(Session &session, const Invocation &given)
     if (session.form() == OutputForm::Table)
         printError(harmless(
             kept.isEmpty()
-                ? u"The trust has no permissions. Grant the account a role, and add the trust "
-                  "again."_s
+                ? u"The trust has no permissions. Delete it, grant the account a role, and add "
+                  "it again."_s
                 : u"The trust keeps these permissions, and does not gain those of a later role: %1."_s
                       .arg(kept.join(u", "_s))));
     return code;

@@ -46,7 +46,7 @@ core::Failure trustLoginFailed()
 {
     return failure(ErrorCode::InvalidCredentials,
                    u"Login failed. No trust of this account accepts the token. An administrator "
-                   "finds the cause with: sbctl audit --action auth.trust_login"_s);
+                   "finds the cause with: sbctl audit --action auth.trust_login -o json"_s);
 }
 
 } // namespace
