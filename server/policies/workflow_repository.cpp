@@ -43,11 +43,15 @@ std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
 
 PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
 {
-    // Each row is either a workflow or a policy.
-    static const QString listBoth = u"SELECT "_s + workflowColumns + uR"(,
+    // Each row is either a workflow or a policy. Subqueries would read all roles for each of them.
+    static const QString listBoth = u"SELECT "_s + columnsOf<Workflow>(u"w"_s) + uR"(,
+               approver.name AS approver_role_name, emergency.name AS emergency_role_name,
                p.id AS policy_id, p.name AS policy_name, p.selector, p.workflow_id, p.priority,
                p.enabled AS policy_enabled, p.created_at AS policy_created_at
-        FROM workflow_definitions w FULL JOIN policy_rules p ON false)"_s;
+        FROM workflow_definitions w
+        LEFT JOIN roles approver ON approver.id = w.approver_role_id
+        LEFT JOIN roles emergency ON emergency.id = w.emergency_role_id
+        FULL JOIN policy_rules p ON false)"_s;
 
     PoliciesAndWorkflows found;
     for (const Row &row : tx.query(listBoth)) {

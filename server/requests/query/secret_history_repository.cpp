@@ -19,8 +19,8 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
             (SELECT r.id, r.finished_at AS at, NULL AS outside_kind FROM access_requests r
              WHERE r.secret_id = same.id AND (r.status = 'executed' OR r.outcome = 'unknown') AND r.type = coalesce(:type, r.type)
                AND r.finished_at BETWEEN w.since AND w.after_time AND (r.finished_at < w.after_time OR r.id < w.after_id)
-               AND )"_s + maySeeCondition +
-                                     uR"(
+               AND (?::boolean OR r.requester_id = ?::uuid) AND )"_s +
+                                     maySeeCondition + uR"(
              ORDER BY r.finished_at DESC FETCH FIRST (:rows::bigint) ROWS WITH TIES)
             UNION ALL
             (SELECT c.id, c.noticed_at, c.kind FROM outside_changes c
@@ -29,6 +29,8 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
              ORDER BY c.noticed_at DESC, c.id DESC LIMIT :rows)) AS item
         ORDER BY item.at DESC, item.id DESC LIMIT :rows)"_s;
 
+    // Spares most requesters the costly check of scopes for each request of a busy secret.
+    const bool seesOthers = viewer.readAll || !viewer.approveScopes.isEmpty();
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     domain::Page<HistoryItem> found;
@@ -37,6 +39,8 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                                afterId,
                                                {"secret", filter.secretId},
                                                {"type", filter.type},
+                                               seesOthers,
+                                               viewer.userId,
                                                viewer.readAll,
                                                viewer.userId,
                                                jsonText(viewer.approveScopes),
