@@ -172,8 +172,8 @@ private:
     {
         for (int time = 0; time < 7; ++time) {
             if (time > 0 && time < 6) {
-                Transaction tx(m_db->database.connection(), storage::Access::ReadOnly);
-                look(tx);
+                // PostgreSQL would otherwise publish these rows with those of the last run.
+                rowsRead([&](Transaction &tx) { look(tx); });
                 continue;
             }
             std::size_t shown = 0;
