@@ -89,12 +89,14 @@ private Q_SLOTS:
     void onlyTheRequesterOfAPendingRequestMay()
     {
         ReminderFixture fixture(true);
+        fixture.grant(fixture.idOf(requester), u"approver"_s, "{}");
         for (const QString &verb : bothCalls) {
             QCOMPARE(fixture.send(verb, u"nobody"_s).status, 404);
             QCOMPARE(fixture.send(verb, u"approver"_s).error(), u"forbidden"_s);
-            const test::Call withToken{.method = "POST",
-                                       .path = u"/api/v1/requests/%1/%2"_s.arg(fixture.id, verb),
-                                       .headers = test::bearer(fixture.makeToken(requester, "[]"))};
+            const test::Call withToken{
+                .method = "POST",
+                .path = u"/api/v1/requests/%1/%2"_s.arg(fixture.id, verb),
+                .headers = test::bearer(fixture.makeToken(requester, R"(["secret.approve"])"))};
             QCOMPARE(fixture.http->send(withToken).error(), u"missing_permission"_s);
         }
         QCOMPARE(fixture.send(u"cancel"_s).status, 200);

@@ -227,7 +227,7 @@ private Q_SLOTS:
         m_fixture->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
         const QUuid answered = ask(m_email);
         const QString asked = mail();
-        QVERIFY2(asked.contains(u"needs a value from you"_s) && asked.contains(u"Keys: K\n"_s) &&
+        QVERIFY2(asked.contains(u"asks you for a value"_s) && asked.contains(u"Keys: K\n"_s) &&
                      asked.contains(u"sbctl value enter"_s),
                  qPrintable(asked));
         QCOMPARE(enter(answered), u"none"_s);
@@ -239,7 +239,7 @@ private Q_SLOTS:
                        quoted(ignored));
         QCOMPARE(enter(ignored), u"not_found"_s);
         QCOMPARE(m_fixture->expiry.expireOverdue(JobFixture::asSystem(), 9), 1);
-        QVERIFY(mail().contains(u"No value came from: "_s + m_email));
+        QVERIFY(mail().contains(u"Value: K: not entered by Ann"_s));
     }
 
     void noValueIsTakenForARequesterWithoutTheRight()
