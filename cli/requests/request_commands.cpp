@@ -39,6 +39,26 @@ QUuid namedRequestId(Session &session, const Invocation &given)
     return QUuid(lookUpRequest(session, given.argument(requestWord)));
 }
 
+/// One call searches only some requests. Goes on until the page is full or the list ends.
+client::JsonResponse searchOn(Session &session, const Invocation &given, client::Query query,
+                              client::JsonResponse page)
+{
+    const int limit = given.has(u"--limit"_s) ? given.value(u"--limit"_s).toInt() : 100;
+    std::erase_if(query, [](const auto &each) {
+        return each.first == names::limit || each.first == names::cursor;
+    });
+    QJsonArray rows = page.value.toArray();
+    while (rows.size() < limit && !page.nextCursor.isEmpty()) {
+        client::Query next = query;
+        next.emplace_back(names::limit, QString::number(limit - rows.size()));
+        next.emplace_back(names::cursor, page.nextCursor);
+        page = session.get(contract::pathOf(routes::requests), next);
+        for (const QJsonValue row : page.value.toArray())
+            rows.append(row);
+    }
+    return {.value = rows, .nextCursor = page.nextCursor};
+}
+
 int listRequests(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -69,6 +89,8 @@ int listRequests(Session &session, const Invocation &given)
     // The inbox of a server without emergencies is complete without reviews.
     if (isInbox && !page && client::isMissingFeature(page.error()))
         page = session.tryGet(path, pageQuery(given, filters));
+    if (page && given.has(u"--search"_s))
+        page = searchOn(session, given, query, std::move(*page));
     return showPage(
         session, session.orStop(std::move(page)), isInbox ? inboxColumns() : requestListColumns(),
         [](const QJsonObject &row) { return requestForPeople(parsed<api::AccessRequest>(row)); });

@@ -1,6 +1,8 @@
 // What sbctl tells approvers, colleagues and administrators before a step surprises them.
 #include "tests/cli/sbctl_fixture.h"
+#include "tests/support/programs/serve_process.h"
 #include "tests/support/programs/terminal.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -146,6 +148,62 @@ private Q_SLOTS:
         const QByteArray narrow = seen(u"developer"_s, list, 80);
         QVERIFY2(narrow.contains("NOT BEFORE") && narrow.contains("in 2 h"), narrow.constData());
         QVERIFY(!seen(u"developer"_s, list, 250).contains("EMERGENCY"));
+    }
+
+    void aSearchGoesOnUntilItsPageIsFull()
+    {
+        const QStringList found{submit(u"patch file okapi/a --generate K"_s),
+                                submit(u"patch file okapi/b --generate K"_s)};
+        const QByteArray other = submit(u"patch file zebra --generate K"_s).toLatin1();
+        runSql(PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()),
+               R"(INSERT INTO access_requests
+            SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid(), 'status', 'expired'))).*
+            FROM access_requests r, generate_series(1, 4100) WHERE id = ')" +
+                   other + '\'');
+        const QString search = u"request list -o json --search OKAPI"_s;
+        const SbctlRun all = tried(u"approver"_s, search);
+        QCOMPARE(column(all, u"id"), (QStringList{found[1], found[0]}));
+        QCOMPARE(all.error, QByteArray());
+        const SbctlRun first = tried(u"approver"_s, search + u" --limit 1"_s);
+        QCOMPARE(column(first, u"id"), QStringList{found[1]});
+        const QString cursor = QString::fromUtf8(first.error.trimmed()).section(u' ', -1);
+        QCOMPARE(column(tried(u"approver"_s, search + u" --cursor "_s + cursor), u"id"),
+                 QStringList{found[0]});
+        piped(u"approver"_s, u"request reject --reason no "_s + found[0]);
+        QCOMPARE(column(tried(u"approver"_s, search + u" --decided"_s), u"id"),
+                 QStringList{found[0]});
+    }
+
+    void theRequesterRemindsAndCalls()
+    {
+        SbctlFixture fixture({{u"SB_SMTP_URL"_s, u"smtp://127.0.0.1:%1"_s.arg(freePort())},
+                              {u"SB_SMTP_FROM"_s, u"broker@example.org"_s}});
+        for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
+            fixture.login(role);
+        const auto run = [&](const char *who, const QString &line) {
+            return fixture.runLine(QString::fromLatin1(who), line);
+        };
+        QCOMPARE(run("admin", u"workflow update standard --emergency-role approver"_s).exitCode, 0);
+        const QString id = run("developer", u"request read file a --justification x -o json"_s)
+                               .json()[u"id"]
+                               .toString();
+        const QString list = u"request list --emergency -o json"_s;
+        QCOMPARE(column(run("approver", list), u"id"), QStringList{id});
+        QCOMPARE(column(run("developer", list), u"id"), QStringList());
+        const QString owner = PostgresFixture::ownerUrl(fixture.programs.databaseUrl());
+        for (const auto &[option, event] : {std::pair(u""_s, "reminded"_ba),
+                                            std::pair(u"--emergency "_s, "emergency_called"_ba)}) {
+            const QString remind = u"request remind "_s + option + id.first(8);
+            QCOMPARE(run("approver", remind).exitCode, 4);
+            QCOMPARE(run("developer", remind).exitCode, 0);
+            const SbctlRun again = run("developer", remind);
+            QVERIFY2(again.exitCode == 6 && again.error.contains("within the last hour"),
+                     again.error.constData());
+            QCOMPARE(sqlValue(owner, "SELECT count(*) FROM notification_outbox WHERE channel LIKE "
+                                     "'email:approver@%' AND event = '" +
+                                         event + '\''),
+                     u"1"_s);
+        }
     }
 
     void aShortenedGrantIsToldAndListedWithItsLastDay()
