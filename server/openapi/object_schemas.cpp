@@ -13,6 +13,7 @@
 #include "shared/api/job.h"
 #include "shared/api/kms.h"
 #include "shared/api/overview.h"
+#include "shared/api/placed_draft.h"
 #include "shared/api/policy_approver.h"
 #include "shared/api/project.h"
 #include "shared/api/reports.h"
@@ -112,7 +113,7 @@ QJsonObject objectSchemas()
         {u"ProjectInput"_s, creationSchema<api::Project>()},
         {u"ProjectStatusEdit"_s, changeSchema<api::Project>()},
         {u"Quorum"_s, answerSchema<api::Quorum>()},
-        {u"RequestDraft"_s, creationSchema<api::RequestDraft>()},
+        {u"RequestDraft"_s, creationSchema<api::PlacedDraft>()},
         {u"RequestHistory"_s, answerSchema<api::RequestHistory>()},
         {u"RequestPreview"_s, answerSchema<api::RequestPreview>()},
         {u"RequestReport"_s, answerSchema<api::Report<api::RequestReportRow>>()},

@@ -331,11 +331,19 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                    const RequestViewer &viewer)
 {
     static const QString listVisible =
-        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND "_s + maySeeCondition;
+        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND ("_s +
+        maySeeCondition + uR"(
+        OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
+                    SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = :viewer::uuid))
+                THEN sb_may_use_emergency(r, :viewer::uuid) END))"_s;
 
     QSet<QUuid> visible;
-    for (const Row &row : tx.query(listVisible, {arrayOf(ids), viewer.readAll, viewer.userId,
-                                                 jsonText(viewer.approveScopes)}))
+    for (const Row &row : tx.query(listVisible, {arrayOf(ids),
+                                                 viewer.readAll,
+                                                 viewer.userId,
+                                                 jsonText(viewer.approveScopes),
+                                                 viewer.canUseEmergency,
+                                                 {"viewer", viewer.userId}}))
         visible.insert(row.uuid("id"_L1));
     return visible;
 }

@@ -2,7 +2,9 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/summary_rules.h"
 #include "shared/api/change_text.h"
+#include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -146,7 +148,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
 
 /// Each value has its own event, and a secret can have a thousand. `run` has those that follow each
 /// other.
-QString valuesText(std::span<const AuditEvent> run)
+QString valuesText(const QString &person, std::span<const AuditEvent> run)
 {
     constexpr std::size_t mostNamed = 3;
     const AuditEvent &first = run.front();
@@ -157,7 +159,7 @@ QString valuesText(std::span<const AuditEvent> run)
         run.size() > mostNamed ? countText(std::ssize(run), u"value"_s) : core::enumeration(keys);
     if (first.action == "wrap.expire"_L1)
         return u"The server deleted %1, which nobody had revealed."_s.arg(values);
-    return u"%1 revealed %2."_s.arg(nameIn(first), values);
+    return u"%1 revealed %2."_s.arg(person, values);
 }
 
 bool isAboutShownValue(const AuditEvent &event, const AccessRequest &request)
@@ -165,6 +167,30 @@ bool isAboutShownValue(const AuditEvent &event, const AccessRequest &request)
     return !request.isPatch() && event.status == api::AuditStatus::Success &&
            (event.action == "wrap.expire"_L1 ||
             (event.action == "wrap.retrieve"_L1 && event.actor.startsWith("user:"_L1)));
+}
+
+/// Returns the people of a request by their actor. Some can give themselves the name of a
+/// colleague, so they have their address. That of the requester stands beside the justification.
+QHash<QString, QString> peopleOf(const AccessRequest &request,
+                                 const std::vector<api::Comment> &comments)
+{
+    QHash<QString, QString> people;
+    const auto add = [&](const QUuid &id, const QString &name, const QString &email) {
+        people.insert(u"user:"_s + core::toText(id), id == request.requesterId
+                                                         ? shortName(name, email)
+                                                         : core::personText(name, email));
+    };
+    add(request.requesterId, request.requesterName, request.requesterEmail);
+    for (const Approval &vote : request.approvals.value_or(std::vector<Approval>()))
+        add(vote.approverId, vote.approverName, vote.approverEmail);
+    for (const api::Comment &comment : comments)
+        add(comment.authorId, comment.authorName, comment.authorEmail);
+    if (const auto &emergency = request.emergency) {
+        add(emergency->userId, emergency->userName, emergency->userEmail);
+        add(emergency->reviewerId.value_or(QUuid()), emergency->reviewerName,
+            emergency->reviewerEmail);
+    }
+    return people;
 }
 
 } // namespace
@@ -175,14 +201,17 @@ std::vector<api::TimelineEvent> threadOf(const std::vector<AuditEvent> &events,
 {
     std::vector<api::TimelineEvent> thread;
     thread.reserve(events.size());
+    const QHash<QString, QString> people = peopleOf(request, comments);
     auto endOfRun = events.begin();
     for (auto event = events.begin(); event != events.end(); ++event) {
-        ThreadLine line = lineOf(*event, request, comments);
+        AuditEvent named = *event;
+        named.actorDisplay = people.value(event->actor, event->actorDisplay);
+        ThreadLine line = lineOf(named, request, comments);
         if (event >= endOfRun && isAboutShownValue(*event, request)) {
             endOfRun = std::find_if(event, events.end(), [&](const AuditEvent &next) {
                 return next.action != event->action || !isAboutShownValue(next, request);
             });
-            line.text = valuesText({event, endOfRun});
+            line.text = valuesText(nameIn(named), {event, endOfRun});
         }
         thread.push_back({.id = event->id,
                           .type = event->action,

@@ -9,6 +9,7 @@
 #include "server/requests/key_rules.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/request_sentences.h"
+#include "server/requests/request_permissions.h"
 #include "server/requests/submit/secret_place.h"
 #include "shared/api/word_list.h"
 #include "shared/core/clock.h"
@@ -63,11 +64,23 @@ void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestTyp
         domain::withDoubledBraces(goal), needed.first(1).toLower(), needed.sliced(1));
 }
 
+/// Returns the place of a request that names its project or environment.
+Result<SecretPlace> namedPlace(Transaction &tx, const domain::Caller &caller,
+                               const domain::Location &sent, const api::PlacedDraft &draft)
+{
+    return findPlace(tx,
+                     {.location = sent,
+                      .owner = {.projectId = draft.projectId, .environment = draft.environment}},
+                     [&](const domain::ScopeTarget &place) {
+                         return domain::checkMayRequest(caller, place).has_value();
+                     });
+}
+
 } // namespace
 
 Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                            const domain::CallContext &call,
-                                           const api::RequestDraft &draft)
+                                           const api::PlacedDraft &draft)
 {
     if (!draft.type.isKnown())
         return failure(ErrorCode::InvalidValue,
@@ -105,7 +118,11 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                 draft, {.isUnseen = storage::secret_pages::isUnseen(tx, found->place.location)});
         }
         preview.value.secretId = found->secretId;
-        addRules(tx, found->place, draft.type, preview.value);
+        const auto named =
+            draft.projectId || draft.environment ? namedPlace(tx, call.actor, *sent, draft) : found;
+        // No workflow applies to a request that would be refused. Its keys are still worth a look.
+        if (named)
+            addRules(tx, named->place, draft.type, preview.value);
         return preview;
     });
 }

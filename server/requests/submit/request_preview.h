@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "shared/api/secret_details.h"
+#include "shared/api/placed_draft.h"
 
 namespace sb::services {
 
@@ -10,6 +10,6 @@ namespace sb::services {
 /// about its place, and MissingPermission unless secret.list covers the secret.
 [[nodiscard]] core::Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                                                const domain::CallContext &call,
-                                                               const api::RequestDraft &draft);
+                                                               const api::PlacedDraft &draft);
 
 } // namespace sb::services

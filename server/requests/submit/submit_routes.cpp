@@ -73,7 +73,7 @@ void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
     routes.post(paths::requestsPreview, {.permission = permissions::secretList},
                 [&](const Request &request) {
                     return respondWith(orRefuse(services::previewRequest(
-                        unitOfWork, request.call, newObjectFrom<api::RequestDraft>(request))));
+                        unitOfWork, request.call, newObjectFrom<api::PlacedDraft>(request))));
                 });
 }
 

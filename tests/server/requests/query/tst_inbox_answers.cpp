@@ -1,4 +1,5 @@
 // What the server tells an inbox: summaries, threads, filters and previews.
+#include "tests/support/broker/event_reader.h"
 #include "tests/support/broker/secret_fixture.h"
 
 #include <QJsonArray>
@@ -155,14 +156,48 @@ private Q_SLOTS:
         QCOMPARE(step(id, u"approve"_s, u"sam"_s, {{u"comment"_s, u"Fine"_s}}).status, 200);
         m_fixture->approve(id);
         QCOMPARE(step(id, u"redact"_s, u"admin"_s, {{u"comment_id"_s, leak}}).status, 204);
-        QCOMPARE(
-            threadOf(id, m_developer),
-            (QStringList{u"developer created the request. > because"_s,
-                         u"developer commented. > [Removed by an administrator]"_s,
-                         u"approver commented. > Why?"_s, u"sam approved for “security”. > Fine"_s,
-                         u"approver approved for “approver”."_s, u"admin removed a text."_s}));
+        QCOMPARE(threadOf(id, m_developer),
+                 (QStringList{u"developer created the request. > because"_s,
+                              u"developer commented. > [Removed by an administrator]"_s,
+                              u"approver (approver@example.org) commented. > Why?"_s,
+                              u"sam (sam@example.org) approved for “security”. > Fine"_s,
+                              u"approver (approver@example.org) approved for “approver”."_s,
+                              u"admin removed a text."_s}));
         QCOMPARE(eachOf(m_fixture->request(id).value(u"approvals"), u"group_name"_s),
                  (QStringList{u"security"_s, m_approver}));
+    }
+
+    void nobodyCommentsInTheNameOfAColleague()
+    {
+        const QString id = patch();
+        m_fixture->sql("UPDATE users SET display_name = 'Sam (sam@example.org)'");
+        for (const QString &who : {m_developer, m_approver})
+            QCOMPARE(step(id, u"comments"_s, who, {{u"text"_s, u"Fine"_s}}).status, 201);
+        QCOMPARE(threadOf(id, m_approver).mid(1),
+                 (QStringList{u"developer@example.org commented. > Fine"_s,
+                              u"approver@example.org commented. > Fine"_s}));
+    }
+
+    void thePersonOnCallHearsOfWhatTheyMaySee()
+    {
+        putOlliOnCall();
+        const QString rejected = patch();
+        QCOMPARE(step(rejected, u"reject"_s, m_approver, {{u"reason"_s, u"No"_s}}).status, 200);
+        test::EventReader reader(m_fixture->application->url(), m_fixture->tokenOf(m_olli));
+        QVERIFY(reader.isOpen());
+        // One has ended, and the grant does not cover the other.
+        QCOMPARE(step(rejected, u"redact"_s, u"admin"_s).status, 204);
+        m_fixture->submitPatch();
+        const QString id = patch();
+        const auto nextIs = [&](const QByteArray &type) {
+            auto event = reader.next(30'000);
+            while (event && event->data[u"request_id"] == id && event->type != type)
+                event = reader.next(30'000);
+            return event && event->data[u"request_id"] == id;
+        };
+        QVERIFY(nextIs("request.submit"));
+        QCOMPARE(step(id, u"emergency"_s, m_olli, {{u"reason"_s, u"Down"_s}}).status, 200);
+        QVERIFY(nextIs("request.emergency"));
     }
 
     void thePersonOnCallFindsAnUndoAndItsChange()
@@ -198,8 +233,9 @@ private Q_SLOTS:
         QCOMPARE(row[u"urgency"], 4);
         QCOMPARE(step(undo, u"review"_s, m_approver, {{u"comment"_s, u"Needed"_s}}).status, 200);
         QCOMPARE(threadOf(undo, m_olli).mid(1),
-                 (QStringList{u"olli approved in an emergency, without votes. > Down"_s,
-                              u"approver reviewed the emergency. > Needed"_s}));
+                 (QStringList{
+                     u"olli (olli@example.org) approved in an emergency, without votes. > Down"_s,
+                     u"approver (approver@example.org) reviewed the emergency. > Needed"_s}));
         m_fixture->sql("UPDATE access_requests SET status = 'executed', finished_at = now() WHERE "
                        "is_emergency;"
                        "UPDATE access_requests SET undone_by_id = '" +
@@ -213,7 +249,8 @@ private Q_SLOTS:
     {
         const QString rejected = patch();
         QCOMPARE(step(rejected, u"reject"_s, m_approver, {{u"reason"_s, u"No"_s}}).status, 200);
-        QCOMPARE(threadOf(rejected, m_developer).last(), u"approver rejected the request. > No"_s);
+        QCOMPARE(threadOf(rejected, m_developer).last(),
+                 u"approver (approver@example.org) rejected the request. > No"_s);
         const QString first = patch();
         const QString second = patch(u"DB_URL"_s, {{u"corrects_id"_s, first}});
         QCOMPARE(threadOf(first, m_approver).last(),
@@ -314,6 +351,32 @@ private Q_SLOTS:
         QCOMPARE(preview[u"max_access_seconds"], 3600);
         QCOMPARE(preview[u"justification_hint"], u"A ticket"_s);
         QCOMPARE(rowOf(patch(), m_approver)[u"tags"][0][u"text"], u"Production"_s);
+    }
+
+    void aPreviewFollowsTheNamedEnvironment()
+    {
+        m_fixture->sql(R"(INSERT INTO projects (name) VALUES ('lab');
+            INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects;
+            INSERT INTO roles (name, permissions) VALUES ('lister', '["secret.list"]'))");
+        m_fixture->addUser(u"lis"_s, {u"lister"_s});
+        const auto preview = [&](const QString &environment, const QString &who) {
+            return m_fixture
+                ->send("POST", u"/requests/preview"_s,
+                       {{u"target_provider_type"_s, u"vault"_s},
+                        {u"target_secret_ref"_s, u"shop/db"_s},
+                        {u"project_id"_s, m_fixture->value("SELECT id FROM projects")},
+                        {u"environment"_s, environment}},
+                       who)
+                .object();
+        };
+        const QJsonObject live = preview(u"live"_s, m_developer);
+        QVERIFY(live[u"approval_text"].toString().contains(u"goes to “lab/live”"_s));
+        QVERIFY(live[u"is_production"].toBool());
+        for (const QJsonObject &refused :
+             {preview(u"liv"_s, m_developer), preview(u"live"_s, u"lis"_s)}) {
+            QCOMPARE(test::textsOf(refused[u"secret_keys"]), keysOfDb);
+            QVERIFY(!refused.contains(u"approval_text"));
+        }
     }
 };
 
