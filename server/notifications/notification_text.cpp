@@ -53,8 +53,11 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     if (isForSupplier(notification))
         return {u"Open Secret Broker"_s,
                 notification.event == NotificationEvent::ValueAsked ? start : QString()};
+    // The start page of a requester is the list of secrets, or what waits for their own vote.
+    const bool areOwn = !start.isEmpty() && !domain::asksForDecision(notification.event) &&
+                        notification.goesTo(notification.requests.at(0).requesterEmail);
     if (notification.requests.size() > 1)
-        return {u"Open requests"_s, start};
+        return {u"Open requests"_s, areOwn ? start + u"?view=mine"_s : start};
     return {u"Open request"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
 }
 

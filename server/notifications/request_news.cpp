@@ -173,7 +173,7 @@ private:
         return {
             .headline = u"%1%2 approved %3’s %4 in an emergency"_s.arg(
                 isOpen ? u"Review needed: "_s : QString(), actor(), requester(), requestsText()),
-            .next = isOpen ? u"It had no votes, so it needs a review by an approver."_s
+            .next = isOpen ? u"It did not have all its approvals, so an approver must review it."_s
                            : u"An approver has already looked into it."_s};
     }
 
@@ -202,7 +202,7 @@ private:
         case Failed:
             return ended(u"failed"_s, u"failed"_s, u"The cause is in Secret Broker."_s);
         case Cancelled:
-            return ended(u"was withdrawn"_s, u"were withdrawn"_s, u"Nothing is left to decide."_s);
+            return ended(u"was withdrawn"_s, u"were withdrawn"_s, u"That needs no decision now."_s);
         case Expiring:
             return values(u"will soon be deleted"_s);
         case Commented:

@@ -20,7 +20,7 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
     if (isWholeValue(request.targetProviderConfig))
         return {u"replacement"_s, u" of a whole secret"_s};
     if (request.isPatch())
-        return {request.removedKeys.isEmpty() ? u"write"_s : u"removal"_s, {}};
+        return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
     const QString keys = request.targetKeys.isEmpty() ? u" of all keys"_s : QString();
     return {u"read"_s, request.accessSeconds ? keys + u" with access for some time"_s : keys};
 }

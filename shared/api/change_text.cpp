@@ -36,7 +36,7 @@ QString changeText(const AccessRequest &request, Tense tense)
                               written, u"key")
                        : part({u"remove", u"removes", u"removed"}, removed, u"key");
     if (!request.undoesId && written > 0)
-        text.prepend(part({u"write", u"writes", u"written"}, written, u"value") + u" and "_s);
+        text.prepend(part({u"change", u"writes", u"written"}, written, u"value") + u" and "_s);
     if (tense == Tense::Order)
         text[0] = text[0].toUpper();
     return text;

@@ -179,7 +179,7 @@ private Q_SLOTS:
         for (const char *text :
              {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
               "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
-              "This is the last approval.", "changes the same key", "In total: 5 writes.",
+              "This is the last approval.", "changes the same key", "In total: 5 changes.",
               "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);

@@ -148,7 +148,7 @@ private Q_SLOTS:
         const QString mail = notify::mailTextOf(told, withPages);
         QVERIFY2(mail.startsWith(
                      u"Ada asks to change 30 secrets in prod. 30 requests wait for your approval. "
-                     "In total: 29 writes, 1 removal.\n\n"
+                     "In total: 29 changes, 1 removal.\n\n"
                      "Open requests: https://sb.example.org/\n\n"
                      "Requested by: Ada (eve@example.org)\n"
                      "Change: app/28, vault, prod\n"
@@ -158,6 +158,9 @@ private Q_SLOTS:
                      mail.endsWith(u"Not listed here: 10 more\n"_s),
                  qPrintable(mail));
         QVERIFY(notify::slackBodyOf(told).contains("Not listed here: 20 more"));
+        told.event = NotificationEvent::Approved;
+        told.channel = u"email:eve@example.org"_s;
+        QVERIFY(notify::mailTextOf(told, withPages).contains(u"example.org/?view=mine\n"_s));
     }
 
     void timeCorrectionAndCommentAreNamed()
@@ -196,6 +199,9 @@ private Q_SLOTS:
         Notification told = aNotification(NotificationEvent::Emergency);
         told.requests[0].askedValues = {{.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
         QVERIFY(notify::mailTextOf(told, {}).contains(u"K: entered by somebody with a link"_s));
+        // It may have had some votes.
+        told.requests[0].emergency.emplace();
+        QVERIFY(notify::mailTextOf(told).contains(u"It did not have all its approvals"_s));
     }
 
     /// Computed with another program. Receivers are configured with these secrets, so they must not

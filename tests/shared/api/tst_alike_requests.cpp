@@ -70,9 +70,10 @@ private Q_SLOTS:
         all[4].type = all[5].type = read;
         all[5].targetKeys.clear();
         all[5].accessSeconds = 3600;
-        QCOMPARE(api::totalText(all),
-                 u"In total: 2 writes, 1 removal, 1 undo, 1 replacement of a whole secret, 1 read, "
-                 "1 read of all keys with access for some time."_s);
+        QCOMPARE(
+            api::totalText(all),
+            u"In total: 2 changes, 1 removal, 1 undo, 1 replacement of a whole secret, 1 read, "
+            "1 read of all keys with access for some time."_s);
     }
 
     void theOldestComeFirstAndTheChosenOneStays()
