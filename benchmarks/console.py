@@ -36,14 +36,18 @@ def main():
 
     starts = [bench(given.programs, "login", time.monotonic() * 1000)[0] for _ in range(given.rounds)]
     report("start to a login that can be typed into", starts, "ms", AIMS["start"])
-    runs = list(zip(*(bench(given.programs, "filter", given.rows) for _ in range(given.rounds))))
-    first, further, back, order, gap = runs
-    print(f"  a table of {given.rows:,} rows:")
-    report("first letter of a filter", first, "ms", AIMS["filter"])
-    report("further letters", further, "ms", AIMS["filter"])
-    report("the filter cleared", back, "ms", AIMS["filter"])
-    report("in the order of a column of text", order, "ms", None)
-    report("longest time without handling an event", gap, "ms", AIMS["gap"])
+    # The inbox sorts up to 5,000 rows and folds them into sets.
+    for what, title, rows, last_step in (
+            ("filter", "a table", given.rows, "in the order of a column of text"),
+            ("inbox", "an inbox", given.rows, "the last row selected"),
+            ("inbox", "an inbox", min(given.rows, 5000), "the last row selected")):
+        first, further, back, last, gap = zip(*(bench(given.programs, what, rows) for _ in range(given.rounds)))
+        print(f"  {title} of {rows:,} rows:")
+        report("first letter of a filter", first, "ms", AIMS["filter"])
+        report("further letters", further, "ms", AIMS["filter"])
+        report("the filter cleared", back, "ms", AIMS["filter"])
+        report(last_step, last, "ms", None)
+        report("longest time without handling an event", gap, "ms", AIMS["gap"])
     with tempfile.TemporaryDirectory(prefix="sb-bench-") as directory:
         server = Server(given.programs, directory)
         try:

@@ -2,6 +2,7 @@
 // to filter a long list, and the memory of an idle console. benchmarks/console.py runs it.
 #include "console/app/console_application.h"
 #include "console/audit/audit_event_columns.h"
+#include "console/requests/inbox_page.h"
 #include "console/tables/table_panel.h"
 
 #include <algorithm>
@@ -101,16 +102,37 @@ std::vector<api::AuditEvent> manyEvents(int count)
     return events;
 }
 
-/// Prints the times of the first filter, a further filter, its removal and a sort by text. Then
-/// prints the longest time for which the window did not respond.
-int filter(int rows)
+/// Ten of them are alike, and every tenth is a read.
+std::vector<api::AccessRequest> manyRequests(int count)
 {
-    console::RowTableModel<api::AuditEvent> model(console::auditEventColumns());
-    console::TablePanel panel(model, u"Audit"_s);
-    panel.resize(1200, 800);
-    panel.show();
-    waitFor([&] { return panel.isVisible(); });
-    model.setRows(manyEvents(rows));
+    const QUuid project = QUuid::createUuid();
+    std::vector<api::AccessRequest> requests(static_cast<std::size_t>(count));
+    for (int number = 0; number < count; ++number) {
+        api::AccessRequest &request = requests[static_cast<std::size_t>(number)];
+        const bool isRead = number % 10 == 0;
+        request.id = QUuid::createUuid();
+        request.requesterId =
+            QUuid(static_cast<uint>(number / 10 + 1), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        request.requesterEmail = u"person%1@example.org"_s.arg(number / 10);
+        request.projectId = project;
+        request.environment = u"staging"_s;
+        request.environmentType = api::EnvironmentType::Staging;
+        request.targetKeys = {u"PASSWORD"_s};
+        request.justification = u"Please approve the quarterly rotation"_s;
+        request.createdAt = {(count - number) * 1'000'000LL};
+        request.mayDecide = true;
+        request.summary = {.action = isRead ? u"read 1 key"_s : u"change 1 key"_s,
+                           .place = u"shop/staging/service-%1"_s.arg(number),
+                           .urgency = isRead ? 3 : 2,
+                           .isRoutine = !isRead};
+    }
+    return requests;
+}
+
+/// Prints the times of the first filter, a further filter, its removal and of `last`. Then
+/// prints the longest time for which the window did not respond.
+int measure(console::TablePanel &panel, const std::function<void()> &last)
+{
     // A real user looks at the list before typing. The console prepares the filter in this time.
     QElapsedTimer look;
     look.start();
@@ -131,10 +153,38 @@ int filter(int rows)
     const double first = timed([&] { panel.quickFilter().setText(u"a"_s); });
     const double further = timed([&] { panel.quickFilter().setText(u"approve person42"_s); });
     const double back = timed([&] { panel.quickFilter().clear(); });
-    const double sorted = timed([&] { panel.view().sortByColumn(1, Qt::AscendingOrder); });
-    std::printf("%.1f %.1f %.1f %.1f %lld\n", first, further, back, sorted,
+    const double ofLast = timed(last);
+    std::printf("%.1f %.1f %.1f %.1f %lld\n", first, further, back, ofLast,
                 static_cast<long long>(heartbeat.maxGap()));
     return 0;
+}
+
+int filter(int rows)
+{
+    console::RowTableModel<api::AuditEvent> model(console::auditEventColumns());
+    console::TablePanel panel(model, u"Audit"_s);
+    panel.resize(1200, 800);
+    panel.show();
+    waitFor([&] { return panel.isVisible(); });
+    model.setRows(manyEvents(rows));
+    return measure(panel, [&] { panel.view().sortByColumn(1, Qt::AscendingOrder); });
+}
+
+int inbox(int rows)
+{
+    const QTemporaryDir settings;
+    console::ConsoleApplication console({.settingsPath = settings.filePath(u"console.ini"_s)});
+    console::InboxPage page({.session = console.session(), .store = console.store()});
+    page.resize(1200, 800);
+    page.show();
+    waitFor([&] { return page.isVisible(); });
+    console::TablePanel &panel = page.panel();
+    static_cast<console::InboxModel &>(panel.filter().table()).setRows(manyRequests(rows));
+    // The page then forms its sets, as it does when rows arrive from a server.
+    Q_EMIT panel.filter().filtersChanged();
+    return measure(panel, [&] {
+        panel.view().setCurrentIndex(panel.filter().index(panel.filter().rowCount() - 1, 0));
+    });
 }
 
 /// Prints the resident memory in MiB of a logged-in, idle console.
@@ -171,9 +221,11 @@ int main(int argc, char *argv[])
         return untilLogin(arguments[2].toDouble());
     if (what == "filter"_L1 && arguments.size() == 3)
         return filter(arguments[2].toInt());
+    if (what == "inbox"_L1 && arguments.size() == 3)
+        return inbox(arguments[2].toInt());
     if (what == "idle"_L1 && arguments.size() == 6)
         return idle(arguments[2], arguments[3], arguments[4], arguments[5].toInt());
-    std::fprintf(stderr, "usage: sb-bench-console login MS | filter ROWS | idle URL EMAIL PASSWORD "
-                         "SECONDS\n");
+    std::fprintf(stderr, "usage: sb-bench-console login MS | filter ROWS | inbox ROWS | idle URL "
+                         "EMAIL PASSWORD SECONDS\n");
     return 2;
 }

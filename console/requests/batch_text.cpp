@@ -4,6 +4,7 @@
 #include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
@@ -94,13 +95,18 @@ QString actionOfSet(const std::vector<AccessRequest> &requests)
     QSet<QString> places;
     for (const AccessRequest &request : requests)
         places.insert(summaryOf(request).place);
-    return tr("change %1")
+    const bool isRotation = std::ranges::all_of(requests, [](const AccessRequest &request) {
+        return request.generatedValues.size() == request.targetKeys.size();
+    });
+    return (isRotation ? tr("rotate %1") : tr("change %1"))
         .arg(counted(static_cast<int>(places.size()), tr("secret"), tr("secrets")));
 }
 
 QString environmentOf(const AccessRequest &request, const NameOf &projectName)
 {
-    return u"%1/%2"_s.arg(projectName(request.projectId.value_or(QUuid())),
+    const QUuid id = request.projectId.value_or(QUuid());
+    const QString project = projectName(id);
+    return u"%1/%2"_s.arg(project == core::toText(id) ? u"…"_s : project,
                           request.environment.value_or(QString()));
 }
 

@@ -91,8 +91,6 @@ void InboxPage::followView()
     panel().setEmptyText({.icon = isQueue() ? u"done"_s : u"requests"_s,
                           .title = titles.at(m_views->currentIndex()),
                           .detail = tr("New requests appear here automatically.")});
-    // The other views have the server's order, with the newest first.
-    panel().filter().sort(isQueue() ? 0 : -1);
 }
 
 void InboxPage::offerEmergencies(bool areThere)
@@ -120,8 +118,13 @@ void InboxPage::formSets()
 {
     TableView &list = panel().view();
     const int selected = m_rows.rowOf(core::toText(detail().shownId()));
+    // Sorting and folding more rows would stop the window. They keep the server's order, with the
+    // newest first, as the other views do.
+    constexpr int mostSorted = 5000;
+    const bool isSorted = isQueue() && m_rows.rowCount() <= mostSorted;
+    panel().filter().sort(isSorted ? 0 : -1);
     // Whoever searches wants to see the requests that match.
-    const bool hasSets = view() == View::Waiting && !panel().filter().isFiltering();
+    const bool hasSets = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
     m_rows.dropSets();
     panel().filter().setFolded(hasSets ? m_rows.formSets(m_apart) : QSet<QString>());
     list.viewport()->update();

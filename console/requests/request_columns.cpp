@@ -137,10 +137,10 @@ QString shortActionText(const AccessRequest &request)
     if (!request.isPatch())
         return tr("read");
     const qsizetype removed = request.removedKeys.size();
-    const QString verb = request.undoesId ? tr("undo") : removed == 0 ? tr("write") : tr("remove");
+    const QString verb = request.undoesId ? tr("undo") : removed == 0 ? tr("change") : tr("remove");
     if (request.notBefore)
         return tr("%1 later").arg(verb);
-    return removed > 0 && removed < request.targetKeys.size() ? tr("write, remove") : verb;
+    return removed > 0 && removed < request.targetKeys.size() ? tr("change, remove") : verb;
 }
 
 /// Columns that describe what is requested.
@@ -409,7 +409,7 @@ QString actionText(const AccessRequest &request)
         return change;
     const int keys = static_cast<int>(request.targetKeys.size());
     const QString what = keys == 0 ? tr("all keys") : counted(keys, tr("key"), tr("keys"));
-    return request.isPatch() ? tr("Write %1").arg(what) : tr("Read %1").arg(what);
+    return request.isPatch() ? tr("Change %1").arg(what) : tr("Read %1").arg(what);
 }
 
 QString keysText(const AccessRequest &request)

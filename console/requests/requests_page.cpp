@@ -55,7 +55,7 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
     const bool maySubmit = session().may(model::permissions::secretRequest);
     panel().setEmptyText({.icon = u"requests"_s,
                           .title = tr("No requests"),
-                          .detail = maySubmit ? tr("Request access to write or read a secret.")
+                          .detail = maySubmit ? tr("Ask to change or read a secret.")
                                               : tr("There are no requests that you can see."),
                           .action = maySubmit ? tr("Create request…") : QString()});
     m_status->addItem(tr("Any status"));
@@ -71,10 +71,10 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
     m_status->setAccessibleName(tr("Status"));
     m_status->setToolTip(tr("Shows only requests with this status"));
     m_type->addItem(tr("Any action"));
-    m_type->addItem(tr("Write"), u"patch"_s);
+    m_type->addItem(tr("Change"), u"patch"_s);
     m_type->addItem(tr("Read"), u"read"_s);
     m_type->setAccessibleName(tr("Action"));
-    m_type->setToolTip(tr("Shows only requests to write, or only requests to read"));
+    m_type->setToolTip(tr("Shows only requests to change, or only requests to read"));
     m_whose->addItem(tr("Any requester"));
     m_whose->addItem(tr("My requests"), core::toText(session().user().id));
     m_whose->setAccessibleName(tr("Requester"));

@@ -90,8 +90,9 @@ bool TableFilterModel::isFiltering() const
 
 void TableFilterModel::setFolded(const QSet<QString> &ids)
 {
-    if (std::exchange(m_folded, ids) != ids)
-        invalidateRowsFilter();
+    // invalidateRowsFilter would go through the whole list for each gap.
+    if (std::exchange(m_folded, ids) != ids && !isFiltering())
+        invalidate();
 }
 
 bool TableFilterModel::filterAcceptsRow(int row, const QModelIndex &) const

@@ -154,7 +154,7 @@ bool DecideBatchDialog::showRequest(Row &row)
     const AccessRequest &request = row.request;
     const QString change = api::changeText(request, api::Tense::Order);
     const QString action = !change.isEmpty()   ? change + u": %1 (%2)"_s
-                           : request.isPatch() ? tr("Write %1 (%2)")
+                           : request.isPatch() ? tr("Change %1 (%2)")
                                                : tr("Read %1 (%2)");
     const QString random = api::generatedText(request.generatedValues);
     const api::KeyChanges keys = request.keyChanges.value_or(api::KeyChanges());
@@ -277,6 +277,13 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
 {
     const QString why = api::whyNotTogether(row.request, request);
     if (why.isEmpty()) {
+        // An agent may report a misspelt key only now, and the row may be below the edge.
+        if (isApproval() && row.tick->isChecked() && summaryOf(row.request).isRoutine &&
+            !summaryOf(request).isRoutine) {
+            row.tick->setChecked(false);
+            showRemark(*row.result, tr("Its tick was removed, because it has got a warning."),
+                       u"bad"_s);
+        }
         row.request = request;
         row.state = State::Open;
         if (showRequest(row))

@@ -23,8 +23,6 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
                .cluster = earlier.clusterName.value_or(QString()),
                .project = earlier.projectId ? core::toText(*earlier.projectId) : QString(),
                .environment = earlier.environment.value_or(QString())});
-    m_isPlaceNamed =
-        !earlier.id.isNull() && !earlier.isOwned && (earlier.projectId || earlier.environment);
     if (earlier.isPatch()) {
         m_values->setKeys(earlier.targetKeys);
         m_values->setGenerated(earlier.generatedValues);

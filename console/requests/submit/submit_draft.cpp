@@ -19,7 +19,7 @@ void SubmitRequestDialog::keepDraft()
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
         << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved()
         << m_keptOptions << qint64(m_access->seconds().value_or(0)) << m_whole->isChecked()
-        << m_due->text() << m_isPlaceNamed;
+        << m_due->text();
     m_store.setLayout(m_draftView, bytes);
 }
 
@@ -57,8 +57,6 @@ void SubmitRequestDialog::restoreDraft()
     QString due;
     if (!in.atEnd())
         in >> due;
-    if (!in.atEnd())
-        in >> m_isPlaceNamed;
     if (!isRead || textCount < 0 || texts.size() < textCount + 4)
         return;
     m_patch->setChecked(isPatch);

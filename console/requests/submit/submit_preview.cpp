@@ -5,6 +5,8 @@
 #include "console/texts/key_text.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
+#include "shared/client/typed_method.h"
+#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 #include <map>
@@ -62,13 +64,6 @@ void SubmitRequestDialog::makePreview()
     addBelowForm(*m_keyWarnings);
     m_approval->setObjectName(u"effect"_s);
     addBelowForm(*m_approval);
-    const auto namePlace = [this] {
-        m_isPlaceNamed = true;
-        showWorkflow({});
-    };
-    connect(m_project, &QComboBox::activated, this, namePlace);
-    connect(m_environment, &QComboBox::activated, this, namePlace);
-    connect(m_environment->lineEdit(), &QLineEdit::textEdited, this, namePlace);
     showPreview({});
     connect(m_chooseKeys, &QPushButton::clicked, this, &SubmitRequestDialog::chooseKeys);
     m_previewPause.setSingleShot(true);
@@ -89,22 +84,26 @@ void SubmitRequestDialog::makePreview()
     follow(m_whole, &QCheckBox::toggled);
     follow(m_provider, &QComboBox::currentTextChanged);
     follow(m_cluster, &QLineEdit::textChanged);
+    follow(m_project, &QComboBox::currentIndexChanged);
+    follow(m_environment, &QComboBox::currentTextChanged);
     for (const OptionField &option : m_options)
         follow(option.field, &QLineEdit::textChanged);
 }
 
-api::RequestDraft SubmitRequestDialog::draftToPreview() const
+api::PlacedDraft SubmitRequestDialog::draftToPreview() const
 {
     // The beginning of a path may be another secret, which an agent would then read.
     if (m_secret->hasFocus() && !m_isPlaceOfPath)
         return {};
     const client::RequestDraft whole = draft();
-    api::RequestDraft wanted{.type = api::RequestType::Read,
+    api::PlacedDraft wanted{{.type = api::RequestType::Read,
                              .targetProviderType = whole.targetProviderType,
                              .targetProviderConfig = whole.targetProviderConfig,
                              .targetSecretRef = whole.targetSecretRef,
                              .clusterName = whole.clusterName,
-                             .targetKeys = keysToRead()};
+                             .targetKeys = keysToRead()},
+                            core::uuidFromText(whole.project),
+                            whole.environment};
     if (m_patch->isChecked()) {
         wanted.type = api::RequestType::Patch;
         wanted.targetKeys = m_values->keys();
@@ -123,12 +122,15 @@ api::RequestDraft SubmitRequestDialog::draftToPreview() const
 
 void SubmitRequestDialog::followDraft()
 {
-    const api::RequestDraft before = std::exchange(m_previewed, draftToPreview());
+    const api::PlacedDraft before = std::exchange(m_previewed, draftToPreview());
     if (before == m_previewed)
         return;
     m_preview.cancel();
     if (placeIn(before) != placeIn(m_previewed))
         showPreview({});
+    else if (before.projectId != m_previewed.projectId ||
+             before.environment != m_previewed.environment)
+        showWorkflow({});
     m_previewPause.start(previewPause);
 }
 
@@ -137,20 +139,23 @@ void SubmitRequestDialog::fetchPreview()
     if (m_previewed.targetSecretRef.isEmpty() || !m_session.isSignedIn() || m_isSent)
         return;
     QObject *context = m_preview.start();
-    m_session.requests().preview(m_previewed, context,
-                                 m_preview.ending<api::RequestPreview>(
-                                     [this](const client::ApiResult<api::RequestPreview> &answer) {
-                                         // The form works without it, and sending tells what is
-                                         // wrong with the request.
-                                         showPreview(answer ? *answer : api::RequestPreview());
-                                         if (answer && answer->keyChanges.isRefreshing)
-                                             m_previewPause.start(keysPause);
-                                     }));
+    m_session.people().exchange(
+        {.method = "POST",
+         .path = contract::pathOf(contract::routes::requestsPreview),
+         .body = api::creationBody(m_previewed)},
+        context,
+        client::converted<api::RequestPreview>(m_preview.ending<api::RequestPreview>(
+            [this](const client::ApiResult<api::RequestPreview> &answer) {
+                // The form works without it, and sending tells what is wrong with the request.
+                showPreview(answer ? *answer : api::RequestPreview());
+                if (answer && answer->keyChanges.isRefreshing)
+                    m_previewPause.start(keysPause);
+            })));
 }
 
 void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
 {
-    showWorkflow(m_isPlaceNamed ? api::RequestPreview() : preview);
+    showWorkflow(preview);
     m_secretKeys = preview.secretKeys;
     m_values->offerKeys(m_secretKeys);
     m_chooseKeys->setVisible(!m_secretKeys.isEmpty());

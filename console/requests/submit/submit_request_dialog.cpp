@@ -90,7 +90,7 @@ protected:
 SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent)
     : FormDialog(tr("Create request"), tr("&Create request"), Enter::DoesNothing, parent),
       m_session(session), m_store(store), m_directory(session),
-      m_patch(new KindButton(tr("&Write new values"), this)),
+      m_patch(new KindButton(tr("Chan&ge values"), this)),
       m_read(new KindButton(tr("Rea&d values"), this)), m_secret(new SecretPicker(this)),
       m_place(makeLabel(TextRole::Muted, {}, this)), m_justification(new QPlainTextEdit(this)),
       m_advanced(new QToolButton(this)), m_provider(new QComboBox(this)),
@@ -411,7 +411,6 @@ void SubmitRequestDialog::fillPlace(const Place &place)
                            ? place.options.value(option->name.toString()).toString()
                            : QString());
     m_keptOptions = place.options;
-    m_isPlaceNamed = false;
     m_cluster->setText(place.cluster);
     chooseProject(place.project);
     m_environment->setEditText(place.environment);

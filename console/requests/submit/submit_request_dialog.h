@@ -14,6 +14,7 @@
 #include "console/session/session.h"
 #include "console/style/text_style.h"
 #include "console/widgets/text_block.h"
+#include "shared/api/placed_draft.h"
 #include "shared/api/provider_types.h"
 
 #include <QBoxLayout>
@@ -119,7 +120,7 @@ private:
     void makeCorrection(const api::AccessRequest &earlier);
     void makePreview();
     /// Returns a draft without a path if there is nothing to ask the server.
-    [[nodiscard]] api::RequestDraft draftToPreview() const;
+    [[nodiscard]] api::PlacedDraft draftToPreview() const;
     void followDraft();
     void fetchPreview();
     void showPreview(const api::RequestPreview &preview);
@@ -160,11 +161,9 @@ private:
     Banner *m_keyWarnings = new Banner(this);
     Banner *m_approval = new Banner(this);
     QLabel *m_hint = makeLabel(TextRole::Muted, {}, this);
-    /// The user has named project or environment. A preview knows only those that own the secret.
-    bool m_isPlaceNamed = false;
     /// The keys that the secret is known to have.
     QStringList m_secretKeys;
-    api::RequestDraft m_previewed;
+    api::PlacedDraft m_previewed;
     CallSlot m_preview{this};
     QTimer m_previewPause;
     /// The request that this one replaces.

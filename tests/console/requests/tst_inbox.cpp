@@ -214,6 +214,48 @@ private Q_SLOTS:
         QCOMPARE(inbox->notices().shown().stay, console::Notice::Stay::UntilReplaced);
     }
 
+    void aLateWarningTakesARequestOutOfTheDecision()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = shopOf(fixture);
+        vault.submit(u"shop/staging/service-0"_s, oneValue);
+        const QString misspelt =
+            vault.submit(u"shop/staging/service-1"_s, R"({"key_values":{"PASWORD":"v"}})");
+        InboxPage *inbox = inboxOfLaptop(fixture);
+        QVERIFY(comesToList(inbox, {u"change 2 secrets"_s}));
+        pressInList(inbox, Qt::Key_A);
+        const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
+        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
+        QCOMPARE(send->text(), u"&Approve 2 requests"_s);
+        vault.work();
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return send->isEnabled() && send->text() == u"&Approve 1 request"_s; }));
+        send->click();
+        test::waitUntilClosed(dialog);
+        QCOMPARE(fixture.broker.count("approvals"), 1);
+        QCOMPARE(fixture.broker.statusOf(misspelt), u"pending"_s);
+    }
+
+    void aSetOfRotationsShowsNoIdOfItsProject()
+    {
+        api::AccessRequest request;
+        request.projectId = QUuid::createUuid();
+        request.environment = u"staging"_s;
+        request.environmentType = api::EnvironmentType::Staging;
+        request.targetKeys = {u"K"_s};
+        request.generatedValues.insert(u"K"_s, QJsonObject());
+        request.mayDecide = true;
+        request.summary = {.isRoutine = true};
+        std::vector rows(2, request);
+        rows[1].id = QUuid::createUuid();
+        console::InboxModel model([](const QUuid &id) { return core::toText(id); }, nullptr);
+        model.setRows(rows);
+        QCOMPARE(model.formSets({}).size(), 1);
+        QCOMPARE(model.rowAt(0).action, u"rotate 1 secret"_s);
+        QCOMPARE(model.rowAt(0).place, u"…/staging"_s);
+    }
+
     void eachOfASetCanBeSeenAlone()
     {
         ConsoleFixture fixture;
@@ -311,7 +353,8 @@ private Q_SLOTS:
         const QString id = vault.submit(u"shop/prod/service-0"_s, oneValue);
         const QString path = u"/api/v1/requests/"_s + id;
         fixture.broker.sql(
-            "UPDATE access_requests SET ticket = 'OPS-7'; UPDATE agents SET name = 'eu-1'");
+            R"(UPDATE access_requests SET ticket = 'OPS-7', pipeline_run = '{"repository":"acme/shop"}';
+               UPDATE agents SET name = 'eu-1')");
         QCOMPARE(
             fixture.broker.post(path + u"/comments"_s, u"admin"_s, R"({"text":"<b>Now?"})").status,
             201);
@@ -319,14 +362,21 @@ private Q_SLOTS:
         QTRY_COMPARE(factIn(inbox, u"Request"_s),
                      u"developer asks to change 1 key of kv/shop/prod/service-0 (eu-1)."_s);
         QCOMPARE(factIn(inbox, u"Ticket"_s), u"OPS-7"_s);
+        const QString pipeline = u"a pipeline of “acme/shop”"_s;
+        QVERIFY(factIn(inbox, u"Pipeline"_s).contains(pipeline));
+        clickOn(inbox, u"approve"_s);
+        auto *vote = fixture.dialog<console::DecideRequestDialog>();
+        QVERIFY(factIn(vote, u"Pipeline"_s).contains(pipeline));
+        vote->reject();
         QCOMPARE(
             fixture.broker.post(path + u"/approve"_s, u"admin"_s, R"({"comment":"Yes"})").status,
             200);
         vault.work();
         QVERIFY(
             ConsoleFixture::waitFor([&] { return threadIn(inbox).contains(u"has written"_s); }));
-        QCOMPARE(threadIn(inbox), u"developer created the request.|admin commented.|<b>Now?|admin "
-                                  "approved.|Yes|The agent “eu-1” has written 1 value."_s);
+        QCOMPARE(
+            threadIn(inbox),
+            u"developer created the request.|admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) approved.|Yes|The agent “eu-1” has written 1 value."_s);
         QCOMPARE(factIn(inbox, u"ID"_s), QString());
         clickOn(inbox, u"details"_s);
         QCOMPARE(factIn(inbox, u"ID"_s), id);
@@ -427,10 +477,10 @@ private Q_SLOTS:
         console.app.window().showPage(u"inbox"_s);
         auto *inbox = qobject_cast<InboxPage *>(console.app.window().page(u"inbox"_s));
         QVERIFY2(
-            comesToList(inbox, {u"Bo, write 1 key, a (file)"_s}),
+            comesToList(inbox, {u"Bo, change 1 key, a (file)"_s}),
             qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
         QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?"_s);
-        QCOMPARE(factIn(inbox, u"Request"_s), u"Write 1 key in a"_s);
+        QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);
     }
 
     void theFormSaysWhatTheWorkflowAsksFor()
@@ -460,6 +510,29 @@ private Q_SLOTS:
         clickOn(&form, u"anotherSecret"_s);
         QTRY_VERIFY(!effect->isVisible());
         QCOMPARE(access->seconds().value_or(0), 604'800);
+    }
+
+    void theFormFollowsATypedEnvironment()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
+            INSERT INTO environments (project_id, name, type)
+            SELECT id, e, e FROM projects, unnest(ARRAY['staging', 'prod']) e)");
+        fixture.signIn(u"developer"_s);
+        api::AccessRequest earlier{.targetProviderType = u"file"_s, .targetSecretRef = u"db"_s};
+        earlier.projectId = QUuid(fixture.broker.value("SELECT id FROM projects"));
+        earlier.environment = u"staging"_s;
+        console::SubmitRequestDialog form(fixture.session(), fixture.store(), &fixture.window());
+        form.startWith(earlier);
+        form.open();
+        const auto *effect = ConsoleFixture::child<console::Banner>(&form, u"effect"_s);
+        const auto comesToSay = [&](const QString &text) {
+            return ConsoleFixture::waitFor(
+                [&] { return effect->isVisible() && effect->text().startsWith(text); });
+        };
+        QVERIFY(comesToSay(u"This request goes to “shop/staging” and needs 1 approval"_s));
+        ConsoleFixture::child<QComboBox>(&form, u"environment"_s)->setEditText(u"prod"_s);
+        QVERIFY(comesToSay(u"Production. This request goes to “shop/prod”"_s));
     }
 };
 

@@ -163,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(comesToTell(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
         QVERIFY(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
-                    .contains(u"Write PASSWORD"_s));
+                    .contains(u"Change PASSWORD"_s));
         QCOMPARE(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
                      ->toPlainText()
                      .count(u"PASSWORD: entered by li"_s),
@@ -210,9 +210,9 @@ private Q_SLOTS:
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
-        expectInSight(dialog, {u"In total: 12 writes, 1 read of all keys, 1 removal."_s});
+        expectInSight(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s});
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
-        expectInSight(dialog, {u"In total: 12 writes, 1 removal."_s});
+        expectInSight(dialog, {u"In total: 12 changes, 1 removal."_s});
     }
 
     void theNoticeFollowsSeveralToTheirEnd()

@@ -199,9 +199,9 @@ private Q_SLOTS:
         RowTableModel<api::AccessRequest> model(requestColumns());
         QCOMPARE(model.columnId(2), u"type"_s);
         for (const auto &[request, action] : std::vector<std::pair<api::AccessRequest, QString>>{
-                 {{.targetKeys = keys}, u"write"_s},
+                 {{.targetKeys = keys}, u"change"_s},
                  {{.targetKeys = keys, .removedKeys = keys}, u"remove"_s},
-                 {{.targetKeys = keys, .removedKeys = {u"A"_s}}, u"write, remove"_s},
+                 {{.targetKeys = keys, .removedKeys = {u"A"_s}}, u"change, remove"_s},
                  {{.undoesId = QUuid::createUuid(), .notBefore = currentTime()}, u"undo later"_s},
                  {{.type = api::RequestType::Read, .accessSeconds = 7200},
                   u"read for 2 hours"_s}}) {
@@ -471,7 +471,7 @@ private Q_SLOTS:
         form->findChildren<QComboBox *>(u"kind"_s).back()->setCurrentText(u"Remove"_s);
         sendForm(form);
         QCOMPARE(keysText(shown()), u"OLD (remove), PASSWORD"_s);
-        QCOMPARE(actionText(shown()), u"Write 1 value and remove 1 key"_s);
+        QCOMPARE(actionText(shown()), u"Change 1 value and remove 1 key"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         clickOn(page, u"again"_s);
         sendForm(fixture.dialog<SubmitRequestDialog>());
