@@ -1,5 +1,5 @@
 // A set of alike requests: its members, the requests that were pulled out of it, and one decision for all members.
-import {alikePath, decideAlike} from './alike_requests.js';
+import {actionOfSet, alikePath, decideAlike} from './alike_requests.js';
 import {get} from './api.js';
 import {button, h, heading, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
@@ -55,8 +55,7 @@ export function alikePage() {
     if (isClosed || load !== lastLoad) return;
     const waiting = found.reverse();
     members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
-    const secrets = counted(new Set(members.map((each) => each.summary.place)).size, 'secret');
-    if (members.length > 0) say(title, `${requesterName(members[0])} asks to change ${secrets} in ${visible(`${project}/${filter.environment}`)}.`);
+    if (members.length > 0) say(title, `${requesterName(members[0])} asks to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
     else if (voted.length === 0) say(told, 'No alike requests wait for your decision.');
     for (const [{element, list}, requests] of new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]])) {
       element.hidden = requests.length === 0;

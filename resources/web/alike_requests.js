@@ -45,6 +45,12 @@ export function withSets(waiting) {
   });
 }
 
+/** @param {AccessRequest[]} members Returns words such as “rotate 10 secrets”. */
+export function actionOfSet(members) {
+  const verb = members.every(({summary}) => summary.action.startsWith('rotate ')) ? 'rotate' : 'change';
+  return `${verb} ${counted(new Set(members.map(({summary}) => summary.place)).size, 'secret')}`;
+}
+
 /** One request of the confirmation. */
 class Entry {
   /**

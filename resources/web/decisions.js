@@ -1,7 +1,6 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
-import {changeText} from './change_text.js';
 import {h, say, update} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
@@ -13,7 +12,7 @@ import {personText} from './words.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} ${changeText(request) ? 'in' : 'of'} `, h('strong', {}, placeText(request)), ' ',
+  return h('p', {}, `${actionText(request)} of `, h('strong', {}, placeText(request)), ' ',
     productionTag(request), ' ', laterTag(request), accessTag(request));
 }
 

@@ -1,5 +1,5 @@
 // The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
-import {alikePath, setsOf, withSets} from './alike_requests.js';
+import {actionOfSet, alikePath, setsOf, withSets} from './alike_requests.js';
 import {get, getFirst} from './api.js';
 import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, say, tag, update} from './dom.js';
@@ -56,15 +56,15 @@ const isListAlone = () => currentLayout() === 'list';
 /** @param {AccessRequest[]} requests Among equal ones the oldest come first, so a new request moves no row away from under a finger. */
 const byUrgency = (requests) => requests.reverse().sort((one, other) => other.summary.urgency - one.summary.urgency);
 
-/** @param {Record<string, string>} query */
-const findAll = (query) => get('requests', {limit: String(maxListSize), ...query});
-
 /**
  * @param {'waiting' | 'emergency'} name
  * @param {Record<string, string>} [filter]
  */
-const findOpen = (name, filter) =>
-  findAll({...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter}).then(byUrgency);
+async function findOpen(name, filter) {
+  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter};
+  const {items, hasMore} = await getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
+  return {requests: byUrgency(items), running: [], hasOlder: hasMore};
+}
 
 /**
  * @param {boolean} isMine Otherwise those on which the person has voted.
@@ -74,7 +74,8 @@ async function findPast(isMine, filter) {
   const whose = {...filter, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
   /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} Values that wait are shown even if many requests are newer. */
   const [newest, reads, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
-    isMine ? get('requests', {...whose, type: 'read', status: 'executed'}) : [], findAll({...filter, running_access: 'true'})]);
+    isMine ? get('requests', {...whose, type: 'read', status: 'executed'}) : [],
+    get('requests', {...filter, running_access: 'true', limit: String(maxListSize)})]);
   const all = [...new Map([...newest.items, ...reads.filter(isReadyToReveal)].map((each) => [each.id, each])).values()];
   const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(isReadyToReveal(request)) + Number(isOpen(request)) : 0;
   // Whoever cannot approve has no tab “Decided” for the accesses of others.
@@ -84,21 +85,20 @@ async function findPast(isMine, filter) {
 }
 
 /**
- * @param {Record<'waiting' | 'emergency', Promise<AccessRequest[]>>} all
+ * @param {Record<'waiting' | 'emergency', ReturnType<typeof findOpen>>} all
  * @returns {Promise<typeof shown>}
  */
 async function findShown(all) {
   const name = view();
   const words = search.value.trim();
   if (name === 'mine' || name === 'decided') return findPast(name === 'mine', words ? {search: words} : {});
-  const requests = await (words ? findOpen(name, {search: words}) : all[name]);
-  return {requests, running: [], hasOlder: requests.length === maxListSize};
+  return words ? findOpen(name, {search: words}) : all[name];
 }
 
 export async function refreshInbox() {
   const load = ++lastLoad;
   const all = {waiting: findOpen('waiting'), emergency: findOpen('emergency')};
-  const [waiting, emergency, found] = await Promise.all([all.waiting, all.emergency, findShown(all), wanted.load()]);
+  const [{requests: waiting}, {requests: emergency}, found] = await Promise.all([all.waiting, all.emergency, findShown(all), wanted.load()]);
   const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
   const names = await Promise.all(ids.map(projectName));
   if (load !== lastLoad) return;
@@ -118,9 +118,14 @@ function setRow(members) {
   const path = pathOf(members);
   const different = open.waiting.filter((each) => !each.summary.is_routine && alikePath(each) === path).length;
   const place = visible(`${projects.get(first.target_scope.project_id) ?? ''}/${first.target_scope.environment}`);
-  return h('li', {class: 'set'}, rowLink({path, request: first, place, isCurrent: isOnPage(members),
-    action: `change ${counted(new Set(members.map((each) => each.summary.place)).size, 'secret')}`,
-    tags: [different > 0 && tag(`${different} ${different === 1 ? 'is' : 'are'} different`, 'plain')]}),
+  // The row speaks for all members: it has each reason and tag, and votes only if they are the same.
+  const haveSameVotes = members.every((each) => each.approve_count === first.approve_count && each.required_approvals === first.required_approvals);
+  const request = {...first, justification: [...new Set(members.map((each) => each.justification))].join(' · '),
+    required_approvals: haveSameVotes ? first.required_approvals : 0};
+  const tags = [...new Set(members.flatMap(({summary}) => summary.tags.map(({text}) => text))),
+    different > 0 && `${different} ${different === 1 ? 'is' : 'are'} different`];
+  return h('li', {class: 'set'}, rowLink({path, request, place, isCurrent: isOnPage(members), action: actionOfSet(members),
+    tags: tags.map((text) => text && tag(text, 'plain'))}),
   button(`Approve ${members.length}…`, () => navigate(path, {state: 'approve'}), {'data-key': `approve ${path}`}));
 }
 

@@ -27,6 +27,8 @@ function targetOf({ref, place, isWhole}) {
     target_provider_config: {kvMount: place.mount || undefined, tagFilter: place.tags, wholeValue: isWhole || undefined},
     target_secret_ref: ref,
     cluster_name: place.cluster || undefined,
+    project_id: place.project || undefined,
+    environment: place.environment || undefined,
   };
 }
 
@@ -39,8 +41,6 @@ function bodyOf({type, ref, place, keys, isWhole, justification, accessSeconds, 
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,
     ...targetOf({ref, place, isWhole}),
-    project_id: place.project || undefined,
-    environment: place.environment || undefined,
     justification,
     access_seconds: accessSeconds,
     not_before: notBefore,
@@ -96,13 +96,13 @@ export function newPage() {
     const ref = picker.input.value.trim();
     const namesOf = (/** @type {DraftKey[]} */ rows) => [...new Set(rows.map(({key}) => key))];
     return {target: ref && place.hasProvider() ? targetOf({ref, place: place.peek(), isWhole: isWhole()}) : undefined,
-      namesEnvironment: Boolean(place.peek().project || place.peek().environment),
       keys: {type: read.checked ? 'read' : 'patch', target_keys: namesOf(keys.peek()),
         removed_keys: namesOf(keys.peek().filter((each) => write.checked && each.isRemoved))}};
   }
 
   /** @type {Parameters<typeof previewer>[1]} */
-  function showPreview(found, rules) {
+  function showPreview(found) {
+    const rules = found?.approval_text ? found : undefined;
     keys.show(found);
     access.limitTo(rules?.max_access_seconds);
     say(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
@@ -150,7 +150,7 @@ export function newPage() {
     linkFault,
     first.corrects && h('p', {class: 'note plain'}, 'A new request replaces the first one, and needs its own approvals.'),
     h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
-      h('label', {class: 'choice'}, write, 'Write values'), h('label', {class: 'choice'}, read, 'Read values'))),
+      h('label', {class: 'choice'}, write, 'Change values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),
     keys.element,
     wholeField,

@@ -9,8 +9,8 @@ import {holds} from './session.js';
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
 
 /**
- * @param {() => {target?: object, keys: object, namesEnvironment: boolean}} read The members of the body. Without a secret, there is no target.
- * @param {(preview?: RequestPreview, rules?: RequestPreview) => void} show
+ * @param {() => {target?: object, keys: object}} read The members of the body. Without a secret, there is no target.
+ * @param {(preview?: RequestPreview) => void} show
  */
 export function previewer(read, show) {
   const element = h('div', {class: 'remarks', role: 'status'});
@@ -21,12 +21,10 @@ export function previewer(read, show) {
 
   /** @param {string} [fault] */
   function draw(fault) {
-    // The preview knows only the environment that owns the secret. One that the person names may have other rules.
-    const hasRules = Boolean(preview?.approval_text) && (!read().namesEnvironment || Boolean(preview?.is_production));
-    show(preview, hasRules ? preview : undefined);
+    show(preview);
     update(element, fault && h('p', {class: 'hint'}, `The keys were not checked. ${fault}`),
       ...(preview?.warning_texts ?? []).map((text) => h('p', {class: 'remark bad'}, withLocalTimes(text))),
-      hasRules && preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)));
+      preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)));
   }
 
   /** @param {object} body */
@@ -46,8 +44,8 @@ export function previewer(read, show) {
 
   /** Asks only if the secret or the keys differ, because each question can make an agent read the secret. */
   function check() {
-    const {target, keys, namesEnvironment} = read();
-    const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify([keys, namesEnvironment])};
+    const {target, keys} = read();
+    const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify(keys)};
     if (!holds('secret.list') || question.target === asked.target && question.keys === asked.keys) return;
     if (question.target !== asked.target) preview = undefined;
     asked = question;

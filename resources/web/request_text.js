@@ -1,6 +1,5 @@
 // What the pages say about a request. Its progress, warnings and the effect of an approval come from the server.
 import {accessLeft, accessTag} from './access.js';
-import {changeText} from './change_text.js';
 import {tag} from './dom.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil} from './time.js';
@@ -23,7 +22,7 @@ export const requesterName = (request) => nameText(request.requester_name ?? 'th
 
 /** @param {AccessRequest} request */
 export function actionText(request) {
-  return changeText(request) || request.summary.action.replace(/^./, (letter) => letter.toUpperCase());
+  return request.summary.action.replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /** @type {Record<string, Tone | undefined>} */

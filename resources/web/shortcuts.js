@@ -11,6 +11,7 @@ const meanings = [
   ['J, K', 'Open the next or the previous request. In the list, ↓ and ↑ do the same'],
   ['A, R, C', 'Approve, reject or comment'],
   ['Shift+A, Shift+R', 'Decide all alike requests'],
+  ['E', 'Approve in an emergency, or review one'],
   ['Enter', 'Confirm an approval'],
   ['Ctrl+Enter', 'Send a form'],
   ['S', 'Open the secret of the request'],

@@ -1,9 +1,9 @@
 // The thread of a request: what has happened, in the server's words, and then who is still missing.
 import {h} from './dom.js';
 import {prose} from './links.js';
-import {reviewText, withLocalTimes} from './request_text.js';
+import {reviewText} from './request_text.js';
 import {ago, exact} from './time.js';
-import {counted, nameText} from './words.js';
+import {counted, nameText, withoutDirections} from './words.js';
 
 /** @type {Record<string, Tone | undefined>} By the action of the audit trail. */
 const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emergency': 'bad', 'request.comment': 'accent'};
@@ -15,7 +15,7 @@ const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emer
 function happened({type, status, text = '', quote, at}, request) {
   const tone = status === 'success' ? tones[type] ?? 'muted' : 'bad';
   return h('li', {class: tone === 'good' && reviewText(request) ? 'muted' : tone},
-    h('p', {}, withLocalTimes(text), ' ', h('time', {class: 'hint', datetime: at, title: exact(at)}, ago(at))),
+    h('p', {}, withoutDirections(text), ' ', h('time', {class: 'hint', datetime: at, title: exact(at)}, ago(at))),
     // The justification stands above.
     quote && type !== 'request.submit' && prose(quote));
 }

@@ -14,18 +14,21 @@ export function secondsUntil(time) {
   return (Date.parse(time) - Date.now() - serverIsAhead) / 1000;
 }
 
-/** @param {number} seconds */
-function span(seconds) {
+/**
+ * @param {number} seconds
+ * @param {(days: number) => number} round A week that has just begun has 7 days left, not 6.
+ */
+function span(seconds, round = Math.floor) {
   const minutes = Math.floor(seconds / 60);
   const hours = Math.floor(minutes / 60);
-  if (hours >= 48) return counted(Math.floor(hours / 24), 'day');
+  if (hours >= 48) return counted(round(hours / 24), 'day');
   if (minutes >= 120) return counted(hours, 'hour');
   return minutes < 1 ? 'less than a minute' : counted(minutes, 'minute');
 }
 
 /** @param {string} time */
 export function timeLeft(time) {
-  return span(secondsUntil(time));
+  return span(secondsUntil(time), Math.round);
 }
 
 /** @param {string} time */

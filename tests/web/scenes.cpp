@@ -121,7 +121,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.type(u"Justification"_s, u"still in use"_s);
     person.look(u"undo-dialog"_s);
     person.press(u"Request undo"_s);
-    person.see(u"Undo a change of 1 key"_s);
+    person.see(u"asks to undo a change of"_s);
     person.look(u"undo"_s);
     const QString first = newest();
     person.press(u"Correct…"_s);
@@ -382,7 +382,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);
     person.see(u"Can approve: sam"_s);
-    person.see(u"admin approved"_s);
+    person.see(u"admin (admin@example.org) approved"_s);
     person.look(u"groups"_s);
     person.press(u"Approve…"_s);
     person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);

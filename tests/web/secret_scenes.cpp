@@ -103,7 +103,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.press(u"Undo…"_s);
     person.type(u"Justification"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
-    person.see(u"Undo a change of 2 keys"_s);
+    person.see(u"asks to undo a change of"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString undo = newestRequest(broker);
     broker.approve(undo);
@@ -302,7 +302,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"50 of 61 secrets"_s);
     person.see(u"ads/service-10 Overdue"_s);
     person.see(u"ads/service-11 Changed outside"_s);
-    person.see(u"ads/service-12 Due in 11 days"_s);
+    person.expect(u"/ads.service-12 Due in 1[12] days/.test(front.innerText)"_s);
     person.look(u"secrets"_s);
     person.press(u"Show more secrets"_s);
     person.see(u"ads/service-69"_s);

@@ -5,6 +5,7 @@
 #include "tests/web/played_store.h"
 #include "tests/web/visitor.h"
 
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -105,7 +106,7 @@ private Q_SLOTS:
 
         // The result stays, and the next row has taken the place of the first.
         person.see(u"Waiting 1"_s);
-        person.see(u"Marta Lindqvist approved."_s);
+        person.see(u"Marta Lindqvist (approver@example.org) approved."_s);
         person.pressKey(u"j"_s);
         person.see(u"asks to change 1 key of shop/prod/other"_s);
         person.pressKey(u"r"_s);
@@ -217,7 +218,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.press(u"Decided"_s);
         person.press(u"shop/prod/yesterday"_s);
-        person.see(u"Marta Lindqvist approved."_s);
+        person.see(u"Marta Lindqvist (approver@example.org) approved."_s);
         QCOMPARE(person.inputs, 2);
 
         person.press(u"Decided"_s);
@@ -240,6 +241,62 @@ private Q_SLOTS:
         person.see(id);
         person.press(u"JSON"_s);
         person.look(u"details"_s);
+    }
+
+    void searchGoesOnAfterAnEmptyPage()
+    {
+        change(u"shop/prod/db"_s, u"The okapi has escaped"_s);
+        const QByteArray newer = change(u"shop/prod/other"_s).toLatin1();
+        broker().sql(R"(INSERT INTO access_requests
+            SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid(), 'justification', 'copy'))).*
+            FROM access_requests r, generate_series(1, 2100) WHERE id = ')" +
+                     newer + '\'');
+        const auto remove = qScopeGuard(
+            [&] { broker().sql("DELETE FROM access_requests WHERE justification = 'copy'"); });
+        for (const auto &[who, view] :
+             {std::pair(u"approver"_s, u"waiting"_s), std::pair(u"developer"_s, u"mine"_s)}) {
+            test::Visitor &person = visit(who, u"/?view="_s + view);
+            person.pressKey(u"/"_s);
+            person.type({}, u"okapi"_s);
+            person.expect(
+                u"all('.row').length === 1 && all('.row')[0].innerText.includes('okapi')"_s);
+        }
+    }
+
+    void rowOfASetSpeaksForAllItsRequests()
+    {
+        m_fixture->addSecrets({u"shop/staging/one"_s, u"shop/staging/two"_s});
+        change(u"shop/staging/one"_s, u"First reason"_s);
+        m_fixture->submit(u"developer"_s, u"shop/staging/two"_s, QJsonObject{{u"URL"_s, u"v"_s}},
+                          u"Second reason"_s);
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.see(u"First reason · Second reason"_s);
+        person.expect(u"all('.set .tag')[0].innerText === 'new key'"_s);
+        person.look(u"set-with-tag"_s);
+    }
+
+    void nameInTheThreadStaysText()
+    {
+        const QString name = u"{time:2026-01-01} {{Bo"_s;
+        broker().addUser(u"bo"_s, {u"developer"_s});
+        broker().sql("UPDATE users SET display_name = '" + name.toUtf8() +
+                     "' WHERE email LIKE 'bo@%'");
+        const QString id = m_fixture->submit(u"bo"_s, u"shop/prod/db"_s, oneValue);
+        test::Visitor &person = visit(u"bo"_s, u"/requests/"_s + id);
+        person.see(name + u" created the request."_s);
+        person.press(u"Details"_s);
+        person.see(u"In 7 days"_s);
+        QCOMPARE(broker().post(u"/api/v1/requests/%1/cancel"_s.arg(id), u"bo"_s).status, 200);
+    }
+
+    void formFollowsATypedEnvironment()
+    {
+        test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop/staging/db"_s);
+        person.see(u"This request needs 1 approval"_s);
+        person.press(u"Store, project and environment"_s);
+        person.select(u"Project"_s, u"shop"_s);
+        person.type(u"Environment"_s, u"staging"_s);
+        person.see(u"This request goes to “shop/staging” and needs 1 approval"_s);
     }
 
     void ticketAndPipelineAreShown()
@@ -280,6 +337,8 @@ private Q_SLOTS:
         person.press(u"shop/prod/db"_s);
         person.see(u"Emergency…"_s);
         QCOMPARE(person.inputs, 2);
+        person.pressKey(u"e"_s);
+        person.see(u"Approve in an emergency?"_s);
     }
 
     void formWithFiveKeysTakesAScreenAndAHalf()
@@ -408,7 +467,7 @@ private Q_SLOTS:
         person.see(u"Yes, it accepts both until Friday."_s);
         person.look(u"company"_s);
         person.press(u"Waiting"_s);
-        person.see(u"change 10 secrets"_s);
+        person.see(u"rotate 10 secrets"_s);
         person.look(u"company-list"_s);
 
         test::overfillInbox(*m_fixture);
