@@ -402,7 +402,7 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
                     "'emergency', 'email:ops@example.org' FROM access_requests");
         return notify::mailTextOf(fixture.deliver().at(0));
     };
-    QCOMPARE(mail().count(u"needs a review"_s), 1);
+    QCOMPARE(mail().count(u"must review it"_s), 1);
     fixture.sql(
         "UPDATE emergencies SET review_comment = 'fine', reviewed_at = now(), reviewer_id = " +
         test::quoted(fixture.abe));

@@ -392,7 +392,7 @@ private Q_SLOTS:
             const bool isHook = one.channel.startsWith("webhook:"_L1);
             const QString text =
                 isHook ? QString::fromUtf8(notify::webhookBodyOf(one)) : notify::mailTextOf(one);
-            QVERIFY2(text.contains(isHook ? u"request.approved"_s : u"needs a review"_s) &&
+            QVERIFY2(text.contains(isHook ? u"request.approved"_s : u"must review it"_s) &&
                          text.contains(u"olli@"_s) && !text.contains(u"shop is"_s),
                      qPrintable(text));
         }
