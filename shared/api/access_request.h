@@ -280,6 +280,13 @@ struct AccessRequest
     QJsonObject pipelineRun = {};
     /// The same as a sentence.
     QString pipelineText = {};
+    /// For a locked secret: the signed text (shared/lock/order.h), and the agent that gets it.
+    QString order = {};
+    std::optional<QUuid> orderAgentId = {};
+    /// Armoured SSH signatures of the order. The first is the requester's.
+    QStringList signatures = {};
+    /// The agent's proof that it has executed the order, in base64.
+    QString receipt = {};
     /// Servers up to version 0.3.0 send none.
     std::optional<RequestSummary> summary = {};
     /// Only for the requester of a pending request. Not set in lists.
@@ -306,6 +313,8 @@ struct AccessRequest
     [[nodiscard]] bool isPatch() const { return type == RequestType::Patch; }
 
     [[nodiscard]] bool isPending() const { return status == RequestStatus::Pending; }
+
+    [[nodiscard]] bool isSigned() const { return !order.isEmpty(); }
 
     [[nodiscard]] bool isToReview() const { return emergency && !emergency->reviewedAt; }
 
@@ -410,6 +419,11 @@ struct AccessRequest
             field("ticket", &R::ticket).readableIfSet(),
             field("pipeline_run", &R::pipelineRun).readableIfSet(),
             field("pipeline_text", &R::pipelineText).readableIfSet().computed(),
+            field("order_text", &R::order),
+            field("order", &R::order).readableIfSet().computed(),
+            field("order_agent_id", &R::orderAgentId),
+            field("signatures", &R::signatures).readableIfSet(),
+            field("receipt", &R::receipt).readableIfSet(),
             field("summary", &R::summary).readableIfSet().computed(),
             field("reminders", &R::reminders).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),

@@ -31,6 +31,8 @@ QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
 {
     if (!request.isPending() || !request.mayDecide)
         return u"The request does not wait for your vote."_s;
+    if (request.isSigned())
+        return u"Several votes at once are not possible for locked secrets."_s;
     if (request.isProduction())
         return u"Requests for production are decided one by one."_s;
     if (request.projectId.value_or(QUuid()).isNull() ||

@@ -88,6 +88,8 @@ struct SecretDetails
     /// Who must approve a change, and a read.
     QString changeApprovalText = {};
     QString readApprovalText = {};
+    /// An agent has reported that the secret needs signed orders.
+    bool isLocked = false;
     bool mayRequest = false;
     /// The caller may set the due date, and switch `outsideChanges`.
     bool mayEdit = false;
@@ -123,6 +125,7 @@ struct SecretDetails
                          field("outside_changes", &S::outsideChanges).readable().changeable(),
                          field("change_approval_text", &S::changeApprovalText).readable(),
                          field("read_approval_text", &S::readApprovalText).readable(),
+                         field("is_locked", &S::isLocked).readable(),
                          field("may_request", &S::mayRequest).readable(),
                          field("may_edit", &S::mayEdit).readable(),
                          field("url", &S::url).readableIfSet()};
@@ -226,6 +229,8 @@ struct RequestPreview
     /// Where the request goes, and who must approve it. Empty if no workflow applies.
     QString approvalText = {};
     bool isProduction = false;
+    /// As in SecretDetails.
+    bool isLocked = false;
     /// The next three are those of the workflow.
     std::int64_t maxAccessSeconds = 0;
     bool requireJustification = false;
@@ -243,6 +248,7 @@ struct RequestPreview
                          field("warning_texts", &P::warningTexts).readable(),
                          field("approval_text", &P::approvalText).readableIfSet(),
                          field("is_production", &P::isProduction).readable(),
+                         field("is_locked", &P::isLocked).readable(),
                          field("max_access_seconds", &P::maxAccessSeconds).readable(),
                          field("require_justification", &P::requireJustification).readable(),
                          field("justification_hint", &P::justificationHint).readableIfSet()};

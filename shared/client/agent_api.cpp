@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include <QDateTime>
+#include <QJsonDocument>
 #include <QLocale>
 #include <QTimeZone>
 
@@ -312,6 +313,17 @@ void AgentApi::putPublicKey(const QByteArray &key, QObject *context,
                context, std::move(callback), noContent);
 }
 
+void AgentApi::putLock(const QJsonObject &content, QObject *context,
+                       ApiCallback<void> callback) const
+{
+    send<void>(
+        {.method = "PUT"_ba,
+         .path = contract::pathOf(routes::agentLock, m_agentId),
+         .body = QJsonDocument(QJsonObject{{u"lock"_s, content}}).toJson(QJsonDocument::Compact),
+         .timeout = shortCall},
+        context, std::move(callback), noContent);
+}
+
 void AgentApi::heartbeat(const QString &version, const std::vector<ServedStore> &stores,
                          QObject *context,
                          ApiCallback<std::optional<std::chrono::seconds>> callback) const
@@ -408,6 +420,8 @@ void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject 
         .fieldIfPresent(u"version_after", report.versionAfter);
     if (report.wroteNothing)
         json.field(u"wrote_nothing", true);
+    if (!report.receipt.isEmpty())
+        json.base64(u"receipt", report.receipt);
     writeState(json, u"secret_before", report.secretBefore);
     writeState(json, u"secret", report.secret);
     json.endObject();

@@ -107,6 +107,8 @@ struct JobReport
     /// The secret that a patch has replaced, and the secret at the end of the job.
     std::optional<SecretState> secretBefore = {};
     std::optional<SecretState> secret = {};
+    /// For a patch by an order.
+    QByteArray receipt = {};
 };
 
 /// Why the agent returns a job.
@@ -186,6 +188,7 @@ public:
     void renewSecret(const QByteArray &secretHash, QObject *context,
                      ApiCallback<void> callback) const;
     void putPublicKey(const QByteArray &key, QObject *context, ApiCallback<void> callback) const;
+    void putLock(const QJsonObject &content, QObject *context, ApiCallback<void> callback) const;
     /// Returns the pause until the next heartbeat, if the server sets one.
     void heartbeat(const QString &version, const std::vector<ServedStore> &stores, QObject *context,
                    ApiCallback<std::optional<std::chrono::seconds>> callback) const;

@@ -303,12 +303,15 @@ void PeopleApi::exchange(ApiCall call, QObject *context,
 }
 
 void PeopleApi::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
-                       PeopleCallback<RevealedValue> callback) const
+                       PeopleCallback<RevealedValue> callback, bool isSealed) const
 {
     using namespace std::chrono_literals;
+    const QString query =
+        isSealed ? queryText({{contract::query_names::sealed, u"true"_s}}) : QString();
     // A connection keeps the last decrypted data in its buffers, so it must not be reused.
     const ApiCall call{.method = "POST"_ba,
-                       .path = contract::pathOf(routes::requestWrapConsume, requestId, wrapId),
+                       .path =
+                           contract::pathOf(routes::requestWrapConsume, requestId, wrapId) + query,
                        .headers = {{"Connection"_ba, "close"_ba},
                                    {"Idempotency-Key"_ba, makeIdempotencyKey().toLatin1()}}};
     revealUntil(QDeadlineTimer(revealTimeout), 250ms, call, context, std::move(callback));

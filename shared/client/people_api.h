@@ -155,8 +155,9 @@ public:
 
     /// Works once per value: the server deletes the value afterwards. If the connection breaks, the
     /// call is repeated, because the server gives the same value again for a minute.
+    /// The values of a request with an order need `isSealed`.
     void reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
-                PeopleCallback<RevealedValue> callback) const;
+                PeopleCallback<RevealedValue> callback, bool isSealed = false) const;
 
 private:
     using Observer = std::function<void(const CallReport &)>;

@@ -174,6 +174,34 @@ ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
     return creation(contract::pathOf(routes::requestUndo, id), key, json.endObject().take());
 }
 
+ApiCall signedCall(const SignedDraft &draft, const KeyText &key)
+{
+    JsonWriter json;
+    json.beginObject().field(u"order", draft.order).field(u"signature", draft.signature);
+    json.key(u"sealed_values").beginObject();
+    for (auto value = draft.sealedValues.begin(); value != draft.sealedValues.end(); ++value)
+        json.base64(value.key(), *value);
+    json.endObject();
+    const RequestDraft &rest = draft.rest;
+    json.fieldIfPresent(u"project_id", rest.project)
+        .fieldIfPresent(u"environment", rest.environment.value_or(QString()));
+    if (rest.dueAt)
+        json.field(u"due_at", *rest.dueAt, codec::TimeFormat::Tn);
+    if (rest.correctsId)
+        json.field(u"corrects_id", *rest.correctsId);
+    if (rest.undoesId)
+        json.field(u"undoes_id", *rest.undoesId);
+    return creation(contract::pathOf(routes::requestsSigned), key, json.endObject().take());
+}
+
+ApiCall signedEmergencyCall(const QUuid &id, const QString &reason, const QString &signature,
+                            const KeyText &key)
+{
+    JsonWriter json;
+    json.beginObject().field(u"reason", reason).field(u"signature", signature).endObject();
+    return creation(contract::pathOf(routes::requestEmergency, id), key, json.take());
+}
+
 /// A call about a request whose body has one text.
 auto callWithText(const char *route, QStringView member)
 {
@@ -206,6 +234,7 @@ RequestApi::RequestApi(const PeopleApi &people)
                                  .body = api::creationBody(draft)};
               }),
       submitPatch(people, patchCall), submitRead(people, readCall),
+      submitSigned(people, signedCall),
       reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
              [](const QUuid &id, const KeyText &key) {
@@ -227,6 +256,7 @@ RequestApi::RequestApi(const PeopleApi &people)
               }),
       previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall),
       approveInEmergency(people, callWithText(routes::requestEmergency, u"reason")),
+      signInEmergency(people, signedEmergencyCall),
       closeReview(people, callWithText(routes::requestReview, u"comment")),
       remind(people, postWithoutBody(routes::requestRemind)),
       callEmergency(people, postWithoutBody(routes::requestCallEmergency)),
@@ -264,7 +294,9 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
                          QObject *context, PeopleCallback<api::AccessRequest> callback) const
 {
     JsonWriter json;
-    json.beginObject().fieldIfPresent(u"comment", vote.comment);
+    json.beginObject()
+        .fieldIfPresent(u"comment", vote.comment)
+        .fieldIfPresent(u"signature", vote.signature);
     if (vote.seenApprovals)
         json.field(seenApprovalsMember, *vote.seenApprovals);
     json.endObject();
@@ -272,7 +304,7 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
                  callback = std::move(callback)](ApiResult<api::AccessRequest> answer) {
         if (answer || !vote.seenApprovals || !isUnknownMember(answer.error(), seenApprovalsMember))
             return callback(std::move(answer));
-        approve(id, {.comment = vote.comment}, key, context, callback);
+        approve(id, {.comment = vote.comment, .signature = vote.signature}, key, context, callback);
     };
     m_people.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
                       context, converted<api::AccessRequest>(std::move(take)));

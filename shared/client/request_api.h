@@ -6,6 +6,8 @@
 #include "shared/api/secret_details.h"
 #include "shared/client/typed_response.h"
 
+#include <QMap>
+
 namespace sb::client {
 
 /// Empty fields do not filter.
@@ -43,6 +45,18 @@ struct ApprovalVote
     /// The `approveCount` of the request that the voter saw. If it has changed, the server casts no
     /// vote and answers with PreconditionFailed. A server of version 0.1.0 does not check it.
     std::optional<int> seenApprovals = {};
+    /// For a request with an order.
+    QString signature = {};
+};
+
+/// A request for a locked secret (shared/lock/new_order.h).
+struct SignedDraft
+{
+    QString order = {};
+    QString signature = {};
+    QMap<QString, QByteArray> sealedValues = {};
+    /// Only its project, environment, due date, and the corrected and undone request are sent.
+    RequestDraft rest = {};
 };
 
 /// What a requester adds to an undo. Everything else comes from the undone request.
@@ -84,6 +98,7 @@ public:
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
     /// Without keys, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
+    const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;
     void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
                  PeopleCallback<api::AccessRequest> callback) const;
     /// The text is the reason.
@@ -100,6 +115,8 @@ public:
     const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
     /// The text is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
+    /// The same for a request with an order. The second text is the signature.
+    const Method<api::AccessRequest, QUuid, QString, QString, KeyText> signInEmergency;
     /// The text is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
     /// For the requester: tells the approvers again, or those who can approve in an emergency.

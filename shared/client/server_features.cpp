@@ -75,6 +75,7 @@ const std::vector<Feature> &newerFeatures()
          {environmentWatch, secretDue, secretWatch, "/due_at", "due_before", "changed_outside"}},
         {"0.4.0", "reminding and calling for help", {requestRemind, requestCallEmergency}},
         {"0.4.0", "lists of decided requests", {"decided_by_me", "may_use_emergency"}},
+        {"0.4.0", "locked secrets", {requestsSigned}},
         {"0.4.0", "reports", {accessReport, requestsReport}},
         {"0.4.0", "ticket numbers", {"/justification_pattern", "/justification_hint"}},
         {"0.4.0", "logins of pipelines", {trustLogin, userTrusts, userTrust}},

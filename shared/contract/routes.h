@@ -77,6 +77,7 @@ inline constexpr char agentEnroll[] = "/api/v1/agents/enroll";
 inline constexpr char agentRevoke[] = "/api/v1/agents/{id}/revoke";
 inline constexpr char agentRotate[] = "/api/v1/agents/{id}/rotate";
 inline constexpr char agentPublicKey[] = "/api/v1/agents/{id}/public-key";
+inline constexpr char agentLock[] = "/api/v1/agents/{id}/lock";
 inline constexpr char agentSecret[] = "/api/v1/agents/{id}/secret";
 inline constexpr char agentHeartbeat[] = "/api/v1/agents/{id}/heartbeat";
 inline constexpr char agentClaim[] = "/api/v1/agents/{id}/jobs/claim";
@@ -94,6 +95,7 @@ inline constexpr char kmsRewrap[] = "/api/v1/kms/rewrap";
 
 inline constexpr char requests[] = "/api/v1/requests";
 inline constexpr char requestsRead[] = "/api/v1/requests/read";
+inline constexpr char requestsSigned[] = "/api/v1/requests/signed";
 inline constexpr char requestsPreview[] = "/api/v1/requests/preview";
 inline constexpr char request[] = "/api/v1/requests/{id}";
 inline constexpr char requestApprove[] = "/api/v1/requests/{id}/approve";
@@ -230,6 +232,7 @@ inline const QString status = QStringLiteral("status");
 inline const QString timeZone = QStringLiteral("time_zone");
 inline const QString type = QStringLiteral("type");
 inline const QString until = QStringLiteral("until");
+inline const QString sealed = QStringLiteral("sealed");
 inline const QString userId = QStringLiteral("user_id");
 inline const QString withKeys = QStringLiteral("with_keys");
 

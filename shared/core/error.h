@@ -35,6 +35,7 @@ namespace sb::core {
     X(SecondFactorSetupRequired, "second_factor_setup_required")                                   \
     X(SelfApproval, "self_approval")                                                               \
     X(NotEligible, "not_eligible")                                                                 \
+    X(NotInLock, "not_in_lock")                                                                    \
     X(Forbidden, "forbidden")                                                                      \
     X(NotFound, "not_found")                                                                       \
     X(MethodNotAllowed, "method_not_allowed")                                                      \
@@ -59,6 +60,7 @@ namespace sb::core {
     X(EnvironmentMismatch, "environment_mismatch")                                                 \
     X(ClusterAmbiguous, "cluster_ambiguous")                                                       \
     X(NoWorkflow, "no_workflow")                                                                   \
+    X(SignatureRequired, "signature_required")                                                     \
     X(JobTypeNotSupported, "job_type_not_supported")                                               \
     X(IdempotencyMismatch, "idempotency_mismatch")                                                 \
     X(RateLimited, "rate_limited")                                                                 \

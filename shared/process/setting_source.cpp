@@ -239,7 +239,8 @@ QStringList SettingSource::quoteWarnings() const
 QStringList SettingSource::unknownNameWarnings() const
 {
     // The shell of an administrator has them.
-    static const QStringList ofSbctl{u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s};
+    static const QStringList ofSbctl{u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s,
+                                     u"SB_SIGNING_KEY"_s};
     QStringList warnings;
     for (const QString &name : m_environment.keys()) {
         if (name.startsWith("SB_"_L1) && !m_known.contains(name) && !ofSbctl.contains(name))

@@ -24,16 +24,18 @@ const QMap<QString, QStringList> sharedEdges{
     {u"outbound"_s, {u"core"_s, u"codec"_s, u"crypto"_s, u"process"_s}},
     {u"client"_s,
      {u"core"_s, u"model"_s, u"codec"_s, u"api"_s, u"contract"_s, u"crypto"_s, u"qr"_s,
-      u"process"_s, u"outbound"_s}}};
+      u"process"_s, u"outbound"_s}},
+    {u"lock"_s, {u"core"_s, u"codec"_s, u"api"_s, u"crypto"_s, u"client"_s}}};
 
 /// The subjects of each program. A subject may include only itself and those before an earlier `<`.
 const QMap<QString, QString> subjectOrders{
-    {u"server"_s, u"platform < projects openapi < identity < policies agents audit middleware < "
-                  "inventory < requests < notifications gitops config < execution maintenance kms "
-                  "< events < app < commands"_s},
-    {u"cli"_s, u"terminal < core < login requests conformance < admin < config < app"_s},
+    {u"server"_s,
+     u"platform < projects openapi < identity < policies agents audit middleware < "
+     "locks < inventory < requests < notifications gitops config < execution maintenance kms "
+     "< events < app < commands"_s},
+    {u"cli"_s, u"terminal < core < locks < login requests conformance < admin < config < app"_s},
     {u"console"_s, u"style < texts session < widgets < tables < forms < pages < login dashboard "
-                   "requests < agents policies audit identity < app"_s}};
+                   "locks < requests < agents policies audit identity < app"_s}};
 
 /// Maps each layer of the server to the others that it may include. A file's layer is its
 /// namespace.

@@ -1,6 +1,7 @@
 #include "server/platform/common/visible_text.h"
 
 #include "server/platform/common/name_rules.h"
+#include "shared/core/invisible_text.h"
 
 #include <algorithm>
 #include <array>
@@ -26,26 +27,6 @@ template <std::size_t Size> bool isWithin(const std::array<Range, Size> &ranges,
         return character >= range.first && character <= range.last;
     });
 }
-
-/// Unicode property Default_Ignorable_Code_Point. sb_name_key in sql/0030 removes the same
-/// characters.
-constexpr std::array<Range, 17> invisible{{{0x00AD, 0x00AD},
-                                           {0x034F, 0x034F},
-                                           {0x061C, 0x061C},
-                                           {0x115F, 0x1160},
-                                           {0x17B4, 0x17B5},
-                                           {0x180B, 0x180F},
-                                           {0x200B, 0x200F},
-                                           {0x202A, 0x202E},
-                                           {0x2060, 0x206F},
-                                           {0x3164, 0x3164},
-                                           {0xFE00, 0xFE0F},
-                                           {0xFEFF, 0xFEFF},
-                                           {0xFFA0, 0xFFA0},
-                                           {0xFFF0, 0xFFF8},
-                                           {0x1BCA0, 0x1BCA3},
-                                           {0x1D173, 0x1D17A},
-                                           {0xE0000, 0xE0FFF}}};
 
 constexpr std::array<Range, 3> variationSelectors{
     {{0x180B, 0x180D}, {0xFE00, 0xFE0F}, {0xE0100, 0xE01EF}}};
@@ -149,7 +130,7 @@ bool isVisible(QStringView text)
 {
     const QList<uint> characters = text.toUcs4();
     return std::any_of(characters.begin(), characters.end(), [](char32_t character) {
-        return !QChar::isSpace(character) && !isWithin(invisible, character) &&
+        return !QChar::isSpace(character) && !core::isInvisible(character) &&
                character != brailleBlank && QChar::category(character) != QChar::Other_Control;
     });
 }
@@ -160,7 +141,7 @@ QString validateVisible(QStringView text)
     char32_t base = 0;
     for (qsizetype at = 0; at < characters.size(); ++at) {
         const char32_t character = characters[at];
-        if (!isWithin(invisible, character)) {
+        if (!core::isInvisible(character)) {
             if (!QChar::isMark(character))
                 base = character;
         } else if (!isWritten(characters, at, base)) {

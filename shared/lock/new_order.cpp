@@ -1,0 +1,154 @@
+#include "shared/lock/new_order.h"
+
+#include "shared/api/store_rules.h"
+#include "shared/core/wording.h"
+#include "shared/crypto/x25519.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+
+#include <algorithm>
+
+namespace sb::lock {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+core::Failure notPossible(const QString &what)
+{
+    return failure(ErrorCode::InvalidValue, notPossibleText.arg(what));
+}
+
+QStringList whyOf(QString justification)
+{
+    QStringList lines;
+    for (const QString &line : justification.replace(u'\r', u'\n').split(u'\n'))
+        lines.append(line.simplified());
+    lines.removeAll(QString());
+    return lines;
+}
+
+/// A justification is signed and stored in plain.
+bool showsAnyValue(const QString &justification, const std::vector<client::PatchValue> &values)
+{
+    constexpr std::size_t minBytes = 8;
+    const std::string text = justification.toStdString();
+    return std::ranges::any_of(values, [&](const client::PatchValue &each) {
+        return each.value.size() >= minBytes && text.find(each.value.view()) != std::string::npos;
+    });
+}
+
+Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &values)
+{
+    const QString usualAlphabet =
+        u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
+    for (const client::PatchValue &each : values) {
+        if (each.ask)
+            return notPossible(u"Asking somebody for a value"_s);
+        if (each.isKept)
+            return notPossible(u"Keeping the value of %1"_s.arg(core::quoted(each.keyName)));
+        const QString fault = api::validateStoreValue(order.secret.providerType, each.keyName,
+                                                      each.value, std::ssize(values));
+        if (!fault.isEmpty())
+            return failure(ErrorCode::InvalidValue, fault);
+        if (each.generate)
+            order.generate.push_back({.key = each.keyName,
+                                      .length = each.generate->length,
+                                      .alphabet = each.generate->alphabet.isEmpty()
+                                                      ? usualAlphabet
+                                                      : each.generate->alphabet});
+        else
+            (each.isRemoved ? order.remove : order.set).append(each.keyName);
+    }
+    std::ranges::sort(order.set, isKeyBefore);
+    std::ranges::sort(order.generate, isKeyBefore, &GeneratedKey::key);
+    std::ranges::sort(order.remove, isKeyBefore);
+    return {};
+}
+
+Result<void> addWish(Order &order, const client::RequestDraft &draft, const OrderWish &wish)
+{
+    if (draft.accessSeconds)
+        return notPossible(u"Access for some hours"_s);
+    if (api::isWholeValue(draft.targetProviderConfig))
+        return notPossible(u"Replacing the whole secret"_s);
+    if (wish.values && showsAnyValue(draft.justification, *wish.values))
+        return failure(ErrorCode::InvalidValue,
+                       u"The justification contains a value, and the server would see it."_s);
+    if (wish.values)
+        return addChanges(order, *wish.values);
+    order.undo = wish.undo;
+    order.read = wish.keys;
+    std::ranges::sort(order.read, isKeyBefore);
+    order.read.removeDuplicates();
+    order.readsAll = wish.undo.isEmpty() && wish.keys.isEmpty();
+    return {};
+}
+
+} // namespace
+
+Result<QString> ownNameIn(const LockFile &file, const SshKey &ownKey)
+{
+    const QString name = file.nameOf(ownKey);
+    if (name.isEmpty())
+        return notInLock(
+            u"Your key is not in the lock file. Ask its operator to add it, and add the new file here: "_s +
+            toText(ownKey));
+    return name;
+}
+
+Result<void> checkMaySign(const KnownOrder &known, const SshKey &ownKey, Role role,
+                          core::Timestamp now)
+{
+    const auto name = ownNameIn(known.lock.file, ownKey);
+    if (!name)
+        return failure(name);
+    if (now >= known.order.until)
+        return failure(ErrorCode::NotPending, u"This order has expired."_s);
+    return checkMaySign(known.lock.place, known.order, *name, role);
+}
+
+Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
+                           const client::RequestDraft &draft, const OrderWish &wish,
+                           core::Timestamp now, crypto::RandomSource &random)
+{
+    const auto name = ownNameIn(locked.file, ownKey);
+    if (!name)
+        return failure(name);
+    const crypto::X25519KeyPair once = crypto::makeX25519KeyPair(random);
+    const auto made = core::Timestamp::fromSeconds(now.seconds());
+    const auto from = core::Timestamp::fromSeconds(draft.notBefore.value_or(now).seconds());
+    Order order{.agent = locked.file.agent,
+                .once = once.publicKey,
+                .why = whyOf(draft.justification),
+                .by = *name,
+                .made = made,
+                .from = from,
+                .until = from.plusSeconds(maxOrderSeconds),
+                .secret = locked.secret};
+    if (const auto may = checkMaySign(locked.place, order, *name, Role::Request); !may)
+        return failure(may);
+    if (const auto added = addWish(order, draft, wish); !added)
+        return failure(added);
+    // A name with a line break would add lines that the person has not meant.
+    const auto again = orderFrom(toText(order));
+    if (!again)
+        return failure(again);
+    if (*again != order)
+        return failure(ErrorCode::InvalidValue, u"A name has a character that cannot be signed."_s);
+    auto keys = keysOf(order, once.privateKey, order.agent);
+    if (!keys)
+        return failure(keys);
+    client::SignedDraft body{.order = QString::fromUtf8(toText(order)), .rest = draft};
+    for (const QString &key : std::as_const(order.set)) {
+        const auto value = std::ranges::find(*wish.values, key, &client::PatchValue::keyName);
+        body.sealedValues.insert(key, sealValue(keys->up, key, value->value));
+    }
+    return NewOrder{
+        .order = std::move(order), .down = std::move(keys->down), .draft = std::move(body)};
+}
+
+} // namespace sb::lock

@@ -1,0 +1,38 @@
+// Seals values between a requester and the agent. The keys follow from the order, so a signature of
+// the order binds them.
+#pragma once
+
+#include "shared/core/secret_bytes.h"
+#include "shared/crypto/aes_gcm.h"
+#include "shared/lock/order.h"
+
+namespace sb::lock {
+
+/// A sealed value is this much longer than the value.
+inline constexpr std::size_t sealBytes = crypto::aesGcmNonceBytes + crypto::aesGcmTagBytes;
+
+struct OrderKeys
+{
+    /// For new values.
+    core::SecretBytes up = {};
+    /// For read values and the receipt.
+    core::SecretBytes down = {};
+};
+
+/// The requester has the private key of `once` and the agent's public key, the agent the other two.
+/// Returns InvalidValue for a public key of low order.
+[[nodiscard]] core::Result<OrderKeys>
+keysOf(const Order &order, const core::SecretBytes &privateKey, QByteArrayView publicKey);
+
+[[nodiscard]] QByteArray sealValue(const core::SecretBytes &key, const QString &keyName,
+                                   const core::SecretBytes &value,
+                                   const QByteArray &nonce = crypto::randomNonce());
+/// Returns InvalidValue unless the value was sealed with this key for this name.
+[[nodiscard]] core::Result<core::SecretBytes>
+openValue(const core::SecretBytes &key, const QString &keyName, QByteArrayView sealed);
+
+/// The agent's proof that it has executed a patch.
+[[nodiscard]] QByteArray makeReceipt(const core::SecretBytes &down);
+[[nodiscard]] bool isReceipt(const core::SecretBytes &down, QByteArrayView receipt);
+
+} // namespace sb::lock

@@ -1,0 +1,59 @@
+#include "shared/lock/order_request.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::lock {
+
+using namespace Qt::StringLiterals;
+
+api::AccessRequest requestOf(const Order &order)
+{
+    api::AccessRequest request;
+    request.type = order.isRead() ? api::RequestType::Read : api::RequestType::Patch;
+    request.justification = order.why.join(u'\n');
+    request.targetProviderType = order.secret.providerType;
+    if (order.secret.kvMount)
+        request.targetProviderConfig.insert(u"kvMount"_s, *order.secret.kvMount);
+    request.targetSecretRef = order.secret.effectiveRef;
+    request.clusterName = order.secret.clusterName;
+    request.targetKeys = order.keys();
+    for (const GeneratedKey &each : order.generate)
+        request.generatedValues.insert(
+            each.key, QJsonObject{{u"length"_s, each.length}, {u"alphabet"_s, each.alphabet}});
+    request.removedKeys = order.remove;
+    if (order.from > order.made)
+        request.notBefore = order.from;
+    request.order = QString::fromUtf8(toText(order));
+    return request;
+}
+
+core::Result<void> checkSaysSame(const api::AccessRequest &request, const Order &order)
+{
+    const api::AccessRequest wanted = requestOf(order);
+    const bool isUndo = !order.undo.isEmpty();
+    const std::initializer_list<std::pair<QString, bool>> parts{
+        {u"kind"_s, request.type == wanted.type && request.undoesId.has_value() == isUndo},
+        {u"requester"_s, request.requesterEmail.toLower() == order.by},
+        {u"justification"_s, request.justification == wanted.justification},
+        {u"store"_s, request.targetProviderType == wanted.targetProviderType &&
+                         request.clusterName == wanted.clusterName &&
+                         request.targetProviderConfig == wanted.targetProviderConfig &&
+                         request.kvMount == order.secret.kvMount},
+        {u"secret"_s, request.targetSecretRef == wanted.targetSecretRef &&
+                          request.effectiveRef == wanted.targetSecretRef},
+        {u"keys"_s, (isUndo || request.targetKeys == wanted.targetKeys) &&
+                        request.generatedValues == wanted.generatedValues &&
+                        request.removedKeys == wanted.removedKeys},
+        {u"time"_s, request.notBefore == wanted.notBefore}};
+    for (const auto &[name, isSame] : parts) {
+        if (!isSame)
+            return core::failure(
+                core::ErrorCode::InvalidValue,
+                u"The request differs from its signed order in its %1. Do not trust this server, and tell your security team."_s
+                    .arg(name));
+    }
+    return {};
+}
+
+} // namespace sb::lock

@@ -1,0 +1,19 @@
+// What an order says in the fields of a request.
+#pragma once
+
+#include "shared/api/access_request.h"
+#include "shared/lock/order.h"
+
+namespace sb::lock {
+
+inline constexpr QStringView notPossibleText = u"%1 is not possible for locked secrets.";
+
+/// Sets the fields that follow from the order. An undo gets no keys: they are those of the undone
+/// order.
+[[nodiscard]] api::AccessRequest requestOf(const Order &order);
+
+/// Returns InvalidValue with the first field in which the request differs from the order.
+[[nodiscard]] core::Result<void> checkSaysSame(const api::AccessRequest &request,
+                                               const Order &order);
+
+} // namespace sb::lock

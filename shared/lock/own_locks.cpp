@@ -1,0 +1,264 @@
+#include "shared/lock/own_locks.h"
+
+#include "shared/api/provider_types.h"
+#include "shared/core/private_file.h"
+#include "shared/core/wording.h"
+#include "shared/lock/lock_yaml.h"
+#include "shared/lock/order_request.h"
+#include "shared/lock/order_rules.h"
+
+#include <algorithm>
+
+#include <QDir>
+#include <QJsonDocument>
+#include <QStandardPaths>
+
+namespace sb::lock {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+const QString locksFolder = u"locks"_s;
+
+QString pathOfLock(const LockFile &file)
+{
+    return u"%1/%2/%3.json"_s.arg(ownFolder(), locksFolder,
+                                  QString::fromLatin1(file.agent.toHex()));
+}
+
+bool isReplacedBy(const LockFile &known, const LockFile &file)
+{
+    const auto isTakenOver = [&](const Place &old) {
+        return std::ranges::any_of(file.places, [&](const Place &place) {
+            return old.isLocked() && place.isLocked() && overlaps(old, place);
+        });
+    };
+    return known.agent == file.agent || std::ranges::any_of(known.places, isTakenOver);
+}
+
+/// Drops the differences that people make by mistake: case, spaces and slashes.
+QString looseName(const QString &name)
+{
+    QStringList parts;
+    for (const QString &part : QDir::cleanPath(name).toCaseFolded().split(u'/', Qt::SkipEmptyParts))
+        parts.append(part.trimmed());
+    return parts.join(u'/') + (name.endsWith(u'/') ? u"/"_s : QString());
+}
+
+/// `typed` has no store or mount where the person has named none.
+bool mayMean(const api::Location &typed, const api::Location &where)
+{
+    const auto isSame = [](const std::optional<QString> &given, const std::optional<QString> &own) {
+        return !given || looseName(*given + u'/') == looseName(own.value_or(QString()) + u'/');
+    };
+    const QString name = looseName(typed.effectiveRef);
+    const QString prefix = looseName(where.effectiveRef);
+    // Vault's own tools have the mount in front of the name.
+    const bool hasMountInFront =
+        where.kvMount && name.startsWith(looseName(*where.kvMount + u'/') + prefix);
+    return isSame(typed.providerType, where.providerType) &&
+           isSame(typed.clusterName, where.clusterName) && isSame(typed.kvMount, where.kvMount) &&
+           (typed.effectiveRef.startsWith(where.effectiveRef) || name.startsWith(prefix) ||
+            hasMountInFront);
+}
+
+api::Location typedLocationOf(const api::AccessRequest &wanted)
+{
+    const auto ifAny = [](const QString &text) {
+        return text.isEmpty() ? std::nullopt : std::optional(text);
+    };
+    const QJsonObject &config = wanted.targetProviderConfig;
+    const QString prefix = config.value("kvPrefix"_L1).toString();
+    return {.providerType = wanted.targetProviderType,
+            .clusterName = ifAny(wanted.clusterName.value_or(QString())),
+            .kvMount = ifAny(config.value("kvMount"_L1).toString()),
+            .effectiveRef =
+                api::foldedName(wanted.targetProviderType,
+                                prefix.isEmpty() ? wanted.targetSecretRef
+                                                 : prefix + u'/' + wanted.targetSecretRef)};
+}
+
+} // namespace
+
+QString ownFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
+           u"/secret-broker"_s;
+}
+
+Result<QString> makeOwnFolder(const QString &name)
+{
+    if (!QDir().mkpath(ownFolder()))
+        return failure(ErrorCode::Unavailable,
+                       u"The folder %1 cannot be created."_s.arg(ownFolder()));
+    const QString path = ownFolder() + u'/' + name;
+    if (const auto made = core::makePrivateDirectory(path); !made)
+        return failure(made);
+    return path;
+}
+
+Result<OwnLocks> readOwnLocks()
+{
+    const QDir folder(ownFolder() + u'/' + locksFolder);
+    if (folder.exists() && !folder.isReadable())
+        return failure(ErrorCode::Unavailable,
+                       u"The lock files in %1 cannot be read."_s.arg(folder.path()));
+    OwnLocks locks;
+    for (const QString &name :
+         folder.entryList({u"*.json"_s}, QDir::Files | QDir::System, QDir::Name)) {
+        auto file = readLockFile(folder.filePath(name));
+        if (!file)
+            return failure(file);
+        locks.push_back(std::move(*file));
+    }
+    return locks;
+}
+
+Result<void> addOwnLock(const LockFile &file)
+{
+    if (!file.hasLockedPlace())
+        return failure(ErrorCode::InvalidValue,
+                       u"This file has no locked place, so only the agent needs it."_s);
+    const auto known = readOwnLocks();
+    if (!known)
+        return failure(known);
+    if (const auto folder = makeOwnFolder(locksFolder); !folder)
+        return failure(folder);
+    // First, so that no place is without a lock after a crash.
+    if (auto written = core::writePrivateFile(
+            pathOfLock(file), QJsonDocument(file.source).toJson(QJsonDocument::Compact));
+        !written)
+        return written;
+    for (const LockFile &other : *known) {
+        if (other.agent == file.agent || !isReplacedBy(other, file))
+            continue;
+        if (auto removed = removeOwnLock(other); !removed)
+            return removed;
+    }
+    return {};
+}
+
+Result<void> removeOwnLock(const LockFile &file)
+{
+    QFile stored(pathOfLock(file));
+    if (!stored.remove())
+        return failure(ErrorCode::Unavailable,
+                       u"%1 cannot be removed: %2."_s.arg(stored.fileName(), stored.errorString()));
+    return {};
+}
+
+QStringList lossesOf(const OwnLocks &known, const LockFile &file)
+{
+    QStringList losses;
+    for (const LockFile &old : known) {
+        if (!isReplacedBy(old, file))
+            continue;
+        if (old.agent != file.agent)
+            losses.append(
+                u"The agent's key changes from %1 to %2. Whoever has the new key can read the values that you send."_s
+                    .arg(QString::fromLatin1(old.agent.toBase64()),
+                         QString::fromLatin1(file.agent.toBase64())));
+        for (auto person = file.people.begin(); person != file.people.end(); ++person) {
+            const auto isNew = [&](const SshKey &key) { return old.nameOf(key) != person.key(); };
+            if (old.people.contains(person.key()) && std::ranges::any_of(*person, isNew))
+                losses.append(u"%1 has a new key."_s.arg(nameText(person.key())));
+        }
+        for (const Place &place : old.places) {
+            const Place *next = file.placeOf(place.where);
+            if (place.isLocked() && (!next || !next->isLocked()))
+                losses.append(
+                    u"Secrets in %1 are no longer locked: the server can see their values."_s.arg(
+                        placeText(place.where)));
+        }
+    }
+    return losses;
+}
+
+Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
+                                             const api::AccessRequest &wanted)
+{
+    const api::Location typed = typedLocationOf(wanted);
+    std::vector<LockedSecret> found;
+    QStringList names;
+    for (const LockFile &file : locks) {
+        for (const Place &place : file.places) {
+            if (!place.isLocked() || !mayMean(typed, place.where))
+                continue;
+            api::Location secret = typed;
+            secret.clusterName = typed.clusterName ? typed.clusterName : place.where.clusterName;
+            secret.kvMount = typed.kvMount ? typed.kvMount : place.where.kvMount;
+            names.append(placeText(place.where));
+            if (file.placeOf(secret) == &place)
+                found.push_back({.file = file, .place = place, .secret = secret});
+        }
+    }
+    if (names.isEmpty())
+        return std::optional<LockedSecret>();
+    // Nobody can name the store without a name, so it wins against others.
+    const auto hasStore = [](const LockedSecret &each) {
+        return each.secret.clusterName.has_value();
+    };
+    if (!std::ranges::all_of(found, hasStore))
+        std::erase_if(found, hasStore);
+    if (found.size() == 1)
+        return std::optional(std::move(found.front()));
+    return failure(
+        ErrorCode::InvalidTarget,
+        found.empty()
+            ? u"This name is close to the locked place %1, so nothing was sent. Write it as the lock file does, without the mount in front."_s
+                  .arg(names.front())
+            : u"This secret may be in the locked place %1. Name its store and mount."_s.arg(
+                  core::alternatives(names)));
+}
+
+bool isNameLocked(const OwnLocks &locks, const QString &name)
+{
+    return std::ranges::any_of(api::providerTypeNames(), [&](const QString &type) {
+        const auto found = findLock(locks, {.targetProviderType = type, .targetSecretRef = name});
+        return !found || *found;
+    });
+}
+
+Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
+                                               const api::AccessRequest &request)
+{
+    if (request.order.isEmpty()) {
+        const auto locked = findLock(locks, request);
+        if (!locked || *locked)
+            return failure(
+                ErrorCode::SignatureRequired,
+                u"This secret is locked, but the request has no signed order. It must be made again with sbctl or the console."_s);
+        return std::optional<KnownOrder>();
+    }
+    const auto order = orderFrom(request.order.toUtf8());
+    if (!order)
+        return failure(order);
+    const auto file = std::ranges::find(locks, order->agent, &LockFile::agent);
+    if (file == locks.end())
+        return notInLock(
+            u"You have no lock file for the agent of this order. Get the file from its operator, never from the server, and add it."_s);
+    if (const auto signers = signersOf(*file, *order, request.signatures); !signers)
+        return failure(signers);
+    if (const auto same = checkSaysSame(request, *order); !same)
+        return failure(same);
+    return std::optional(KnownOrder{.order = *order,
+                                    .lock = {.file = *file,
+                                             .place = lockedPlaceOf(*file, *order).value(),
+                                             .secret = order->secret}});
+}
+
+Result<Order> undoneOrderOf(const Order &undo, const api::AccessRequest &undone)
+{
+    auto order = orderFrom(undone.order.toUtf8());
+    if (!order || idOf(*order) != undo.undo || order->secret != undo.secret)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The server does not show the order that is to be undone, so this undo cannot be signed."_s);
+    return order;
+}
+
+} // namespace sb::lock

@@ -1,0 +1,208 @@
+// Lock files as people write them, and what a person's machine decides from them.
+#include "shared/lock/kept_orders.h"
+#include "shared/lock/lock_yaml.h"
+#include "shared/lock/new_order.h"
+#include "tests/support/saved_forms.h"
+#include "tests/support/signed_orders.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+QByteArray keyLineOf(const QString &name)
+{
+    return lock::toText(lock::publicKeyOf(test::signingKeyOf(name))).toLatin1();
+}
+
+QByteArray usualFile()
+{
+    return "agent: " + test::lockedAgentKey.toBase64() +
+           "  # from sb-agent --print-key\n"
+           "people:\n"
+           "  Carl@Example.org: [" +
+           keyLineOf(u"carl"_s) +
+           " carl@laptop]\n"
+           "  ana@example.org: " +
+           keyLineOf(u"ana"_s) +
+           "\n"
+           "places:\n"
+           "- {provider_type: vault, cluster_name: eu, kv_mount: kv, secret_ref_prefix: prod/,\n"
+           "   request: [carl@example.org], approve: [ANA@example.org], approvals: 1, emergency: "
+           "[]}\n"
+           "- {provider_type: aws-sm, secret_ref_prefix: /, request: carl@example.org, approvals: "
+           "0}\n"
+           "- {provider_type: file, secret_ref_prefix: dev/, unsigned: [patch, read]}\n";
+}
+
+} // namespace
+
+class TestLockFile : public QObject
+{
+    Q_OBJECT
+
+    core::Result<lock::LockFile> read(const QByteArray &content)
+    {
+        QFile file(m_folder.filePath(u"lock.yaml"_s));
+        if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size())
+            qFatal("cannot write");
+        file.close();
+        return lock::readLockFile(file.fileName());
+    }
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+
+    void initTestCase() { qputenv("XDG_CONFIG_HOME", m_folder.filePath(u"config"_s).toUtf8()); }
+
+    void everySavedFormIsRead()
+    {
+        for (const auto &[name, content] : test::savedForms(usualFile())) {
+            const auto file = read(content);
+            QVERIFY2(file, name.constData());
+            QCOMPARE(file->nameOf(lock::publicKeyOf(test::signingKeyOf(u"carl"_s))),
+                     u"carl@example.org"_s);
+            QCOMPARE(file->places.at(0).approve, QStringList{u"ana@example.org"_s});
+            QVERIFY(file->places.at(1).isLocked() && !file->places.at(2).isLocked());
+        }
+    }
+
+    void aFaultIsNamed_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<QString>("cause");
+        const auto changed = [](const QByteArray &from, const QByteArray &to) {
+            return usualFile().replace(from, to);
+        };
+        const auto with = [](const char *lines) { return QByteArray(usualFile() + lines); };
+        QTest::newRow("empty") << QByteArray() << u"one YAML document"_s;
+        QTest::newRow("two documents") << with("---\nplaces: []\n") << u"one YAML document"_s;
+        QTest::newRow("no YAML") << with("- {\n") << u"Line 11"_s;
+        QTest::newRow("unknown field")
+            << changed("approvals: 1", "aprovals: 1") << u"places[0].“aprovals” is unknown"_s;
+        QTest::newRow("unknown top field") << with("owner: me\n") << u"“owner” is unknown"_s;
+        QTest::newRow("field twice")
+            << changed("emergency: []", "approve: []") << u"stands twice"_s;
+        QTest::newRow("name twice")
+            << changed("ana@example.org: ", "carl@example.org: ") << u"stands twice"_s;
+        QTest::newRow("key of two")
+            << changed(keyLineOf(u"ana"_s), keyLineOf(u"carl"_s)) << u"has a key of"_s;
+        QTest::newRow("cut key") << changed(keyLineOf(u"ana"_s), keyLineOf(u"ana"_s).chopped(4))
+                                 << u"whole public key"_s;
+        QTest::newRow("stranger") << changed("ANA@", "eve@") << u"who is not in “people”"_s;
+        QTest::newRow("overlap")
+            << with("- {provider_type: file, secret_ref_prefix: DEV/a, approvals: 0}\n")
+            << u"overlaps that of places[2]"_s;
+        QTest::newRow("whole store")
+            << with("- {provider_type: file, approvals: 0}\n") << u"overlaps"_s;
+        QTest::newRow("no mount") << changed("kv_mount: kv, ", "") << u"kv_mount is required"_s;
+        QTest::newRow("pattern") << changed("prod/", "prod/*") << u"without “*”"_s;
+        QTest::newRow("no number")
+            << changed("approvals: 1, ", "") << u"approvals must be a number"_s;
+        QTest::newRow("too many") << changed("approvals: 1", "approvals: 2")
+                                  << u"approvals must be a number"_s;
+        QTest::newRow("unsigned and people")
+            << changed("unsigned:", "approvals: 1, unsigned:") << u"“approvals” is unknown here"_s;
+        QTest::newRow("unsigned nothing")
+            << changed("[patch, read]", "[]") << u"patch, read or both"_s;
+        QTest::newRow("no agent") << changed("agent:", "#") << u"--print-key"_s;
+        QTest::newRow("contains itself") << "places: &a [*a]\n"_ba << u"too deeply nested"_s;
+        QTest::newRow("too large")
+            << QByteArray(usualFile() + QByteArray(300'000, '#')) << u"256 KiB"_s;
+    }
+
+    void aFaultIsNamed()
+    {
+        QFETCH(QByteArray, content);
+        QFETCH(QString, cause);
+        const auto file = read(content);
+        QVERIFY(!file);
+        QVERIFY2(file.error().message.contains(cause), qPrintable(file.error().message));
+    }
+
+    void noSpellingOfALockedSecretPassesAsOpen()
+    {
+        lock::OwnLocks locks{read(usualFile()).value()};
+        const auto find = [&](const QString &type, const QString &name,
+                              const QJsonObject &config = {}, const QString &store = {}) {
+            const auto found = lock::findLock(locks, {.targetProviderType = type,
+                                                      .targetProviderConfig = config,
+                                                      .targetSecretRef = name,
+                                                      .clusterName = store});
+            if (!found)
+                return u"refused"_s;
+            return *found ? lock::placeText((*found)->secret) : u"open"_s;
+        };
+        const QString vault = u"vault"_s;
+        QCOMPARE(find(vault, u"prod/db"_s), u"vault eu kv/prod/db"_s);
+        QCOMPARE(
+            find(vault, u"db"_s, {{u"kvPrefix"_s, u"prod"_s}, {u"kvMount"_s, u"kv"_s}}, u"eu"_s),
+            u"vault eu kv/prod/db"_s);
+        QCOMPARE(find(u"aws-sm"_s, u"/shop/db"_s), u"aws-sm /shop/db"_s);
+        for (const QString &name :
+             {u"Prod/db"_s, u"/prod/db"_s, u" prod/db"_s, u"dev/../prod/db"_s, u"kv/prod/db"_s})
+            QCOMPARE(find(vault, name), u"refused"_s);
+        QCOMPARE(find(u"Vault"_s, u"prod/db"_s), u"refused"_s);
+        QCOMPARE(find(vault, u"prod/db"_s, {{u"kvMount"_s, u"kv/"_s}}), u"refused"_s);
+        QCOMPARE(find(vault, u"prod/db"_s, {}, u"EU"_s), u"refused"_s);
+        QCOMPARE(find(vault, u"prod/db"_s, {}, u"us"_s), u"open"_s);
+        QCOMPARE(find(vault, u"production/db"_s), u"open"_s);
+        QCOMPARE(find(u"file"_s, u"dev/db"_s), u"open"_s);
+        locks.push_back(read(usualFile().replace("name: eu", "name: us")).value());
+        QCOMPARE(find(vault, u"prod/db"_s), u"refused"_s);
+        locks.push_back(read(usualFile().replace("cluster_name: eu,", "")).value());
+        QCOMPARE(find(vault, u"prod/db"_s), u"vault kv/prod/db"_s);
+    }
+
+    void aNewFileSaysWhatItTakesAway()
+    {
+        QVERIFY(lock::addOwnLock(read(usualFile()).value()));
+        const lock::OwnLocks known = lock::readOwnLocks().value();
+        const auto lossesOf = [&](const QByteArray &from, const QByteArray &to) {
+            return lock::lossesOf(known, read(usualFile().replace(from, to)).value()).join(u'\n');
+        };
+        QCOMPARE(lossesOf("prod/", "pro"), QString());
+        QVERIFY(lossesOf("prod/", "prod/a/").contains(u"vault eu kv/prod/ are no longer locked"_s));
+        QCOMPARE(lossesOf(keyLineOf(u"ana"_s), keyLineOf(u"eve"_s)),
+                 u"ana@example.org has a new key."_s);
+        QVERIFY(lossesOf("B6N8", "C6N8").startsWith(u"The agent's key changes"_s));
+        QVERIFY(lock::addOwnLock(read(usualFile().replace("B6N8", "C6N8")).value()));
+        QCOMPARE(lock::readOwnLocks().value().size(), 1U);
+        QVERIFY(lock::readOwnLocks().value().front().agent != known.front().agent);
+    }
+
+    void aNameAddsNoLineToAnOrder()
+    {
+        const auto locked =
+            lock::findLock({read(usualFile()).value()},
+                           {.targetProviderType = u"vault"_s, .targetSecretRef = u"prod/db"_s});
+        crypto::SystemRandom random;
+        const auto make = [&](const QString &key) {
+            return lock::makeOrder(locked.value().value(),
+                                   lock::publicKeyOf(test::signingKeyOf(u"carl"_s)), {},
+                                   {.keys = {key}}, core::SystemClock().now(), random);
+        };
+        QCOMPARE(make(u"A"_s).value().order.read, QStringList{u"A"_s});
+        QVERIFY(!make(u"A\nread: B"_s));
+    }
+
+    void anOrderIsKeptFor30DaysAndNeverReplaced()
+    {
+        const lock::Order order = test::orderBy(u"carl"_s);
+        const QUuid id = QUuid::createUuid();
+        const core::SecretBytes down(32);
+        QVERIFY(lock::prepareToKeep(order.made) && lock::keepOrder(id, order, down));
+        QVERIFY(!lock::keepOrder(id, test::orderBy(u"carl"_s), down));
+        QVERIFY(lock::prepareToKeep(order.until.plusSeconds(30 * 86'400)));
+        QVERIFY(lock::findKeptOrder(id).value().value().order == order);
+        QVERIFY(lock::prepareToKeep(order.until.plusSeconds(30 * 86'400 + 1)));
+        QVERIFY(!lock::findKeptOrder(id).value());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestLockFile)
+#include "tst_lock_file.moc"
