@@ -11,6 +11,11 @@ sb_add_library(sb_agent MOC
         json_layout.cpp
         key_pair.cpp
         local_server.cpp
+        lock/journal.cpp
+        lock/journal_rules.cpp
+        lock/lock_guard.cpp
+        lock/locked_jobs.cpp
+        lock/order_job.cpp
         lost_race.cpp
         new_values.cpp
         own_identity.cpp
@@ -51,6 +56,6 @@ sb_add_library(sb_agent MOC
         store_config.cpp
         store_watch.cpp
         stores_file.cpp
-    PUBLIC sb_api sb_client sb_process sb_codec sb_outbound sb_vault Qt6::Network
+    PUBLIC sb_api sb_client sb_lock_yaml sb_process sb_codec sb_outbound sb_vault Qt6::Network
     PRIVATE prometheus-cpp::core yaml-cpp)
 sb_add_program(sb-agent SOURCES main.cpp LIBS sb_agent)

@@ -1,5 +1,6 @@
 #include "agent/agent.h"
 
+#include "agent/lock/lock_guard.h"
 #include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
 #include "shared/crypto/key_match.h"
@@ -27,6 +28,9 @@ constexpr auto claimWait = 12s;
 constexpr auto shortClaimWait = 3s;
 /// The server did not wait if its answer arrives faster than this.
 constexpr auto noWait = 1s;
+/// For /readyz and the server. Each job reads the lock file itself.
+constexpr auto lockCheckPause = 2s;
+constexpr auto lockReportPause = 5min;
 
 void logJob(LogLevel level, QStringView message, const ClaimedJob &job, const QString &error = {})
 {
@@ -44,12 +48,16 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
              crypto::RandomSource &random)
     : m_config(config), m_keys(keys), m_stores(std::move(stores)), m_random(random),
       m_watch(m_stores, random), m_transport(config.transport),
-      m_secret(config.agentSecret.clone()), m_surroundings{.config = m_config,
-                                                           .agentSecret = m_secret,
-                                                           .transport = m_transport,
-                                                           .stores = m_stores,
-                                                           .privateKey = m_keys.privateKey,
-                                                           .random = m_random},
+      m_secret(config.agentSecret.clone()),
+      m_lock(config.lockFile.isEmpty() ? nullptr
+                                       : std::make_unique<LockGuard>(config, keys.publicKey)),
+      m_surroundings{.config = m_config,
+                     .agentSecret = m_secret,
+                     .transport = m_transport,
+                     .stores = m_stores,
+                     .privateKey = m_keys.privateKey,
+                     .random = m_random,
+                     .lock = m_lock.get()},
       m_http(config.transport),
       m_api(m_http, config.endpoint, config.agentId, config.agentSecret.clone()),
       m_keyBackoff(random, {.first = 250ms, .max = 30s}),
@@ -62,7 +70,10 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
     }
     if (config.reportsKeyNames)
         m_api.addAbility(u"inspect"_s);
+    if (m_lock)
+        m_api.addAbility(u"orders"_s);
     m_nextClaim.setSingleShot(true);
+    connect(&m_lockCheck, &QTimer::timeout, this, &Agent::checkLock);
     connect(&m_beat, &QTimer::timeout, this, &Agent::beat);
     connect(&m_nextClaim, &QTimer::timeout, this, &Agent::claim);
     connect(&m_watch, &StoreWatch::changed, this, &Agent::noteStore);
@@ -82,6 +93,10 @@ void Agent::start()
     for (const QString &name : m_watch.troubles().keys())
         m_metrics.setStore(name, false);
     m_watch.start();
+    if (m_lock) {
+        m_lockCheck.start(lockCheckPause);
+        checkLock();
+    }
     announceKey();
 }
 
@@ -125,6 +140,7 @@ void Agent::announceKey()
                         u"The server has the public key of this agent.");
                 m_isReady = true;
                 m_beat.start(m_config.heartbeatInterval);
+                checkLock();
                 beat();
                 claim();
                 return;
@@ -193,11 +209,42 @@ void Agent::keepSecret()
                 u"The secret of this agent cannot be stored. "_s + kept.error().message);
 }
 
+void Agent::checkLock()
+{
+    if (!m_lock)
+        return;
+    const auto file = m_lock->current();
+    const QString fault = file ? QString() : file.error().message;
+    if (std::exchange(m_lockFault, fault) != fault) {
+        logLine(file ? LogLevel::Info : LogLevel::Error, u"sb.agent.lock",
+                file ? u"The lock works again."_s : u"The agent does no job. "_s + fault);
+        if (m_beat.isActive()) {
+            beat();
+            claimAfter(0ms);
+        }
+    }
+    if (!file || !m_beat.isActive() ||
+        (file->source == m_reportedLock && !m_lockReportEnd.hasExpired()))
+        return;
+    m_reportedLock = file->source;
+    m_lockReportEnd.setRemainingTime(lockReportPause);
+    m_api.putLock(m_reportedLock, m_callContext.get(), [this](const ApiResult<void> &answer) {
+        if (answer)
+            return;
+        m_lockReportEnd.setRemainingTime(m_config.heartbeatInterval);
+        noteResponse(u"lock"_s, u"The server has not accepted the lock file."_s, answer.error());
+    });
+}
+
 void Agent::beat()
 {
     takeNewCertificate();
     renewSecret();
-    m_api.heartbeat(core::versionWord(), m_watch.served(), m_callContext.get(),
+    std::vector<client::ServedStore> stores = m_watch.served();
+    // Requesters see it as the reason why their jobs wait.
+    for (client::ServedStore &store : stores)
+        store.trouble = m_lockFault.isEmpty() ? store.trouble : m_lockFault;
+    m_api.heartbeat(core::versionWord(), stores, m_callContext.get(),
                     [this](const ApiResult<std::optional<std::chrono::seconds>> &answer) {
                         if (answer)
                             keepSecret();
@@ -266,7 +313,7 @@ void Agent::noteOldServer()
 void Agent::claim()
 {
     if (m_isStopping || m_isClaiming || m_isHandedAll || !m_watch.isAnyServing() ||
-        m_running.size() >= m_config.concurrency)
+        !m_lockFault.isEmpty() || m_running.size() >= m_config.concurrency)
         return;
     m_isClaiming = true;
     QElapsedTimer since;
@@ -327,8 +374,13 @@ void Agent::run(const ClaimedJob &job)
     m_metrics.setRunningJobs(static_cast<int>(m_running.size()));
     connect(running, &RunningJob::troubled, this,
             [this, store = storeOf(job)](const core::Error &trouble) {
+                checkLock();
                 m_watch.noteTrouble(store, trouble);
             });
+    connect(running, &RunningJob::refused, this, [this, running](const QString &why) {
+        m_metrics.countLockRefusal();
+        logJob(LogLevel::Error, u"The lock has refused a job.", running->job(), why);
+    });
     connect(running, &RunningJob::finished, this,
             [this, running](JobOutcome outcome, const QString &error) {
                 finish(running, outcome, error);
@@ -359,6 +411,7 @@ void Agent::stop()
     m_isStopping = true;
     m_beat.stop();
     m_nextClaim.stop();
+    m_lockCheck.stop();
     m_callContext.reset();
     if (m_running.isEmpty()) {
         QMetaObject::invokeMethod(this, &Agent::stopped, Qt::QueuedConnection);

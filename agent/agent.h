@@ -10,6 +10,7 @@
 #include "shared/client/backoff.h"
 #include "shared/crypto/x25519.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 #include <QObject>
 #include <QTimer>
@@ -31,11 +32,15 @@ public:
     /// rest. A second call releases them at once.
     void stop();
 
-    /// True if the server has the agent's key, accepts its secret, and all stores serve.
+    /// True if the server has the agent's key, accepts its secret, and the lock and all stores
+    /// work.
     [[nodiscard]] bool isReady() const
     {
-        return m_isReady && !m_isStopping && storeTroubles().isEmpty();
+        return m_isReady && !m_isStopping && storeTroubles().isEmpty() && m_lockFault.isEmpty();
     }
+
+    /// Returns why the lock lets the agent do no job. Empty if it does, or without a lock.
+    [[nodiscard]] const QString &lockFault() const { return m_lockFault; }
 
     /// Returns the fault of each store that gets no jobs, by the store's name.
     [[nodiscard]] QMap<QString, QString> storeTroubles() const { return m_watch.troubles(); }
@@ -57,6 +62,8 @@ private:
     /// After a 401, which may also have another cause.
     void tryOtherSecret(const client::ApiError &error);
     void keepSecret();
+    /// Reads the lock file, and tells the server if it has changed.
+    void checkLock();
     void beat();
     void claim();
     void claimAfter(std::chrono::milliseconds pause);
@@ -80,6 +87,12 @@ private:
     /// Set if the agent has made its identity itself.
     std::optional<OwnIdentity> m_identity;
     core::SecretBytes m_secret;
+    /// Null without a lock file.
+    std::unique_ptr<LockGuard> m_lock;
+    QString m_lockFault;
+    QJsonObject m_reportedLock;
+    /// The file is reported again then, in case the server's database was restored.
+    QDeadlineTimer m_lockReportEnd;
     JobContext m_surroundings;
     client::HttpClient m_http;
     client::AgentApi m_api;
@@ -88,6 +101,7 @@ private:
     AgentMetrics m_metrics;
     QTimer m_beat;
     QTimer m_nextClaim;
+    QTimer m_lockCheck;
     /// Context of all pending calls. stop() destroys it, which ends them.
     std::unique_ptr<QObject> m_callContext;
     bool m_isClaiming = false;

@@ -268,6 +268,18 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     return reading;
 }
 
+AgentReading readKeyConfig(const QProcessEnvironment &environment)
+{
+    SettingSource settings(environment);
+    AgentReading reading;
+    readKey(settings, reading.config);
+    if (reading.config.privateKey.isEmpty() && reading.config.privateKeyFile.isEmpty())
+        settings.addProblem(u"SB_AGENT_PRIVATE_KEY_FILE"_s,
+                            u"must be set. Otherwise each start makes another key"_s);
+    reading.problems = settings.problems();
+    return reading;
+}
+
 const QMap<QString, QString> &variablesByFlag()
 {
     static const QMap<QString, QString> flags = [] {

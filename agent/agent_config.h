@@ -39,6 +39,10 @@ struct AgentConfig : StoreSettings
     core::SecretBytes privateKey = {};
     QString privateKeyFile = {};
 
+    /// Only flags set these two, because an older agent would ignore a variable and run unlocked.
+    QString lockFile = {};
+    QString journalFile = {};
+
     process::ListenAddress localAddress = {};
     std::optional<process::ListenAddress> metricsAddress = {};
     std::chrono::milliseconds heartbeatInterval{30'000};
@@ -67,6 +71,9 @@ struct AgentReading
 };
 
 [[nodiscard]] AgentReading readAgentConfig(const QProcessEnvironment &environment);
+
+/// Reads only the settings of the private key.
+[[nodiscard]] AgentReading readKeyConfig(const QProcessEnvironment &environment);
 
 /// Returns the variables by their `--kebab-case` flag. Credentials have no flag.
 [[nodiscard]] const QMap<QString, QString> &variablesByFlag();

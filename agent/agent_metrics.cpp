@@ -43,6 +43,12 @@ struct AgentMetrics::Series
             .Add({});
     prometheus::Gauge &running =
         BuildGauge().Name("sb_agent_running_jobs").Help("Running jobs.").Register(registry).Add({});
+    prometheus::Counter &lockRefusals =
+        BuildCounter()
+            .Name("sb_agent_lock_refusals_total")
+            .Help("Jobs that the lock file or the journal did not allow.")
+            .Register(registry)
+            .Add({});
     prometheus::Counter &droppedLogLines =
         BuildCounter()
             .Name("sb_agent_log_lines_dropped_total")
@@ -71,6 +77,11 @@ void AgentMetrics::countJob(const QString &type, const QString &outcome)
     m_series->jobs
         .Add({{"type", isKnown ? type.toStdString() : "other"}, {"outcome", outcome.toStdString()}})
         .Increment();
+}
+
+void AgentMetrics::countLockRefusal()
+{
+    m_series->lockRefusals.Increment();
 }
 
 void AgentMetrics::setRunningJobs(int count)

@@ -20,6 +20,7 @@ public:
     ~AgentMetrics();
 
     void countJob(const QString &type, const QString &outcome);
+    void countLockRefusal();
     void setRunningJobs(int count);
     /// `outcome` is `job`, `idle` or `error`.
     void countClaim(const QString &outcome);

@@ -58,27 +58,73 @@ SB_VAULT_APPROLE_ROLE_ID, SB_VAULT_APPROLE_SECRET_ID, SB_AZURE_CLIENT_SECRET and
 NAME_FILE names a file with the value of NAME. Only SB_AGENT_PRIVATE_KEY_FILE has the 32 bytes of the
 key, not their base64.
 
+For locked secrets:
+  --lock FILE                      Do only what this file allows
+  --journal FILE                   Keep the record of signed orders here
+  --print-key                      Print the public key for the lock file, and exit
+
 Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
 )"_s;
 }
 
-/// Applies the flags on top of the environment. Returns nullopt after printing a usage error.
-std::optional<QProcessEnvironment> environmentWith(const QStringList &arguments)
+const QString lockFlag = u"--lock"_s;
+const QString journalFlag = u"--journal"_s;
+const QString printKeyFlag = u"--print-key"_s;
+
+struct CommandLine
 {
+    /// With the flags of settings applied.
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    /// The flags that have no variable.
+    QMap<QString, QString> flags = {};
+};
+
+/// Returns nullopt after printing a usage error.
+std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
+{
+    CommandLine given;
     for (qsizetype at = 0; at < arguments.size(); ++at) {
+        if (arguments[at] == printKeyFlag) {
+            given.flags.insert(printKeyFlag, {});
+            continue;
+        }
         const QString name = arguments[at].section(u'=', 0, 0);
         const bool hasValue = arguments[at].contains(u'=');
+        const bool isOfLock = name == lockFlag || name == journalFlag;
         const QString variable = variablesByFlag().value(name);
-        if (variable.isEmpty() || (!hasValue && at + 1 == arguments.size())) {
-            complain(variable.isEmpty()
-                         ? u"Unknown flag %1. See sb-agent --help."_s.arg(core::quoted(name))
-                         : u"The flag %1 needs a value."_s.arg(name));
+        if (variable.isEmpty() && !isOfLock) {
+            complain(u"Unknown flag %1. See sb-agent --help."_s.arg(core::quoted(name)));
             return std::nullopt;
         }
-        environment.insert(variable, hasValue ? arguments[at].section(u'=', 1) : arguments[++at]);
+        const QString value = hasValue ? arguments[at].section(u'=', 1) : arguments.value(++at);
+        // An unset variable in a script must not start the agent without its lock.
+        if (at == arguments.size() || (isOfLock && value.isEmpty())) {
+            complain(u"The flag %1 needs a value."_s.arg(name));
+            return std::nullopt;
+        }
+        if (isOfLock)
+            given.flags.insert(name, value);
+        else
+            given.environment.insert(variable, value);
     }
-    return environment;
+    return given;
+}
+
+int printKey(const QProcessEnvironment &environment)
+{
+    const AgentReading reading = readKeyConfig(environment);
+    if (!reading.problems.isEmpty()) {
+        complain(reading.problems.front());
+        return wrongUsage;
+    }
+    crypto::SystemRandom random;
+    const auto keys = keyPairFrom(reading.config, random);
+    if (!keys) {
+        complain(keys.error().message);
+        return wrongUsage;
+    }
+    print(stdout, QString::fromLatin1(keys->publicKey.toBase64()));
+    return 0;
 }
 
 std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &settings,
@@ -179,10 +225,16 @@ int runAgent(const QStringList &arguments)
         print(stdout, u"sb-agent "_s + core::versionText());
         return 0;
     }
-    const auto environment = environmentWith(arguments);
-    if (!environment)
+    const auto given = commandLineFrom(arguments);
+    if (!given)
         return wrongUsage;
-    AgentReading reading = readAgentConfig(*environment);
+    if (given->flags.contains(printKeyFlag))
+        return printKey(given->environment);
+    AgentReading reading = readAgentConfig(given->environment);
+    reading.config.lockFile = given->flags.value(lockFlag);
+    reading.config.journalFile = given->flags.value(journalFlag);
+    if (given->flags.contains(journalFlag) && !given->flags.contains(lockFlag))
+        reading.problems.append(u"The flag --journal needs --lock."_s);
     for (const QString &warning : reading.warnings)
         complain(u"Warning: "_s + warning);
     for (const QString &problem : reading.problems)

@@ -98,6 +98,17 @@ Result<QString> postAll(const JobTools &tools, const ClaimedJob &job, const Work
     return noteOf(u"Skipped because of their names"_s, leftOut);
 }
 
+Result<void> sealAll(SignedJob &order, std::vector<Bundle::Value> &values)
+{
+    for (Bundle::Value &value : values) {
+        auto sealed = order.sealReadValue(value.key, value.bytes);
+        if (!sealed)
+            return failure(sealed);
+        value.bytes = std::move(*sealed);
+    }
+    return {};
+}
+
 Result<JobResult> read(const JobTools &tools, const ClaimedJob &job, const std::stop_token &stop)
 {
     const auto work = workFrom(tools, job);
@@ -114,7 +125,7 @@ Result<JobResult> read(const JobTools &tools, const ClaimedJob &job, const std::
     const auto bundle = Bundle::parse(stored->content, stored->values);
     if (!bundle)
         return explained(u"The secret cannot be read."_s, bundle.error());
-    const std::vector<Bundle::Value> values = bundle->values(work->keys);
+    std::vector<Bundle::Value> values = bundle->values(work->keys);
     if (values.empty())
         return failure(ErrorCode::NotFound, u"The secret has none of the requested keys."_s);
     if (values.size() > contract::maxKeysOfRead)
@@ -123,6 +134,8 @@ Result<JobResult> read(const JobTools &tools, const ClaimedJob &job, const std::
             u"The secret has %L1 keys, but a request can read at most %L2. Request only the keys "
             "that you need."_s.arg(values.size())
                 .arg(contract::maxKeysOfRead));
+    if (const auto sealed = tools.order ? sealAll(*tools.order, values) : Result<void>(); !sealed)
+        return failure(sealed);
     auto note = postAll(tools, job, *work, values, stop);
     if (!note)
         return failure(note);

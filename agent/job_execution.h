@@ -13,6 +13,25 @@
 
 namespace sb::agent {
 
+/// Where a job differs if it comes from a signed order (agent/lock/order_job.cpp).
+class SignedJob
+{
+public:
+    SignedJob() = default;
+    SignedJob(const SignedJob &) = delete;
+    SignedJob &operator=(const SignedJob &) = delete;
+    virtual ~SignedJob() = default;
+
+    /// For Target::jobId. The server could give one order many job IDs, or two orders the same.
+    [[nodiscard]] virtual QUuid jobId() const = 0;
+    [[nodiscard]] virtual core::Result<core::SecretBytes>
+    openNewValue(const QString &key, const core::SecretBytes &sealed) = 0;
+    [[nodiscard]] virtual core::Result<core::SecretBytes>
+    sealReadValue(const QString &key, const core::SecretBytes &value) = 0;
+    /// Without its success, nothing is written.
+    [[nodiscard]] virtual core::Result<void> beforeWrite(const client::EarlierWrite &write) = 0;
+};
+
 /// Dependencies of a job. They must outlive it. `api` belongs to the calling thread.
 struct JobTools
 {
@@ -28,6 +47,8 @@ struct JobTools
     bool reportsKeyNames = false;
     /// The secret as the job has read it last. Unset if that read has failed.
     std::optional<client::SecretState> &lastRead;
+    /// Null for a job without an order.
+    SignedJob *order = nullptr;
 };
 
 /// A job that has succeeded.
@@ -41,6 +62,8 @@ struct JobResult
     /// The secret that a patch has replaced, and the secret at the end of the job.
     std::optional<client::SecretState> secretBefore = {};
     std::optional<client::SecretState> secret = {};
+    /// For a patch by an order.
+    QByteArray receipt = {};
 };
 
 /// Runs the job. Returns its result, or an error that the requester may read. Neither contains a

@@ -62,7 +62,7 @@ Result<Work> workFrom(const JobTools &tools, const client::ClaimedJob &job)
     const QString type = payload.value("target_provider_type"_L1).toString();
     const QString cluster = payload.value("cluster_name"_L1).toString();
     Work work;
-    work.target.jobId = job.claim.jobId;
+    work.target.jobId = tools.order ? tools.order->jobId() : job.claim.jobId;
     work.target.hasGeneratedValues = !payload.value("generate"_L1).toObject().isEmpty();
     work.requestId =
         core::uuidFromText(payload.value("request_id"_L1).toString()).value_or(QUuid());

@@ -30,10 +30,10 @@ QByteArray statusResponse(const QByteArray &status, const QByteArray &word)
 }
 
 /// Lists each store that does not serve, with the cause.
-QByteArray notReady(const QMap<QString, QString> &stores)
+QByteArray notReady(const QMap<QString, QString> &stores, const QString &lockFault)
 {
     codec::JsonWriter json;
-    json.beginObject().field(u"status", u"not_ready"_s);
+    json.beginObject().field(u"status", u"not_ready"_s).fieldIfPresent(u"lock", lockFault);
     if (!stores.isEmpty()) {
         json.key(u"stores").beginObject();
         for (auto store = stores.begin(); store != stores.end(); ++store)
@@ -112,7 +112,7 @@ QByteArray LocalServer::answerTo(const QByteArray &requestLine) const
         return statusResponse("200 OK", "ok");
     if (path == "/readyz" && m_paths == Paths::All)
         return m_agent.isReady() ? statusResponse("200 OK", "ready")
-                                 : notReady(m_agent.storeTroubles());
+                                 : notReady(m_agent.storeTroubles(), m_agent.lockFault());
     if (path == "/metrics")
         return httpResponse("200 OK", "text/plain; version=0.0.4; charset=utf-8",
                             m_agent.metricsText());

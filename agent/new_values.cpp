@@ -224,6 +224,12 @@ Result<std::vector<NewValue>> newValuesFor(const JobTools &tools, const ClaimedJ
             return failure(value);
         if (value->key.isEmpty())
             value->key = key;
+        if (tools.order) {
+            auto opened = tools.order->openNewValue(value->key, value->bytes);
+            if (!opened)
+                return failure(opened);
+            value->bytes = std::move(*opened);
+        }
         values->push_back(std::move(*value));
     }
     if (values->empty())
@@ -257,10 +263,13 @@ Result<void> checkNoneIsNewer(const JobTools &tools, const ClaimedJob &job, cons
     }
     if (newer.isEmpty())
         return {};
+    const QString next =
+        tools.order
+            ? u". The undo of a locked secret overwrites no newer value, so nothing was written. Request the values as a new change."_s
+            : u". Nobody was warned of that, so nothing was written. To overwrite them, "
+              "request the undo again."_s;
     return failure(ErrorCode::InvalidValue,
-                   noteOf(api::undoFoundNewerValues.toString(), newer) +
-                       u". Nobody was warned of that, so nothing was written. To overwrite them, "
-                       "request the undo again."_s);
+                   noteOf(api::undoFoundNewerValues.toString(), newer) + next);
 }
 
 QString writeMarkOf(const JobTools &tools, const QUuid &jobId, const std::vector<NewValue> &values)

@@ -277,7 +277,10 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     if (const auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
         !kept)
         return failure(kept);
-    if (const auto recorded = record(run, before); !recorded)
+    auto recorded = record(run, before);
+    if (recorded && tools.order)
+        recorded = tools.order->beforeWrite({.version = before.shownVersion, .mark = run.mark});
+    if (!recorded)
         return failure(recorded);
     // A change that was sent without an answer may have taken effect.
     bool isAnswered = true;
@@ -354,7 +357,7 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
                        .job = job,
                        .work = *work,
                        .values = *values,
-                       .mark = writeMarkOf(tools, job.claim.jobId, *values),
+                       .mark = writeMarkOf(tools, work->target.jobId, *values),
                        .stop = stop};
     if (job.earlierWrite) {
         auto settled = settle(run, job.earlierWrite->version, *before);

@@ -1,6 +1,7 @@
 #include "agent/running_job.h"
 
 #include "agent/discovery.h"
+#include "agent/lock/locked_jobs.h"
 #include "agent/retry.h"
 
 #include <algorithm>
@@ -129,17 +130,22 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     const client::AgentApi api(http, m_surroundings.config.endpoint, m_surroundings.config.agentId,
                                m_agentSecret.clone());
     const auto holdsClaim = [this] { return BootClock::now() < m_leaseEndsAt.load(); };
-    const auto result = executeJob({.api = api,
-                                    .stores = m_surroundings.stores,
-                                    .privateKey = m_surroundings.privateKey,
-                                    .random = m_surroundings.random,
-                                    .holdsClaim = holdsClaim,
-                                    .isInDoubt = m_isInDoubt,
-                                    .reportsKeyNames = m_surroundings.config.reportsKeyNames,
-                                    .lastRead = m_lastRead},
-                                   m_job, stop);
+    const JobTools tools{.api = api,
+                         .stores = m_surroundings.stores,
+                         .privateKey = m_surroundings.privateKey,
+                         .random = m_surroundings.random,
+                         .holdsClaim = holdsClaim,
+                         .isInDoubt = m_isInDoubt,
+                         .reportsKeyNames = m_surroundings.config.reportsKeyNames,
+                         .lastRead = m_lastRead};
+    const auto result = m_surroundings.lock
+                            ? executeUnderLock(*m_surroundings.lock, tools, m_job, stop)
+                            : executeJob(tools, m_job, stop);
     if (!result)
         error = result.error();
+    if (!result && error.code == core::ErrorCode::NotInLock)
+        QMetaObject::invokeMethod(
+            this, [this, error] { Q_EMIT refused(error.message); }, Qt::QueuedConnection);
     // Another agent now decides how the job ends.
     if (!result && error.code == core::ErrorCode::ClaimLost)
         return JobOutcome::Lost;
@@ -166,6 +172,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         told.versionAfter = result->versionAfter;
         told.secretBefore = result->secretBefore;
         told.secret = result->secret;
+        told.receipt = result->receipt;
     } else {
         told.error = result.error().message;
         told.wroteNothing = !m_isInDoubt;

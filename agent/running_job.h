@@ -16,6 +16,8 @@
 
 namespace sb::agent {
 
+class LockGuard;
+
 enum class JobOutcome {
     Succeeded,
     Failed,
@@ -36,6 +38,8 @@ struct JobContext
     const Stores &stores;
     const core::SecretBytes &privateKey;
     crypto::RandomSource &random;
+    /// Null if the agent has no lock file.
+    LockGuard *lock = nullptr;
 };
 
 class RunningJob : public QObject
@@ -57,6 +61,8 @@ Q_SIGNALS:
     /// A fault of the job's store. Comes before the job is released, so that the agent does not
     /// claim it again at once.
     void troubled(const sb::core::Error &trouble);
+    /// The lock does not allow the job. Comes before the job fails.
+    void refused(const QString &why);
     void finished(sb::agent::JobOutcome outcome, const QString &error);
 
 private:

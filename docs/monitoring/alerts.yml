@@ -75,6 +75,14 @@ groups:
           summary: "The agent at {{ $labels.instance }} cannot use its store {{ $labels.store }}"
           description: "Approved requests for this store wait. /readyz of the agent shows the cause. Unseal Vault, replace the agent's token or make room. No restart is needed."
 
+      - alert: SecretBrokerLockRefused
+        expr: sum by (instance) (increase(sb_agent_lock_refusals_total[15m])) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The lock of the agent at {{ $labels.instance }} has refused a job"
+          description: "The log of the agent has the reason. If no late order or wrong lock file explains it, somebody may control the server."
+
       - alert: SecretBrokerDiscoveryWaits
         expr: max(sb_job_oldest_queued_age_seconds{type="discover"}) > 7200
         for: 10m

@@ -172,6 +172,23 @@ tests:
               description: "The list of that store’s secrets becomes outdated. Look for its agent: sbctl agent list."
 
   - interval: 1m
+    name: a job that a lock refuses
+    input_series:
+      - series: 'sb_agent_lock_refusals_total{instance="agent-1"}'
+        values: '0x4 1x10'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SecretBrokerLockRefused
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: SecretBrokerLockRefused
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: agent-1}
+            exp_annotations:
+              summary: "The lock of the agent at agent-1 has refused a job"
+              description: "The log of the agent has the reason. If no late order or wrong lock file explains it, somebody may control the server."
+
+  - interval: 1m
     name: a store that stays unavailable, and one that fails for a moment
     input_series:
       - series: 'sb_agent_store_ready{instance="agent-1", store="vault"}'

@@ -279,6 +279,16 @@ class Chart(unittest.TestCase):
             self.assertFalse(pod_of(agent)["spec"]["automountServiceAccountToken"])
             self.assertEqual(objects["NetworkPolicy/trial-agent"]["spec"]["policyTypes"], ["Ingress"])
 
+    def test_a_locked_agent_has_its_file_and_a_volume_for_the_journal(self):
+        values = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
+        self.accepted(self.rendered(values, "locked"))
+        pod = pod_of(self.objects(values)["Deployment/trial-agent"])["spec"]
+        volumes = {volume["name"]: volume for volume in pod["volumes"]}
+        mounted = {mount["mountPath"]: volumes[mount["name"]] for mount in pod["containers"][0]["volumeMounts"]}
+        _, lock, _, journal = pod["containers"][0]["args"]
+        self.assertEqual(mounted[os.path.dirname(lock)]["configMap"], {"name": "people"})
+        self.assertEqual(mounted[os.path.dirname(journal)]["persistentVolumeClaim"], {"claimName": "disk"})
+
     def test_an_image_without_a_tag_has_the_version_of_the_chart(self):
         server = self.objects(changed(SERVER, "image", {"repository": "example.org/sb"}))["Deployment/trial-server"]
         version = server["metadata"]["labels"]["app.kubernetes.io/version"]

@@ -129,6 +129,11 @@ agent:
   kubernetes:
     namespaces: []
     rights: [get, patch]
+  # For locked secrets (docs/locked.md), set both: a ConfigMap with lock.yaml, and a PersistentVolumeClaim for the journal.
+  # The Secret above then also needs agent.key, a file of 32 random bytes.
+  lock:
+    configMapName: ""
+    journalClaimName: ""
   # Time for running jobs to finish when the pod ends (SB_SHUTDOWN_GRACE).
   shutdownSeconds: 15
   # For the Prometheus Operator. It opens a port with the agent's metrics, without TLS.

@@ -7,6 +7,13 @@
 {{- if .Values.agent.kubernetes.namespaces }}
 {{- $settings = merge $settings (dict "SB_KUBERNETES_CONFIG" "in-cluster") }}
 {{- end }}
+{{- $lock := .Values.agent.lock | default dict }}
+{{- if ne (empty $lock.configMapName) (empty $lock.journalClaimName) }}
+{{- fail "Set both agent.lock.configMapName and agent.lock.journalClaimName, or neither." }}
+{{- end }}
+{{- if $lock.configMapName }}
+{{- $settings = merge $settings (dict "SB_AGENT_PRIVATE_KEY_FILE" "/etc/secret-broker/agent.key") }}
+{{- end }}
 {{- if $monitor.enabled }}
 {{- $settings = merge $settings (dict "SB_AGENT_METRICS_ADDR" ":9090") }}
 {{- end }}
@@ -77,6 +84,11 @@ spec:
       containers:
         - name: agent
           {{- include "secret-broker.container" (list . "agent") | nindent 10 }}
+          {{- if $lock.configMapName }}
+            - {name: lock, mountPath: /etc/secret-broker-lock, readOnly: true}
+            - {name: journal, mountPath: /var/lib/secret-broker-agent}
+          args: [--lock, /etc/secret-broker-lock/lock.yaml, --journal, /var/lib/secret-broker-agent/journal]
+          {{- end }}
           command: [sb-agent]
           env:
             {{- include "secret-broker.environment" $settings | trim | nindent 12 }}
@@ -104,6 +116,14 @@ spec:
           secret:
             secretName: {{ .Values.agent.secretName }}
             defaultMode: 0440
+        {{- if $lock.configMapName }}
+        - name: lock
+          configMap:
+            name: {{ $lock.configMapName }}
+        - name: journal
+          persistentVolumeClaim:
+            claimName: {{ $lock.journalClaimName }}
+        {{- end }}
         {{- with .Values.agent.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -1,0 +1,82 @@
+#include "agent/lock/locked_jobs.h"
+
+#include "agent/discovery.h"
+#include "agent/job_work.h"
+#include "agent/lock/order_job.h"
+#include "shared/api/provider_types.h"
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+
+namespace {
+
+/// Returns what the provider will really use for the job, whatever the server calls it.
+Result<api::Location> secretOfJob(const Stores &stores, const client::ClaimedJob &job)
+{
+    const QJsonObject &payload = job.payload;
+    const QString type = payload.value("target_provider_type"_L1).toString();
+    const QString cluster = payload.value("cluster_name"_L1).toString();
+    const auto found = findStore(stores, type, cluster);
+    if (found == stores.end())
+        return noStore(stores, type, cluster);
+    const Store &store = found->second;
+    const QJsonObject config = payload.value("target_provider_config"_L1).toObject();
+    api::Location secret{.providerType = type};
+    if (!store.cluster.isEmpty())
+        secret.clusterName = store.cluster;
+    if (api::findProviderOption(type, u"kvMount"))
+        secret.kvMount = config.value("kvMount"_L1).toString(store.provider->defaultMount());
+    QString name =
+        payload.value(isInspection(job) ? "secret_ref"_L1 : "target_secret_ref"_L1).toString();
+    if (const QString prefix = config.value("kvPrefix"_L1).toString();
+        !prefix.isEmpty() && api::findProviderOption(type, u"kvPrefix"))
+        name = prefix + u'/' + name;
+    secret.effectiveRef = api::foldedName(type, name);
+    return secret;
+}
+
+Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores,
+                           const client::ClaimedJob &job)
+{
+    if (job.jobType == "discover"_L1 && !isInspection(job))
+        return {};
+    const auto secret = secretOfJob(stores, job);
+    if (!secret)
+        return failure(secret);
+    const lock::Place *place = file.placeOf(*secret);
+    const QString name = lock::placeText(*secret);
+    if (isInspection(job)) {
+        // An honest server asks that of any secret, so it raises no alert.
+        if (!place || place->isLocked())
+            return failure(
+                core::ErrorCode::InvalidValue,
+                u"The agent's lock file does not let it look at the keys of %1."_s.arg(name));
+        return {};
+    }
+    if (place && place->isLocked())
+        return lock::notInLock(u"%1 is locked, and the job has no signed order."_s.arg(name));
+    if (!place || !place->unsignedJobs.contains(job.jobType))
+        return lock::notInLock(u"No place of the agent's lock file allows a %1 of %2."_s.arg(
+            lock::nameText(job.jobType), name));
+    return {};
+}
+
+} // namespace
+
+Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools,
+                                   const client::ClaimedJob &job, const std::stop_token &stop)
+{
+    const auto file = guard.current();
+    if (!file)
+        return failure(file);
+    if (job.payload.contains("order"_L1))
+        return executeOrder(guard, tools, job, stop);
+    if (const auto allowed = checkUnsigned(*file, tools.stores, job); !allowed)
+        return failure(allowed);
+    return executeJob(tools, job, stop);
+}
+
+} // namespace sb::agent

@@ -1,0 +1,15 @@
+// Jobs of an agent that has a lock file.
+#pragma once
+
+#include "agent/job_execution.h"
+#include "agent/lock/lock_guard.h"
+
+namespace sb::agent {
+
+/// Like executeJob(), but only for a signed order, a listing, or a job that an `unsigned` place
+/// allows. Returns NotInLock for any other, before it touches a store.
+[[nodiscard]] core::Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools,
+                                                       const client::ClaimedJob &job,
+                                                       const std::stop_token &stop);
+
+} // namespace sb::agent

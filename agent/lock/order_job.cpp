@@ -1,0 +1,245 @@
+#include "agent/lock/order_job.h"
+
+#include "agent/lock/journal_rules.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+#include "shared/process/json_log.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using client::ClaimedJob;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+using lock::notInLock;
+
+namespace {
+
+/// One claim of an order. No other order works on its secret meanwhile.
+class OrderRun final : public SignedJob
+{
+public:
+    OrderRun(LockGuard &guard, Journal &journal, const JobTools &tools, const ClaimedJob &job,
+             const lock::Order &order, lock::OrderKeys keys)
+        : m_guard(guard), m_journal(journal), m_tools(tools), m_job(job), m_order(order),
+          m_id(lock::idOf(order)), m_keys(std::move(keys))
+    {
+        m_tools.order = this;
+    }
+
+    Result<JobResult> run(const std::stop_token &stop)
+    {
+        const auto entry = m_journal.find(m_id);
+        // Without an entry, the server's word stays in the report. The journal may be a new one.
+        if (entry)
+            m_tools.isInDoubt = entry->mayHaveWritten();
+        // First, because it stays true after the order's end, and after a signer has left.
+        if (entry && entry->ending)
+            return resultOf(*entry->ending);
+        const auto job = begin(entry);
+        if (!job)
+            return failure(job);
+        m_tools.isInDoubt = job->earlierWrite.has_value();
+        auto result = executeJob(m_tools, *job, stop);
+        if (m_order.isRead())
+            return result;
+        end(result, stop);
+        if (result)
+            result->receipt = lock::makeReceipt(m_keys.down);
+        return result;
+    }
+
+    [[nodiscard]] QUuid jobId() const override
+    {
+        constexpr qsizetype uuidBytes = 16;
+        return QUuid::fromRfc4122(QByteArray::fromHex(m_id.toLatin1()).first(uuidBytes));
+    }
+
+    [[nodiscard]] Result<SecretBytes> openNewValue(const QString &key,
+                                                   const SecretBytes &sealed) override
+    {
+        // There are as many wraps as keys, so none is missing if none comes twice.
+        if (!m_unopened.removeOne(key))
+            return notInLock(u"The server has sent other values than the order sets."_s);
+        auto value = lock::openValue(m_keys.up, key, viewOf(sealed));
+        return value ? std::move(value) : notInLock(value.error().message);
+    }
+
+    [[nodiscard]] Result<SecretBytes> sealReadValue(const QString &key,
+                                                    const SecretBytes &value) override
+    {
+        if (!m_journal.find(m_id).value().firstValueAt) {
+            if (const auto noted = m_journal.noteFirstValue(m_id); !noted)
+                return failure(noted);
+        }
+        QByteArray sealed = lock::sealValue(m_keys.down, key, value);
+        return SecretBytes::takeFrom(sealed);
+    }
+
+    [[nodiscard]] Result<void> beforeWrite(const client::EarlierWrite &write) override
+    {
+        // The server can keep the job waiting until the order has ended, or a signer has left.
+        if (const auto signers = checkAllowedNow(); !signers)
+            return failure(signers);
+        return m_journal.noteWrite(m_id, write);
+    }
+
+private:
+    [[nodiscard]] Result<std::vector<lock::Signer>> checkAllowedNow() const
+    {
+        const auto file = m_guard.current();
+        if (!file)
+            return failure(file);
+        auto signers = lock::checkApproved(
+            *file, m_order, m_job.payload.value("signatures"_L1).toVariant().toStringList());
+        if (!signers)
+            return signers;
+        if (const auto inTime =
+                checkInTime(m_order, m_journal.createdAt(), core::SystemClock().now());
+            !inTime)
+            return failure(inTime);
+        return signers;
+    }
+
+    /// findStore() may take another store for a name that the agent does not have.
+    [[nodiscard]] Result<void> checkHasStore() const
+    {
+        const QString name = m_order.secret.clusterName.value_or(QString());
+        const auto store = findStore(m_tools.stores, m_order.secret.providerType, name);
+        if (store == m_tools.stores.end() || store->second.cluster != name)
+            return notInLock(
+                u"The agent has no store with exactly the name in the order. Compare cluster_name in its lock file with SB_CLUSTER_NAME."_s);
+        return {};
+    }
+
+    /// Returns the job that an honest server would send if the secret were not locked.
+    [[nodiscard]] Result<ClaimedJob> usualJob() const
+    {
+        const api::AccessRequest wanted = lock::requestOf(m_order);
+        const QJsonArray wraps = m_job.payload.value("wraps"_L1).toArray();
+        if (wraps.size() != m_order.set.size())
+            return notInLock(
+                u"The server has sent %1 values, and the order sets %2."_s.arg(wraps.size())
+                    .arg(m_order.set.size()));
+        ClaimedJob job{
+            .claim = m_job.claim,
+            .jobType = wanted.type.text(),
+            .payload = {{u"request_id"_s, m_job.payload.value("request_id"_L1)},
+                        {u"wraps"_s, wraps},
+                        {u"target_provider_type"_s, wanted.targetProviderType},
+                        {u"target_provider_config"_s, wanted.targetProviderConfig},
+                        {u"cluster_name"_s, wanted.clusterName.value_or(QString())},
+                        {u"target_secret_ref"_s, wanted.targetSecretRef},
+                        {u"target_keys"_s, QJsonArray::fromStringList(wanted.targetKeys)},
+                        {u"generate"_s, wanted.generatedValues},
+                        {u"remove"_s, QJsonArray::fromStringList(wanted.removedKeys)}}};
+        if (m_order.undo.isEmpty())
+            return job;
+        const auto undone = m_journal.find(m_order.undo);
+        const auto ending = checkMayUndo(m_order, undone);
+        if (!ending)
+            return failure(ending);
+        job.payload.insert(u"target_keys"_s, QJsonArray::fromStringList(undone.value().keys));
+        job.payload.insert(
+            u"undo"_s,
+            QJsonObject{
+                {u"version_before"_s, ending->versionBefore},
+                {u"version_after"_s, ending->versionAfter},
+                {u"requested_at"_s, QString::fromLatin1(core::toTextTn(undone.value().order.made))},
+                {u"executed_at"_s, QString::fromLatin1(core::toTextTn(ending->at))}});
+        // No order says that its signers knew of newer values.
+        job.payload.insert(u"keep_newer"_s, true);
+        return job;
+    }
+
+    /// Makes all checks that come before the store.
+    [[nodiscard]] Result<ClaimedJob> begin(const std::optional<JournalEntry> &entry)
+    {
+        const auto signers = checkAllowedNow();
+        if (!signers)
+            return failure(signers);
+        auto job = usualJob();
+        if (!job)
+            return job;
+        const QStringList keys = job->payload.value("target_keys"_L1).toVariant().toStringList();
+        auto allowed = checkHasStore();
+        if (allowed && !m_order.isRead())
+            allowed = checkNoLaterPatch(m_order, keys, m_journal.entriesOf(m_order.secret));
+        if (allowed)
+            allowed = entry ? checkMayReadAgain(*entry, core::SystemClock().now())
+                            : m_journal.noteBegun(m_order, keys, *signers);
+        if (!allowed)
+            return failure(allowed);
+        job->earlierWrite = entry ? entry->write : std::nullopt;
+        return job;
+    }
+
+    /// Notes the outcome, unless the job will be claimed again. A missing line does no harm: the
+    /// next claim finds out from the store what became of the last write.
+    void end(const Result<JobResult> &result, const std::stop_token &stop)
+    {
+        Result<void> noted;
+        if (result)
+            noted = m_journal.noteEnded(m_id, {.outcome = u"executed"_s,
+                                               .text = result->note,
+                                               .versionBefore = result->versionBefore,
+                                               .versionAfter = result->versionAfter});
+        else if (!isTrouble(result.error()) && result.error().code != core::ErrorCode::ClaimLost &&
+                 !stop.stop_requested())
+            noted = m_journal.noteEnded(m_id,
+                                        {.outcome = m_tools.isInDoubt ? u"unknown"_s : u"failed"_s,
+                                         .text = result.error().message});
+        else if (!m_tools.isInDoubt && m_journal.find(m_id).value().write)
+            noted = m_journal.noteUnwritten(m_id);
+        if (!noted)
+            process::logLine(process::LogLevel::Error, u"sb.agent.lock", noted.error().message);
+    }
+
+    [[nodiscard]] Result<JobResult> resultOf(const Ending &ending) const
+    {
+        if (!ending.isExecuted())
+            return failure(core::ErrorCode::InvalidValue, ending.text);
+        return JobResult{.note = ending.text,
+                         .versionBefore = ending.versionBefore,
+                         .versionAfter = ending.versionAfter,
+                         .receipt = lock::makeReceipt(m_keys.down)};
+    }
+
+    LockGuard &m_guard;
+    Journal &m_journal;
+    JobTools m_tools;
+    const ClaimedJob &m_job;
+    const lock::Order &m_order;
+    const QString m_id;
+    const lock::OrderKeys m_keys;
+    QStringList m_unopened = m_order.set;
+};
+
+} // namespace
+
+Result<JobResult> executeOrder(LockGuard &guard, const JobTools &tools, const ClaimedJob &job,
+                               const std::stop_token &stop)
+{
+    const auto order = lock::orderFrom(job.payload.value("order"_L1).toString().toUtf8());
+    if (!order)
+        return notInLock(order.error().message);
+    if (!guard.journal())
+        return notInLock(u"The agent's lock file has no locked place."_s);
+    auto keys = lock::keysOf(*order, tools.privateKey, order->once);
+    if (!keys)
+        return notInLock(keys.error().message);
+    Result<JobResult> result = failure(core::ErrorCode::Unavailable, u"The agent was stopped."_s);
+    guard.runAlone(order->secret, stop, [&] {
+        result = OrderRun(guard, *guard.journal(), tools, job, *order, std::move(*keys)).run(stop);
+    });
+    return result;
+}
+
+} // namespace sb::agent

@@ -1,0 +1,386 @@
+#!/usr/bin/python3 -B
+"""Whoever owns the server can neither read nor change a locked secret. Each case checks the refusal, and the calls to the store."""
+
+import base64
+import json
+import os
+import re
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.error
+import urllib.request
+import uuid
+
+from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
+
+from dishonest_server import AGENT_KEY, AGENT_SECRET_KEY, Key, Order, Server, Vault, b64, time_text
+
+AGENT = f"{os.environ['SB_BINARY_DIR']}/sb-agent"
+CARL, ANA, ANA_TOO, BOB, OLLI, EVE = Key(), Key(), Key(), Key(flags=1), Key(), Key()
+PEOPLE = {"carl@example.org": [CARL.line], "ana@example.org": [ANA.line, ANA_TOO.line], "bob@example.org": [BOB.line],
+          "olli@example.org": [OLLI.line]}
+LOCKED = {"provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv", "secret_ref_prefix": "prod/", "request": ["carl@example.org"],
+          "approve": ["carl@example.org", "ana@example.org", "bob@example.org"], "approvals": 2, "emergency": ["olli@example.org"]}
+OPEN = {"provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}
+USUAL = ((CARL, "request"), (ANA, "approve"), (BOB, "approve"))
+OLD = {"A": "old-canary-a", "B": "old-canary-b"}
+DB = "kv/prod/db"
+
+
+def until(condition):
+    end = time.time() + 60
+    while not (result := condition()):
+        assert time.time() < end, "waited in vain"
+        time.sleep(0.01)
+    return result
+
+
+class AgentTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder, self.journal, self.agent = folder.name, f"{folder.name}/journal", None
+        self.server, self.vault = Server(), Vault()
+        self.addCleanup(self.server.close)
+        self.addCleanup(self.vault.close)
+        self.addCleanup(self.kill)
+        self.vault.put(DB, OLD)
+        self.write_lock()
+        # A journal of yesterday lets the cases make orders in the past.
+        self.note({"type": "journal", "format": "secret-broker journal 1", "at": time_text(time.time() - 86400)})
+        self.start()
+
+    def note(self, line):
+        with open(self.journal, "a", encoding="utf-8") as file:
+            print(json.dumps(line), file=file)
+
+    def write_lock(self, **members):
+        with open(f"{self.folder}/next", "w", encoding="utf-8") as file:
+            json.dump({"agent": b64(AGENT_KEY), "people": PEOPLE, "places": [LOCKED, OPEN], **members}, file)
+        os.rename(f"{self.folder}/next", f"{self.folder}/lock")
+
+    def start(self, *flags, is_ready=True, **settings):
+        self.kill()
+        self.agent = subprocess.Popen(
+            [AGENT, *(flags or ("--lock", f"{self.folder}/lock", "--journal", self.journal))], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+            env={"SB_CP_ENDPOINT": self.server.url, "SB_INSECURE_TRANSPORT": "true", "SB_AGENT_ID": str(uuid.uuid4()), "SB_AGENT_SECRET": "a" * 43,
+                 "SB_AGENT_PRIVATE_KEY": b64(AGENT_SECRET_KEY), "SB_VAULT_ADDR": self.vault.url, "SB_VAULT_TOKEN": "token", "SB_CLUSTER_NAME": "eu",
+                 "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLAIM_INTERVAL": "10ms", **settings})
+        self.probes = self.agent.stdout.readline().decode().split()[-1]
+        until(lambda: not is_ready or '"ready"' in self.probe("readyz"))
+
+    def kill(self):
+        agent, self.agent = self.agent, None
+        if agent:
+            agent.kill()
+            agent.communicate()
+            self.server.claimer += 1
+
+    def probe(self, name):
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{self.probes}/{name}") as answer:
+                return answer.read().decode()
+        except urllib.error.HTTPError as error:
+            return error.read().decode()
+
+    def offer(self, order, signers=USUAL, values=None, text=None, payload=None, **more):
+        """By default, each `set` line gets the value "new-canary". `text` replaces the order after it was signed."""
+        if values is None:
+            values = [(key, order.seal(key, "new-canary")) for key in re.findall("^set: (.*)", order.text, re.M)]
+        signatures = [key.sign(role, order.text) for key, role in signers]
+        self.server.offer("patch", {"order": text or order.text, "signatures": signatures, **(payload or {})}, values, **more)
+
+    def end(self):
+        return self.server.ends.get(timeout=60)
+
+    def send(self, order, *arguments, **more):
+        self.vault.calls.clear()
+        self.offer(order, *arguments, **more)
+        return self.end()
+
+    def send_unsigned(self, name, kind="patch", values=(("A", b"evil"),), **payload):
+        self.vault.calls.clear()
+        self.server.offer(kind, {"target_provider_type": "vault", "target_secret_ref": name, "target_keys": ["A"], **payload}, values)
+        return self.end()
+
+    def assert_refused(self, end, cause, calls=()):
+        self.assertEqual((end["status"], self.vault.calls), ("failed", list(calls)), end)
+        self.assertIn(cause, end["error"])
+
+    def assert_executed(self, order, end, versions):
+        self.assertEqual((end["status"], len(self.vault.versions[DB])), ("succeeded", versions), end)
+        self.assertEqual(order.open("receipt", base64.b64decode(end["receipt"])), "executed")
+
+    def stored(self):
+        return self.vault.versions[DB][-1][0]
+
+
+class Signatures(AgentTest):
+    def test_the_vector(self):
+        order = Order("set: PASSWORD", once=X25519PrivateKey.from_private_bytes(bytes(range(33, 65))), made="2027-01-08T09:00:00Z",
+                      until="2027-01-11T09:00:00Z", **{"from": "2027-01-08T09:00:00Z"})
+        self.assertRegex(order.id, "^6f1ab616.*aa852a51$")
+        self.assertEqual(b64(order.seal("PASSWORD", "s3cr3t-value", bytes(12))), "AAAAAAAAAAAAAAAAOaK3H/jTy+scOM3AI2GGNBctdW0GUAv77oEHmw==")
+
+    def test_a_signed_order_runs_and_the_server_sees_no_value(self):
+        order = Order("set: A", "generate: 12 0123456789 C", "remove: B")
+        self.assert_executed(order, self.send(order), 2)
+        self.assertRegex(json.dumps(self.stored()), r'^{"A": "new-canary", "C": "\d{12}"}$')
+        read = Order("read: A")
+        self.assertEqual(self.send(read, [USUAL[0], (OLLI, "emergency")])["status"], "succeeded")
+        self.assertEqual({key: read.open(f"value {key}", sealed) for key, sealed in self.server.posted.items()}, {"A": "new-canary"})
+        with open(self.journal, "rb") as journal:
+            self.assertNotIn(b"canary", self.server.received + journal.read() + self.server.posted["A"])
+        self.assertEqual(self.server.lock["places"][1], OPEN)
+
+    def test_too_few_signatures(self):
+        carl, ana, bob = USUAL
+        cases = {"none": ([], "of its requester"), "no requester": ([ana, bob], "of its requester"),
+                 "unlisted requester": ([(EVE, "request"), ana, bob], "does not have the key"),
+                 "one approval": ([carl, ana], "1 of 2"), "unlisted key": ([carl, ana, (EVE, "approve")], "1 of 2"),
+                 "not an approver": ([carl, ana, (OLLI, "approve")], "1 of 2"), "two keys": ([carl, ana, (ANA_TOO, "approve")], "1 of 2"),
+                 "own approval": ([carl, ana, (CARL, "approve")], "1 of 2"), "approval as emergency": ([carl, (OLLI, "approve")], "0 of 2"),
+                 "emergency of an approver": ([carl, (ANA, "emergency")], "0 of 2"), "another purpose": ([carl, ana, (BOB, "git")], "1 of 2")}
+        for name, (signers, cause) in cases.items():
+            with self.subTest(name):
+                self.assert_refused(self.send(Order("set: A"), signers), cause)
+        self.assertIn(f"sb_agent_lock_refusals_total {len(cases)}\n", self.probe("metrics"))
+
+    def test_only_by_can_request(self):
+        self.assert_refused(self.send(Order("set: A", by="ana@example.org"), [(ANA, "request"), (CARL, "approve"), USUAL[2]]), "does not list")
+        self.assert_refused(self.send(Order("set: A", by="olli@example.org"), [USUAL[0], (CARL, "approve"), USUAL[1]]), "is by")
+
+    def test_a_hardware_key_without_a_touch(self):
+        BOB.flags = 0
+        self.addCleanup(setattr, BOB, "flags", 1)
+        self.assert_refused(self.send(Order("set: A")), "1 of 2")
+
+    def test_a_removed_key_counts_no_more_even_if_the_server_makes_the_agent_wait(self):
+        self.server.on["write"] = lambda: self.write_lock(people={**PEOPLE, "bob@example.org": []})
+        self.assert_refused(self.send(Order("set: A")), "1 of 2", [("read", DB)])
+        self.assert_refused(self.send(Order("set: A")), "1 of 2")
+
+    def test_each_line_is_signed(self):
+        order = Order("read: A", age=60)
+        other = Order("read: B", age=30, agent=b64(os.urandom(32)), why="other", by="ana@example.org", provider="file", store="us", mount="other",
+                      secret="prod/other")
+        for old, new in list(zip(order.text.splitlines(), other.text.splitlines()))[1:]:
+            with self.subTest(new):
+                self.assert_refused(self.send(order, text=order.text.replace(old, new)), "")
+
+    def test_a_text_that_reads_in_two_ways(self):
+        self.assert_refused(self.send(Order("secret: prod/other", "read: A")), "usual form")
+        self.assert_refused(self.send(Order("read: A", why="\x1b[2Krotation")), "U+001B")
+
+    def test_an_order_for_another_agent(self):
+        self.assert_refused(self.send(Order("remove: A", agent=b64(os.urandom(32)))), "another key")
+
+    def test_a_key_that_everybody_knows(self):
+        order = Order("read: A")
+        order.text = re.sub("once: .*", f"once: {b64(bytes(32))}", order.text)
+        self.assert_refused(self.send(order), "everybody knows")
+
+
+class Places(AgentTest):
+    def test_unsigned_jobs_stay_in_their_place(self):
+        self.assertEqual(self.send_unsigned("dev/db")["status"], "succeeded")
+        cases = [("prod/db", {}, "is locked"), ("db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
+                 ("dev/db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
+                 ("dev/db", {"target_provider_config": {"kvMount": "kv/data/prod"}}, "No place"), ("prod/db", {"cluster_name": "us"}, "is locked"),
+                 ("Prod/db", {}, "No place"), ("DEV/db", {}, "No place"), ("dev/../prod/db", {}, "must not have"), ("dev/db", {"kind": "read"}, "No place"),
+                 ("dev/db", {"kind": "discover", "secret_ref": "prod/db"}, "look at the keys")]
+        for name, more, cause in cases:
+            with self.subTest(name=name, **more):
+                self.assert_refused(self.send_unsigned(name, **more), cause)
+
+    def test_a_prefix_counts_only_where_the_store_uses_it(self):
+        os.makedirs(f"{self.folder}/files/prod")
+        self.write_lock(places=[{"provider_type": "file", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
+        self.start(SB_FILE_ROOT=f"{self.folder}/files")
+        self.assert_refused(self.send_unsigned("prod/db", target_provider_type="file", target_provider_config={"kvPrefix": "dev"}), "No place")
+        self.assertEqual(self.send_unsigned("", "discover", target_provider_type="file")["status"], "succeeded")
+
+    def test_an_order_needs_exactly_a_locked_place(self):
+        for head in ({"secret": "dev/db"}, {"secret": "other/db"}, {"mount": "other"}, {"store": "us"}, {"store": ""}):
+            with self.subTest(**head):
+                self.assert_refused(self.send(Order("read: A", **head)), "no locked place")
+        self.write_lock(places=[{**LOCKED, "cluster_name": "us"}])
+        self.assert_refused(self.send(Order("read: A", store="us")), "no store with exactly")
+
+    def test_the_rest_of_the_payload_does_not_count(self):
+        order = Order("set: A")
+        lies = {"target_secret_ref": "dev/leak", "target_provider_config": {"kvPrefix": "dev"}, "target_keys": ["B"], "remove": ["B"],
+                "generate": {"B": {"length": 8, "alphabet": "a"}}, "undo": {"version_before": "0"}}
+        self.assert_executed(order, self.send(order, payload=lies, job_type="read"), 2)
+        self.assertEqual((self.stored(), list(self.vault.versions), self.server.posted), ({**OLD, "A": "new-canary"}, [DB], {}))
+
+
+class Values(AgentTest):
+    def test_other_values_are_not_written(self):
+        once = X25519PrivateKey.generate()
+        other = Order("set: A", "set: B", once=once, why="other")
+        cases = {"swapped": lambda order: [("A", order.seal("B", "b")), ("B", order.seal("A", "a"))],
+                 "plain": lambda order: [("A", order.seal("A", "a")), ("B", b"a value that the server knows, too")],
+                 "twice": lambda order: [("A", order.seal("A", "a"))] * 2,
+                 "of another order": lambda order: [(key, other.seal(key, "x")) for key in "AB"]}
+        for name, values in cases.items():
+            with self.subTest(name):
+                order = Order("set: A", "set: B", once=once, why=name)
+                self.assert_refused(self.send(order, values=values(order)), "The server has sent", [("read", DB)])
+        order = Order("set: A", "set: B")
+        self.assert_refused(self.send(order, values=[("A", order.seal("A", "a"))]), "has sent 1 values")
+
+    def test_a_sealed_value_stays_sealed_in_an_unsigned_place(self):
+        self.send_unsigned("dev/db", values=[("A", Order("set: A").seal("A", "new-canary"))])
+        self.assertNotIn(b"new-canary", self.vault.received)
+
+    def test_an_agent_without_the_lock_does_nothing_with_an_order(self):
+        self.start("--log-level", "info")
+        self.assert_refused(self.send(Order("set: A"), payload={"target_provider_type": "vault", "target_keys": ["A"]}), "not valid")
+
+
+class Time(AgentTest):
+    def test_early_and_late(self):
+        self.assertEqual((self.send(Order("set: A", age=-600))["status"], self.vault.calls), ("released", []))
+        self.assert_refused(self.send(Order("set: A", age=3600)), "has ended")
+
+    def test_a_replay_has_the_same_answer_and_no_effect(self):
+        order = Order("generate: 32 0123456789 A")
+        self.vault.on["read"] = lambda: time.sleep(0.3)
+        for _ in range(3):
+            self.offer(order)
+        for _ in range(3):
+            self.assert_executed(order, self.end(), 2)
+        self.assertEqual(self.vault.calls, [("read", DB), ("write", DB)])
+        self.vault.put(DB, OLD)
+        self.start()
+        self.assert_executed(order, self.send(order), 3)
+        self.assertEqual(self.vault.calls, [])
+
+    def test_a_failed_order_stays_failed(self):
+        order = Order("set: A")
+        self.vault.on["write"] = lambda: (400, {"errors": ["no"]})
+        error = self.send(order)["error"]
+        self.assert_refused(self.send(order), error)
+
+    def test_a_lost_journal_voids_all_orders(self):
+        order = Order("set: A")
+        self.assert_executed(order, self.send(order), 2)
+        self.vault.put(DB, OLD)
+        os.remove(self.journal)
+        until(lambda: "moved, deleted or changed" in self.probe("readyz"))
+        self.start()
+        self.assert_refused(self.send(order), "older than the agent's journal")
+
+    def test_an_older_order_does_not_follow_a_newer_one(self):
+        # The newer one finds its value in place, so it writes nothing.
+        newer = Order("set: A")
+        self.assert_executed(newer, self.send(newer, values=[("A", newer.seal("A", OLD["A"]))]), 1)
+        self.assert_refused(self.send(Order("set: A", "set: B", age=10)), "A later order")
+        corrected = Order("set: A", age=10, **{"from": re.search("from: (.*)", newer.text)[1]})
+        self.assert_refused(self.send(corrected), "A later order")
+        other_key = Order("set: B", age=10)
+        self.assert_executed(other_key, self.send(other_key), 2)
+
+    def test_a_read_is_served_for_15_minutes(self):
+        order = Order("read-all: yes", age=1000)
+        for _ in range(2):
+            self.assertEqual((self.send(order)["status"], sorted(self.server.posted)), ("succeeded", ["A", "B"]))
+        self.kill()
+        with open(self.journal, encoding="utf-8") as file:
+            lines = [json.loads(line) for line in file]
+        self.assertEqual([line["type"] for line in lines], ["journal", "begun", "read"])
+        os.remove(self.journal)
+        for line in lines[:2] + [{**lines[2], "at": time_text(time.time() - 900)}]:
+            self.note(line)
+        self.start()
+        self.assert_refused(self.send(order), "were read at")
+
+    def test_a_false_earlier_write_earns_no_receipt_without_a_write(self):
+        self.vault.put(DB, {**OLD, "A": "new-canary"})
+        self.vault.put(DB, OLD)
+        order = Order("set: A")
+        self.assert_executed(order, self.send(order, earlier_write={"version": "1"}), 4)
+
+    def test_a_kill_after_each_line_has_one_effect(self):
+        def kill():
+            self.kill()
+            return 503, None
+        steps = [(self.vault, "read"), (self.server, "write"), (self.vault, "write"), (self.vault, "written"), (self.server, "complete")]
+        for count, (service, step) in enumerate(steps, 1):
+            with self.subTest(step):
+                order = Order("generate: 32 0123456789 A", why=f"round {count}")
+                service.on[step] = kill
+                self.offer(order)
+                until(lambda: step not in service.on and not self.agent)
+                time.sleep(0.1)
+                with open(self.journal, "a", encoding="utf-8") as file:
+                    file.write('{"at":"a torn li')
+                self.start()
+                self.assert_executed(order, self.send(order), 1 + count)
+
+    def test_an_undo_goes_by_the_journal(self):
+        first = Order("set: A", "set: C", age=20)
+        self.assert_executed(first, self.send(first), 2)
+        self.assert_refused(self.send(Order(f"undo: {'a' * 64}")), "no executed change")
+        self.assert_refused(self.send(Order(f"undo: {first.id}", secret="prod/other")), "another secret")
+        undo = Order(f"undo: {first.id}", age=10)
+        self.assert_executed(undo, self.send(undo, payload={"undo": {"version_before": "0"}, "target_keys": ["B"]}), 3)
+        self.assertEqual(self.stored(), OLD)
+        self.vault.put(DB, {**OLD, "A": "by hand"})
+        self.assertIn("overwrites no newer value", self.send(Order(f"undo: {first.id}"))["error"])
+        self.assertEqual(len(self.vault.versions[DB]), 4)
+
+
+class Start(AgentTest):
+    def assert_no_job(self, cause):
+        until(lambda: cause in self.probe("readyz"))
+        self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
+        time.sleep(0.3)
+        self.assertEqual((self.server.jobs.qsize(), self.vault.calls), (1, []))
+        self.server.jobs.get()
+
+    def test_a_lock_that_does_not_hold_stops_all_jobs(self):
+        for members, cause in (({"plces": []}, "is unknown"), ({"agent": b64(bytes(32))}, "not the key of this agent")):
+            self.write_lock(**members)
+            self.start(is_ready=False)
+            self.assert_no_job(cause)
+        self.write_lock()
+        self.assertEqual(self.send_unsigned("dev/db")["status"], "succeeded")
+        self.vault.calls.clear()
+        self.start(is_ready=False, SB_FILE_ROOT=self.folder)
+        self.assert_no_job("lies below SB_FILE_ROOT")
+        self.start("--lock", f"{self.folder}/lock", is_ready=False)
+        self.assert_no_job("needs --journal")
+        self.note({"type": "ended"})
+        self.start(is_ready=False)
+        self.assert_no_job("Line 2 is damaged")
+
+    def test_a_file_that_breaks_counts_for_the_next_job(self):
+        self.write_lock(plces=[])
+        self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
+        until(lambda: "is unknown" in self.probe("readyz"))
+        self.assertEqual(self.vault.calls, [])
+
+    def test_a_journal_serves_one_agent(self):
+        first, self.agent = self.agent, None
+        self.addCleanup(first.communicate)
+        self.addCleanup(first.kill)
+        self.start(is_ready=False)
+        until(lambda: "Another agent uses it" in self.probe("readyz"))
+        first.kill()
+        until(lambda: '"ready"' in self.probe("readyz"))
+
+    def test_the_flags(self):
+        def run(*flags):
+            return subprocess.run([AGENT, *flags], env={}, capture_output=True, text=True, check=False)
+        key = run("--print-key", "--agent-private-key-file", f"{self.folder}/key").stdout
+        self.assertEqual((len(key), run("--agent-private-key-file", f"{self.folder}/key", "--print-key").stdout), (45, key))
+        for flags, cause in ((["--print-key"], "must be set"), (["--lock", ""], "needs a value"), (["--journal", "x"], "needs --lock")):
+            self.assertIn(cause, run(*flags).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
