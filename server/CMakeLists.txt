@@ -22,7 +22,7 @@ qt_add_resources(description openapi/description.qrc)
 sb_add_library(sb_description_files SOURCES ${description} PUBLIC Qt6::Core)
 
 # Each subject is one library, and may use those before it. tests/architecture/tst_include_edges.cpp has the exact order.
-set(below sb_api sb_codec sb_contract sb_core sb_crypto sb_model sb_outbound sb_process Qt6::HttpServer Qt6::Network Qt6::Sql)
+set(below sb_api sb_codec sb_contract sb_core sb_crypto sb_lock sb_model sb_outbound sb_process Qt6::HttpServer Qt6::Network Qt6::Sql)
 macro(sb_add_subject name)
     sb_add_library(sb_server_${name} FOLDERS ${name} PUBLIC ${below} ${ARGN})
     set(below sb_server_${name})
@@ -33,7 +33,7 @@ sb_add_subject(platform MOC PRIVATE sb_migrations_files OpenSSL::Crypto PkgConfi
 sb_add_subject(projects)
 sb_add_subject(openapi PRIVATE sb_description_files)
 sb_add_subject(identity PRIVATE sb_qr)
-foreach(subject policies agents audit middleware inventory requests)
+foreach(subject policies agents audit middleware locks inventory requests)
     sb_add_subject(${subject})
 endforeach()
 sb_add_subject(notifications PRIVATE CURL::libcurl)

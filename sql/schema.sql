@@ -106,6 +106,10 @@ CREATE TABLE access_requests (
     pipeline_run jsonb DEFAULT '{}'::jsonb NOT NULL,
     justification_pattern text DEFAULT ''::text NOT NULL,
     justification_hint text DEFAULT ''::text NOT NULL,
+    order_text text DEFAULT ''::text NOT NULL,
+    order_agent_id uuid,
+    signatures jsonb DEFAULT '[]'::jsonb NOT NULL,
+    receipt text DEFAULT ''::text NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -939,6 +943,11 @@ CREATE FUNCTION sb_watch_report(wanted uuid, listed jsonb[]) RETURNS jsonb
         FROM environments e JOIN projects p ON p.id = e.project_id WHERE e.id = wanted);
 END $$;
 
+CREATE TABLE agent_locks (
+    agent_id uuid NOT NULL,
+    content jsonb NOT NULL
+);
+
 CREATE TABLE api_tokens (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     user_id uuid NOT NULL,
@@ -1093,6 +1102,15 @@ UNION ALL
                     ELSE NULL::boolean
                 END) st
      JOIN secrets s ON (((s.provider_type = st.provider_type) AND (s.cluster_name = ''::text) AND (s.merged_into IS NULL))));
+
+CREATE VIEW current_locks AS
+ SELECT l.agent_id,
+    l.content,
+    (a.status = 'active'::text) AS is_online,
+    a.created_at
+   FROM (agent_locks l
+     JOIN agents a ON ((a.id = l.agent_id)))
+  WHERE ((a.status <> 'revoked'::text) AND jsonb_exists(a.abilities, 'orders'::text));
 
 CREATE TABLE discoveries (
     store_id uuid NOT NULL,
@@ -1865,6 +1883,9 @@ CREATE TABLE workflow_definitions (
 ALTER TABLE ONLY access_requests
     ADD CONSTRAINT access_requests_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY agent_locks
+    ADD CONSTRAINT agent_locks_pkey PRIMARY KEY (agent_id);
+
 ALTER TABLE ONLY agents
     ADD CONSTRAINT agents_enrollment_hash_key UNIQUE (enrollment_hash);
 
@@ -2367,6 +2388,9 @@ CREATE TRIGGER workflow_definitions_touch BEFORE UPDATE ON workflow_definitions 
 
 ALTER TABLE ONLY access_requests
     ADD CONSTRAINT access_requests_requester_id_fkey FOREIGN KEY (requester_id) REFERENCES users(id);
+
+ALTER TABLE ONLY agent_locks
+    ADD CONSTRAINT agent_locks_agent_id_fkey FOREIGN KEY (agent_id) REFERENCES agents(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY api_tokens
     ADD CONSTRAINT api_tokens_trust_id_fkey FOREIGN KEY (trust_id) REFERENCES user_trusts(id) ON DELETE CASCADE;

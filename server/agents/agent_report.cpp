@@ -75,7 +75,7 @@ QStringList abilitiesFrom(ObjectReader &reader)
     QStringList words{u"versions"_s, u"generate"_s};
     // The later abilities build on these two.
     if (told.contains(words[0]) && told.contains(words[1]))
-        words << u"remove"_s << u"undo"_s;
+        words << u"remove"_s << u"undo"_s << u"orders"_s;
     words << u"inspect"_s << u"discover_unnamed"_s;
     for (const QString &word : told) {
         if (words.contains(word) && !known.contains(word))

@@ -8,6 +8,7 @@
 #include "server/gitops/routes.h"
 #include "server/identity/routes.h"
 #include "server/inventory/routes.h"
+#include "server/locks/routes.h"
 #include "server/maintenance/routes.h"
 #include "server/openapi/body_schemas.h"
 #include "server/openapi/openapi_document.h"
@@ -71,6 +72,8 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
 {
     const QString &pagesUrl = set.config.pagesUrl;
     addSubmitRoutes(routes, set.submission, set.undo, pagesUrl);
+    addSignedSubmitRoutes(routes, set.signedSubmission, pagesUrl);
+    addLockRoutes(routes, set.unitOfWork);
     addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, pagesUrl);
     addDecisionRoutes(routes, set.decision, set.requestQuery, pagesUrl);
     addTimedAccessRoutes(routes, set.timedAccess, set.requestQuery, pagesUrl);

@@ -76,6 +76,7 @@
 #include "server/requests/request_expiry.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_undo.h"
+#include "server/requests/submit/signed_submission.h"
 #include "server/requests/values/timed_access.h"
 #include "server/requests/values/value_supply.h"
 #include "server/requests/values/wrap_reveal.h"
@@ -187,6 +188,7 @@ struct ServiceSet
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};
+    services::SignedSubmission signedSubmission{unitOfWork, submission, undo};
     services::PolicySimulation policySimulation{unitOfWork, submission};
     services::RequestDecision decision{unitOfWork, requestQuery};
     services::RequestEmergency emergency{unitOfWork, requestQuery};

@@ -8,6 +8,7 @@
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/rest/routes.h"
+#include "shared/core/base64_text.h"
 
 namespace sb::handlers {
 
@@ -90,6 +91,12 @@ services::JobOutcome outcomeFrom(const Request &request)
                                  .wroteNothing = reader.boolean(u"wrote_nothing").value_or(false),
                                  .secretBefore = stateAt(reader, u"secret_before"),
                                  .secret = stateAt(reader, u"secret")};
+    constexpr std::size_t maxReceiptBytes = 100;
+    if (const auto receipt = reader.base64(u"receipt")) {
+        if (receipt->size() > maxReceiptBytes)
+            reader.fault(reader.pointerTo(u"receipt"), u"must have at most 100 bytes"_s);
+        outcome.receipt = QString::fromLatin1(core::toBase64(viewOf(*receipt)));
+    }
     orRefuse(reader.finish());
     if (!outcome.succeeded && status != "failed"_L1)
         http::refuse(core::ErrorCode::InvalidField, u"must be succeeded or failed"_s, u"/status"_s);

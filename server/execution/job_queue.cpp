@@ -266,7 +266,8 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
                                   .versionAfter = domain::failureReason(outcome.versionAfter),
                                   .wroteNothing = outcome.wroteNothing,
                                   .secretBefore = outcome.secretBefore,
-                                  .secret = outcome.secret};
+                                  .secret = outcome.secret,
+                                  .receipt = outcome.receipt};
             auto ended = end(tx, job, told);
             if (!ended)
                 return failure(ended);
@@ -332,6 +333,8 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     const storage::TransitionFields fields = endingOf(tx, job, outcome);
     if (!storage::requests::transition(tx, requestId, RequestStatus::Approved, to, fields))
         return claimLost(job, u"job.complete"_s);
+    if (succeeded && !outcome.receipt.isEmpty())
+        storage::requests::setReceipt(tx, requestId, outcome.receipt);
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
     if (domain::shredsWraps(type, to))

@@ -70,6 +70,8 @@ struct JobOutcome
     /// The secret before the write of a patch, and when the job has ended.
     std::optional<domain::SecretState> secretBefore = {};
     std::optional<domain::SecretState> secret = {};
+    /// For a patch by an order, in base64. Only its requester can check it.
+    QString receipt = {};
     /// Value of the X-Claim-Id header, if sent.
     std::optional<QUuid> claimId = {};
 };

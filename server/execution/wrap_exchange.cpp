@@ -3,6 +3,7 @@
 #include "server/agents/agent_repository.h"
 #include "server/agents/job_repository.h"
 #include "server/agents/job_state.h"
+#include "server/locks/lock_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/access_request_repository.h"
@@ -263,7 +264,7 @@ Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agent
 Result<StoredWrap> WrapExchange::store(Transaction &tx, const domain::AccessRequest &request,
                                        const QString &keyName, const SecretBytes &value) const
 {
-    if (value.size() > domain::maxValueBytes)
+    if (value.size() > domain::maxValueBytes + domain::sealBytesOf(request))
         return failure(ErrorCode::InvalidField, u"A value can have at most 1 MiB."_s,
                        u"/key_name"_s);
     domain::SecretWrap wrap{.id = QUuid::createUuid(),

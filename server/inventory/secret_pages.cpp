@@ -3,6 +3,8 @@
 #include "server/inventory/automatic_discovery.h"
 #include "server/inventory/secret_reports.h"
 #include "server/inventory/secret_text.h"
+#include "server/locks/lock_repository.h"
+#include "server/locks/lock_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/policies/workflow_repository.h"
 #include "server/projects/environment_repository.h"
@@ -57,6 +59,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
         domain::resolvePolicy(policies, workflows, place, api::RequestType::Patch));
     details.readApprovalText = domain::approvalText(
         domain::resolvePolicy(policies, workflows, place, api::RequestType::Read));
+    details.isLocked = domain::isLocked(storage::locks::list(tx), place.location);
     details.mayRequest = domain::holdsFor(caller, permissions::secretRequest, place);
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
     return details;
@@ -93,7 +96,9 @@ Result<SecretDetails> SecretPages::refresh(const domain::CallContext &call, cons
         auto details = detailsOf(tx, call.actor, id);
         if (!details)
             return failure(details);
-        const auto asked = askForKeys(tx, call.actor, details->id);
+        // The agent reads a locked secret only within an order.
+        const auto asked =
+            details->isLocked ? std::nullopt : askForKeys(tx, call.actor, details->id);
         if (!asked)
             return MaybeAudited<SecretDetails>{.value = std::move(*details)};
         details = detailsOf(tx, call.actor, id);

@@ -165,6 +165,32 @@ Submission submissionFrom(const http::Request &request, domain::RequestType type
     });
 }
 
+Submission signedSubmissionFrom(const http::Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    ObjectReader reader(body.root());
+    Submission sent;
+    sent.order = reader.requiredText(u"order");
+    sent.signatures = {reader.requiredText(u"signature").trimmed() + u'\n'};
+    if (const auto values = reader.object(u"sealed_values")) {
+        for (const auto &[name, node] : values->members()) {
+            auto value = node.isString() ? core::bytesFromBase64(node.utf8()) : std::nullopt;
+            if (value)
+                sent.values.push_back(
+                    {.keyName = name, .value = std::move(*value), .pointer = node.pointer()});
+            else
+                reader.fault(node.pointer(), u"must be a string in base64"_s);
+        }
+    }
+    sent.correctsId = reader.uuid(u"corrects_id");
+    sent.undoesId = reader.uuid(u"undoes_id");
+    sent.dueAt = reader.time(u"due_at");
+    sent.environment = reader.text(u"environment");
+    readProjectEnvironment(reader, sent);
+    orRefuse(reader.finish());
+    return sent;
+}
+
 Submission simulationFrom(const http::Request &request)
 {
     return readSubmission(request, [](ObjectReader &reader, Submission &submission) {

@@ -14,5 +14,7 @@ namespace sb::handlers {
 /// Reads the body of POST /policies/simulate: a submission without values. Its `type` is `patch`
 /// (the default) or `read`. Another type is 422 invalid_value.
 [[nodiscard]] services::Submission simulationFrom(const http::Request &request);
+/// Reads the body for SignedSubmission.
+[[nodiscard]] services::Submission signedSubmissionFrom(const http::Request &request);
 
 } // namespace sb::handlers

@@ -45,6 +45,21 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
                        isDecision(to), isFinal(to), id, api::toWord(from)}) == 1;
 }
 
+void requests::setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatures)
+{
+    static const QString set = u"UPDATE access_requests SET signatures = ?::jsonb WHERE id = ?"_s;
+
+    tx.execute(set, {jsonText(signatures), id});
+}
+
+void requests::setReceipt(Transaction &tx, const QUuid &id, const QString &receipt)
+{
+    static const QString set =
+        u"UPDATE access_requests SET receipt = ? WHERE id = ? AND order_text <> ''"_s;
+
+    tx.execute(set, {receipt, id});
+}
+
 void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId)
 {
     static const QString name = u"UPDATE access_requests SET corrected_by_id = ? WHERE id = ?"_s;
@@ -83,9 +98,9 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
             UPDATE secret_wraps w SET expires_at = approved.expires_at
             FROM approved WHERE w.request_id = :request AND w.encrypted_value IS NOT NULL
         )
-        INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster,
+        INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent,
                                payload, generates, required_ability, created_at, not_before, secret_id, found_secret)
-        SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text,
+        SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text, ?::uuid,
                ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), secret_id, type = 'patch' AND EXISTS (
                    SELECT FROM secrets s
                    WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type NOT IN ('aws-sm', 'gcp-sm'))
@@ -100,6 +115,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                        jsonText(job.agentScope),
                                        job.scopeProvider,
                                        job.scopeCluster,
+                                       job.scopeAgent,
                                        jsonText(job.payload),
                                        job.generates,
                                        job.requiredAbility}) == 1;

@@ -30,6 +30,10 @@ namespace requests {
 [[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
                               domain::RequestStatus to, const TransitionFields &fields = {});
 
+void setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatures);
+/// Does nothing for a request without an order.
+void setReceipt(Transaction &tx, const QUuid &id, const QString &receipt);
+
 void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
 /// Notes an executed undo in the request that it undoes.
 void nameUndo(Transaction &tx, const QUuid &undoId);

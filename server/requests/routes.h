@@ -13,6 +13,7 @@ class RequestQuery;
 class RequestSubmission;
 class RequestTimeline;
 class RequestUndo;
+class SignedSubmission;
 class TimedAccess;
 class UnitOfWork;
 class ValueSupply;
@@ -29,6 +30,8 @@ void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submissi
 void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl);
+void addSignedSubmitRoutes(Routes &routes, const services::SignedSubmission &submission,
+                           const QString &pagesUrl);
 void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
 void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation);

@@ -1,5 +1,6 @@
 #include "server/requests/decide/comment_repository.h"
 
+#include "server/locks/lock_rules.h"
 #include "server/platform/database/object_rows.h"
 
 #include <map>
@@ -56,32 +57,38 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     static const QString given =
         u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
     // The request has a copy of the reason of a rejecting vote. Repeat reveals may have copies of
-    // its justification and ticket.
-    static const std::map<domain::TextPart, QString> statements{{Justification, uR"(,
+    // its justification and ticket. An order has one too, and its job has the order.
+    static const std::map<domain::TextPart, QString> statements{
+        {Justification, uR"(,
             copies AS (
                 UPDATE access_requests look
                 SET justification = CASE WHEN look.justification = f.justification THEN remark ELSE look.justification END,
                     ticket = CASE WHEN look.ticket = f.ticket THEN '' ELSE look.ticket END
                 FROM given, access_requests f
-                WHERE f.id = request AND f.access_seconds IS NOT NULL AND look.id IN (SELECT sb_looks(request)) AND look.id <> request)
-            UPDATE access_requests SET justification = remark, ticket = '' FROM given WHERE id = request RETURNING requester_id AS author)"_s},
-                                                                {Comment, uR"(,
+                WHERE f.id = request AND f.access_seconds IS NOT NULL AND look.id IN (SELECT sb_looks(request)) AND look.id <> request),
+            job AS (
+                UPDATE sync_jobs j SET payload = j.payload || jsonb_build_object('order', '%1'::text)
+                FROM given, access_requests r WHERE r.id = request AND r.order_text <> '' AND j.id = r.job_id)
+            UPDATE access_requests SET justification = remark, ticket = '', order_text = CASE WHEN order_text = '' THEN '' ELSE '%1' END
+            FROM given WHERE id = request RETURNING requester_id AS author)"_s.arg(
+                            domain::removedOrder)},
+        {Comment, uR"(,
             said AS (UPDATE request_comments SET text = remark FROM given WHERE request_id = request AND id = comment_id RETURNING author_id),
             vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND id = comment_id RETURNING approver_id, decision),
             copied AS (UPDATE access_requests SET reject_reason = remark FROM given, vote WHERE id = request AND decision = 'reject')
             SELECT author_id AS author FROM said UNION ALL SELECT approver_id FROM vote)"_s},
-                                                                {Notes, uR"(
+        {Notes, uR"(
             UPDATE access_requests SET asked_values = (
                 SELECT jsonb_agg(jsonb_set(asked, '{note}', to_jsonb(remark), false) ORDER BY place)
                 FROM jsonb_array_elements(asked_values) WITH ORDINALITY AS a (asked, place))
             FROM given WHERE id = request AND jsonb_path_exists(asked_values, '$[*].note') RETURNING requester_id AS author)"_s},
-                                                                {Rejection, uR"(,
+        {Rejection, uR"(,
             vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND decision = 'reject' RETURNING approver_id)
             UPDATE access_requests SET reject_reason = remark FROM given WHERE id = request AND status = 'rejected'
             RETURNING (SELECT approver_id FROM vote LIMIT 1) AS author)"_s},
-                                                                {Emergency, uR"(
+        {Emergency, uR"(
             UPDATE emergencies SET reason = remark FROM given WHERE request_id = request RETURNING user_id AS author)"_s},
-                                                                {Review, uR"(
+        {Review, uR"(
             UPDATE emergencies SET review_comment = remark FROM given WHERE request_id = request AND reviewed_at IS NOT NULL
             RETURNING reviewer_id AS author)"_s}};
 

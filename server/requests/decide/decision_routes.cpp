@@ -20,8 +20,9 @@ struct VoteBody
 {
     /// The comment of an approval, or the reason of a rejection.
     QString text = {};
-    /// Only approvals have it.
+    /// Only approvals have these two.
     std::optional<std::int64_t> seenApprovals = {};
+    QString signature = {};
 };
 
 VoteBody voteFrom(const Request &request, domain::Decision decision)
@@ -37,6 +38,7 @@ VoteBody voteFrom(const Request &request, domain::Decision decision)
     if (isApproval) {
         vote.text = reader.text(member).value_or(u""_s);
         vote.seenApprovals = reader.integer(u"approve_count");
+        vote.signature = reader.text(u"signature").value_or(QString());
     } else {
         vote.text = reader.requiredText(member);
     }
@@ -64,7 +66,8 @@ void addDecisionRoutes(Routes &routes, const services::RequestDecision &decision
         const QUuid id = idOf(request);
         const VoteBody vote = voteFrom(request, domain::Decision::Approve);
         return respondWithoutApprovals(
-            pagesUrl, orRefuse(decisions.approve(request.call, id, vote.text, vote.seenApprovals)));
+            pagesUrl, orRefuse(decisions.approve(request.call, id, vote.text, vote.seenApprovals,
+                                                 vote.signature)));
     });
 
     routes.post(paths::requestReject, replayedIfVisible(query), [&](const Request &request) {
@@ -98,9 +101,13 @@ void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emerge
 {
     routes.post(paths::requestEmergency, replayedIfVisible(query), [&](const Request &request) {
         const QUuid id = idOf(request);
+        const auto body = orRefuse(request.jsonObject());
+        ObjectReader reader(body.root());
+        const QString reason = reader.requiredText(u"reason");
+        const QString signature = reader.text(u"signature").value_or(QString());
+        orRefuse(reader.finish());
         return respondWithoutApprovals(
-            pagesUrl,
-            orRefuse(emergency.approve(request.call, id, onlyTextOf(request, u"reason"))));
+            pagesUrl, orRefuse(emergency.approve(request.call, id, reason, signature)));
     });
 
     routes.post(paths::requestReview, replayedIfVisible(query), [&](const Request &request) {

@@ -4,6 +4,7 @@
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/vote_signature.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
@@ -103,14 +104,15 @@ bool RequestDecision::castVote(Transaction &tx, const domain::CallContext &call,
 
 Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, const QUuid &id,
                                                const QString &comment,
-                                               std::optional<std::int64_t> seenApprovals) const
+                                               std::optional<std::int64_t> seenApprovals,
+                                               const QString &signature) const
 {
     static const QString action = u"request.approve"_s;
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto locked = lockVisible(tx, call, id);
+        auto locked = lockVisible(tx, call, id);
         if (!locked)
             return failure(locked);
-        const AccessRequest &request = locked->request;
+        AccessRequest &request = locked->request;
         auto allowed = domain::checkMayVote(call.actor, request);
         if (allowed) {
             if (const auto fresh =
@@ -121,6 +123,8 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
                 return failure(seen);
             allowed = checkVote(*locked);
         }
+        if (allowed)
+            allowed = addVoteSignature(tx, call.actor, request, signature, lock::Role::Approve);
         if (!allowed)
             return refused(allowed.error(), action, request);
 

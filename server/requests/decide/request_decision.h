@@ -22,9 +22,10 @@ public:
     /// FreshLoginRequired if the workflow wants one.
     /// `seenApprovals` is the number of approvals that the voter saw. With another number, the vote
     /// may have another effect than the voter expects, so it returns PreconditionFailed.
+    /// A request with an order has the errors of addVoteSignature(), too.
     [[nodiscard]] core::Result<domain::AccessRequest>
     approve(const domain::CallContext &call, const QUuid &id, const QString &comment,
-            std::optional<std::int64_t> seenApprovals = {}) const;
+            std::optional<std::int64_t> seenApprovals = {}, const QString &signature = {}) const;
     /// A single rejection ends the request and shreds its values. Users who approved the request
     /// may still reject it. An approved request can be rejected until RequestStop reports that it
     /// is too late, and a pending one also while values are missing. For a colleague who supplies a

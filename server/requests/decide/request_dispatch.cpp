@@ -1,9 +1,11 @@
 #include "server/requests/decide/request_dispatch.h"
 
+#include "server/locks/lock_rules.h"
 #include "server/requests/decide/request_to_decide.h"
 #include "server/requests/expiry.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
+#include "shared/core/clock.h"
 
 namespace sb::services {
 
@@ -21,7 +23,9 @@ std::optional<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction
                                                             const domain::JobInputs &inputs) const
 {
     const domain::RequestJob job = domain::jobFor(request, inputs, QUuid::createUuid());
-    if (!storage::requests::approveAtQuorum(tx, job, domain::approvedTtlSeconds(request.snapshot)))
+    const qint64 ttl = domain::secondsWithinOrder(
+        request, domain::approvedTtlSeconds(request.snapshot), core::SystemClock().now());
+    if (!storage::requests::approveAtQuorum(tx, job, ttl))
         return std::nullopt;
     return AuditEvent{.action = u"job.enqueue"_s,
                       .resource = jobResource(job.id),

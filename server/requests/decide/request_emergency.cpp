@@ -4,6 +4,7 @@
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/emergency_rules.h"
+#include "server/requests/decide/vote_signature.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
@@ -39,7 +40,8 @@ Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
 }
 
 Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call, const QUuid &id,
-                                                const QString &reason) const
+                                                const QString &reason,
+                                                const QString &signature) const
 {
     static const QString action = u"request.emergency"_s;
     if (const auto readable = domain::checkJustification(reason, true, u"/reason"_s); !readable)
@@ -48,10 +50,10 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         return auditedRefusal(std::move(why), action, requestResource(id), id);
     };
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto opened = lockVisible(tx, call, id);
+        auto opened = lockVisible(tx, call, id);
         if (!opened)
             return failure(opened);
-        const AccessRequest &request = opened->request;
+        AccessRequest &request = opened->request;
         if (const auto may = domain::checkMayUseEmergency(call.actor, request); !may)
             return refuse(may.error());
         if (!opened->isRequesterEnabled)
@@ -63,6 +65,10 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
                 domain::checkFreshLogin(call, domain::emergencyLoginSeconds(request.snapshot));
             !fresh)
             return failure(fresh);
+        if (const auto added =
+                addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);
+            !added)
+            return refuse(added.error());
         if (!storage::emergencies::insert(tx, id, call.actor.id, reason))
             return refuse(rightsHaveChanged());
         const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);

@@ -16,9 +16,11 @@ public:
 
     /// Approves the request at once, queues its job, opens its review and tells everybody who may
     /// vote. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState or
-    /// FreshLoginRequired.
-    [[nodiscard]] core::Result<domain::AccessRequest>
-    approve(const domain::CallContext &call, const QUuid &id, const QString &reason) const;
+    /// FreshLoginRequired, and the errors of addVoteSignature().
+    [[nodiscard]] core::Result<domain::AccessRequest> approve(const domain::CallContext &call,
+                                                              const QUuid &id,
+                                                              const QString &reason,
+                                                              const QString &signature = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
     /// if the workflow wants one.
     [[nodiscard]] core::Result<domain::AccessRequest>

@@ -52,6 +52,17 @@ void addChange(RequestJob &job, const AccessRequest &request, const JobInputs &i
     }
 }
 
+/// Without a secret's name, any other agent fails the job. It would write sealed bytes.
+void addOrder(RequestJob &job, const AccessRequest &request)
+{
+    job.payload.remove(u"target_secret_ref"_s);
+    job.payload.insert(u"order"_s, request.order);
+    job.payload.insert(u"signatures"_s, QJsonArray::fromStringList(request.signatures));
+    job.requiredAbility = u"orders"_s;
+    job.scopeAgent = request.orderAgentId;
+    job.agentScope.insert(u"agent_id"_s, textOf(request.orderAgentId.value()));
+}
+
 } // namespace
 
 RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const QUuid &jobId)
@@ -70,6 +81,8 @@ RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const Q
         job.agentScope.insert(u"cluster_name"_s, *request.clusterName);
     if (request.isPatch())
         addChange(job, request, inputs);
+    if (request.isSigned())
+        addOrder(job, request);
     return job;
 }
 

@@ -10,6 +10,7 @@
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/wording.h"
+#include "shared/lock/order_request.h"
 
 #include <algorithm>
 
@@ -71,6 +72,10 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
+        // Its sealed bytes would become the value.
+        if (corrected->isSigned())
+            return failure(core::ErrorCode::InvalidValue,
+                           lock::notPossibleText.arg(u"Keeping a value"_s), value.pointer);
         const auto same = std::find_if(stored.begin(), stored.end(), [&](const SecretWrap &wrap) {
             return wrap.keyName == value.keyName;
         });

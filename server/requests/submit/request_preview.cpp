@@ -109,7 +109,8 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
             return failure(found);
         Preview preview;
         if (found->secretId) {
-            if (const auto asked = askForKeys(tx, call.actor, *found->secretId))
+            if (const auto asked =
+                    found->isLocked ? std::nullopt : askForKeys(tx, call.actor, *found->secretId))
                 preview.events.push_back(*asked);
             preview.value =
                 previewOf(draft, storage::secret_pages::find(tx, *found->secretId).value().facts);
@@ -118,6 +119,7 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                 draft, {.isUnseen = storage::secret_pages::isUnseen(tx, found->place.location)});
         }
         preview.value.secretId = found->secretId;
+        preview.value.isLocked = found->isLocked;
         const auto named =
             draft.projectId || draft.environment ? namedPlace(tx, call.actor, *sent, draft) : found;
         // No workflow applies to a request that would be refused. Its keys are still worth a look.

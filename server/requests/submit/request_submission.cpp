@@ -2,6 +2,7 @@
 
 #include "server/identity/users/user_repository.h"
 #include "server/inventory/automatic_discovery.h"
+#include "server/locks/lock_rules.h"
 #include "server/policies/ticket_rules.h"
 #include "server/policies/workflow_repository.h"
 #include "server/requests/decide/approval_rules.h"
@@ -18,6 +19,7 @@
 #include "shared/core/json_pointer.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
+#include "shared/crypto/sha256.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -87,7 +89,8 @@ NamedSecret secretOf(const Submission &submission, const domain::Location &sent)
             .firstRequestId = submission.undoesId ? submission.undoesId
                               : keepsValues       ? submission.correctsId
                                                   : submission.accessRequestId,
-            .isUndo = submission.undoesId.has_value()};
+            .isUndo = submission.undoesId.has_value(),
+            .isSigned = submission.isSigned()};
 }
 
 Result<void> checkKeysToRead(const Submission &submission)
@@ -105,14 +108,19 @@ Result<void> checkKeysToRead(const Submission &submission)
     return {};
 }
 
+std::size_t plainSizeOf(const Submission &submission, const SubmittedValue &value)
+{
+    return value.value.isEmpty() ? 0 : value.value.size() - domain::sealBytesOf(submission);
+}
+
 /// Checks the size of all new values together.
 Result<void> checkTotalSize(const Submission &submission)
 {
     const auto most = api::maxBytesOfSecret(submission.targetProviderType);
     std::size_t bytes = 0;
     for (const SubmittedValue &value : submission.values)
-        bytes +=
-            value.generate ? static_cast<std::size_t>(value.generate->length) : value.value.size();
+        bytes += value.generate ? static_cast<std::size_t>(value.generate->length)
+                                : plainSizeOf(submission, value);
     if (!most || bytes <= *most)
         return {};
     return failure(ErrorCode::InvalidValue,
@@ -138,12 +146,15 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
         if (auto asked = domain::checkAsk(*value.ask, value.pointer); !asked)
             return asked;
     }
-    if (auto sized = domain::checkValueSize(value.value.size(), value.pointer); !sized)
+    if (auto sized = domain::checkValueSize(plainSizeOf(submission, value), value.pointer); !sized)
         return sized;
     const QString &store = submission.targetProviderType;
-    for (const QString &fault : {api::validateStoreKey(store, value.keyName),
-                                 api::validateStoreValue(store, value.keyName, value.value,
-                                                         std::ssize(submission.values))}) {
+    // Only the client sees a sealed value.
+    const QString ofValue = submission.isSigned()
+                                ? QString()
+                                : api::validateStoreValue(store, value.keyName, value.value,
+                                                          std::ssize(submission.values));
+    for (const QString &fault : {api::validateStoreKey(store, value.keyName), ofValue}) {
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault, value.pointer);
     }
@@ -279,6 +290,9 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
         told.insert(u"whole_value"_s, true);
     if (request.undoesId)
         told.insert(u"undoes_id"_s, core::toText(*request.undoesId));
+    if (request.isSigned())
+        told.insert(u"order_id"_s,
+                    QString::fromLatin1(crypto::sha256(request.order.toUtf8()).toHex()));
     if (request.correctsId)
         told.insert(u"corrects_id"_s, core::toText(*request.correctsId));
     return told;
@@ -315,6 +329,12 @@ Result<SecretPlace> findOwnPlace(Transaction &tx, const domain::CallContext &cal
     auto found = findPlace(tx, secretOf(submission, sent), [&](const domain::ScopeTarget &place) {
         return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
     });
+    if (found && found->isLocked && !submission.isSigned()) {
+        const bool hasValues = std::ranges::any_of(
+            submission.values, [](const SubmittedValue &one) { return !one.value.isEmpty(); });
+        return auditedRefusal(domain::signatureRequired(hasValues), u"request.submit"_s,
+                              requestResource(requestId), requestId);
+    }
     if (found || found.error().code != ErrorCode::MissingPermission)
         return found;
     return auditedRefusal(
@@ -328,8 +348,8 @@ Result<SecretPlace> findOwnPlace(Transaction &tx, const domain::CallContext &cal
 /// Only people look at the keys, and an agent tells them anyway when it does the job.
 bool wantsKeys(const domain::Caller &caller, const AccessRequest &request, const SecretPlace &found)
 {
-    return found.hasInspector && !domain::approvesItself(request.snapshot) && !request.undoesId &&
-           domain::mayListSecret(caller, found.place);
+    return found.hasInspector && !found.isLocked && !domain::approvesItself(request.snapshot) &&
+           !request.undoesId && domain::mayListSecret(caller, found.place);
 }
 
 } // namespace
@@ -452,6 +472,10 @@ Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::
     const auto rules = domain::snapshotOf(rulesAt(tx, found.place, submission.type));
     if (!rules)
         return failure(rules);
+    if (const auto enough =
+            domain::checkEnoughApprovals(api::approvalsNeeded(*rules), submission.lockApprovals);
+        !enough)
+        return failure(enough);
     AccessRequest wanted = requestAt(found.place, submission, call.actor.id);
     wanted.secretId = secretAt(tx, found);
     wanted.id = requestId;
@@ -491,7 +515,8 @@ Result<void> RequestSubmission::checkRoom(Transaction &tx, const AccessRequest &
     for (const SecretWrap &wrap : wraps)
         bytes += domain::countedBytes(request, wrap.keyName, wrap.byteLength);
     // Without kept values, checkTotalSize() has refused this already.
-    if (!domain::fitsStore(request, bytes))
+    if (!domain::fitsStore(
+            request, bytes - static_cast<qint64>(wraps.size() * domain::sealBytesOf(request))))
         return failure(
             ErrorCode::InvalidValue,
             u"Together with the values that stay, the new ones are too large for the secret."_s,
@@ -510,10 +535,12 @@ Result<std::vector<AuditEvent>> RequestSubmission::store(Transaction &tx,
                                                          const std::vector<SecretWrap> &wraps) const
 {
     const qint64 wrapTtl = std::min(request.snapshot.wrapTtlCreatedSeconds, domain::maxTtlSeconds);
+    const qint64 ttl = domain::secondsWithinOrder(
+        request, domain::pendingTtlSeconds(request.snapshot, request.type),
+        core::SystemClock().now());
     // Since the workflow was read, another transaction may have removed a role from it and deleted
     // the role.
-    if (!storage::requests::insert(
-            tx, request, domain::pendingTtlSeconds(request.snapshot, request.type), wraps, wrapTtl))
+    if (!storage::requests::insert(tx, request, ttl, wraps, wrapTtl))
         return failure(ErrorCode::Conflict,
                        u"The workflow has just changed. Send the request again."_s);
     std::vector<AuditEvent> events{

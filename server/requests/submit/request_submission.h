@@ -40,6 +40,8 @@ struct Submission : api::AccessRequest
 {
     /// Only for a patch, which needs at least one unless it is an undo.
     std::vector<SubmittedValue> values = {};
+    /// With an order: the approvals that the lock file asks for.
+    int lockApprovals = 0;
 };
 
 /// Returns the submitted request with the place that was found for it.
@@ -70,7 +72,7 @@ public:
     /// with JSON pointers into the body. Returns MissingPermission when no grant covers the
     /// location, or when another error would reveal secrets of other users. Returns RateLimited
     /// when the requester's other requests hold too many values. Returns Unavailable when the KMS
-    /// is unavailable.
+    /// is unavailable. Returns SignatureRequired for a locked secret without an order.
     [[nodiscard]] core::Result<domain::AccessRequest> submit(const domain::CallContext &call,
                                                              const Submission &submission) const;
 

@@ -40,11 +40,11 @@ Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
     });
 }
 
-Result<AccessRequest> RequestUndo::submit(const domain::CallContext &call, const QUuid &id,
-                                          const api::AccessRequest &wanted) const
+Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, const QUuid &id,
+                                              const api::AccessRequest &wanted) const
 {
     // An executed request never changes, so it can be read before the submission.
-    const auto submission = m_unitOfWork.read(call, [&](Transaction &tx) -> Result<Submission> {
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<Submission> {
         const auto undone = findUndoable(tx, call, id);
         if (!undone)
             return failure(undone);
@@ -69,6 +69,12 @@ Result<AccessRequest> RequestUndo::submit(const domain::CallContext &call, const
         }
         return undo;
     });
+}
+
+Result<AccessRequest> RequestUndo::submit(const domain::CallContext &call, const QUuid &id,
+                                          const api::AccessRequest &wanted) const
+{
+    const auto submission = submissionFor(call, id, wanted);
     if (!submission)
         return failure(submission);
     return m_submission.submit(call, *submission);

@@ -23,6 +23,10 @@ public:
     [[nodiscard]] core::Result<domain::AccessRequest>
     submit(const domain::CallContext &call, const QUuid &id,
            const api::AccessRequest &wanted) const;
+    /// Returns what `submit` would submit.
+    [[nodiscard]] core::Result<Submission> submissionFor(const domain::CallContext &call,
+                                                         const QUuid &id,
+                                                         const api::AccessRequest &wanted) const;
 
 private:
     [[nodiscard]] core::Result<domain::AccessRequest>

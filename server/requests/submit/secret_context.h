@@ -5,6 +5,7 @@
 #include "server/projects/environment_match.h"
 #include "server/requests/submit/store_choice.h"
 #include "shared/api/project.h"
+#include "shared/lock/lock_file.h"
 
 #include <optional>
 #include <vector>
@@ -41,6 +42,7 @@ struct SecretContext
     /// that request has left the mount out.
     std::optional<domain::Location> firstPlace = {};
     bool hasInspector = false;
+    std::vector<lock::LockFile> locks = {};
     /// The targets of the provider whose prefix matches the reference. environment_match.h checks
     /// the other conditions.
     std::vector<domain::EnvironmentClaim> claims = {};

@@ -1,6 +1,7 @@
 #include "server/requests/submit/secret_place.h"
 
 #include "server/inventory/secret_identity_repository.h"
+#include "server/locks/lock_rules.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ std::vector<Location> locationsMeant(const NamedSecret &named, const SecretConte
         if (first->clusterName || !named.isUndo || context.stores.known.contains(QString()))
             stores = {first->clusterName.value_or(QString())};
     }
-    if (sent.clusterName || stores.isEmpty())
+    if (sent.clusterName || stores.isEmpty() || named.isSigned)
         stores = {sent.clusterName.value_or(QString())};
 
     std::vector<Location> locations;
@@ -163,6 +164,7 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
     if (!target)
         return withCandidates(target.error(), places);
     SecretPlace found{.place = std::move(*target), .hasInspector = context.hasInspector};
+    found.isLocked = domain::isLocked(context.locks, found.place.location);
     for (const auto &[id, location] : context.rows) {
         const Location &wanted = found.place.location;
         if (location == wanted)

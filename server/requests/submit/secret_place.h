@@ -18,6 +18,8 @@ struct SecretPlace
     bool hasProvisionalRows = false;
     /// Any online agent can tell the keys of secrets.
     bool hasInspector = false;
+    /// An agent has reported that the secret needs signed orders.
+    bool isLocked = false;
 };
 
 /// What a request says about its secret.
@@ -29,6 +31,8 @@ struct NamedSecret
     /// An undo, a repeat reveal and kept values stay at the secret of this request.
     std::optional<QUuid> firstRequestId = {};
     bool isUndo = false;
+    /// An order without a store means the store without a name.
+    bool isSigned = false;
 };
 
 /// Fills in the store and its default mount, and finds the environment. Returns ClusterAmbiguous,

@@ -9,6 +9,7 @@
 #include "server/requests/submit/request_preview.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/submit/request_undo.h"
+#include "server/requests/submit/signed_submission.h"
 
 #include <algorithm>
 
@@ -66,6 +67,19 @@ void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submissi
         return respondWithoutApprovals(pagesUrl, orRefuse(undo.submit(request.call, id, wanted)),
                                        201);
     });
+}
+
+void addSignedSubmitRoutes(Routes &routes, const services::SignedSubmission &submission,
+                           const QString &pagesUrl)
+{
+    routes.post(paths::requestsSigned,
+                {.permission = permissions::secretRequest, .idempotency = Idempotency::Replay},
+                [&](const Request &request) {
+                    return respondWithoutApprovals(
+                        pagesUrl,
+                        orRefuse(submission.submit(request.call, signedSubmissionFrom(request))),
+                        201);
+                });
 }
 
 void addPreviewRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)

@@ -17,7 +17,7 @@ using domain::AccessRequest;
 std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &tx,
                                                          const AccessRequest &wanted) const
 {
-    if (wanted.isPatch() || wanted.correctsId)
+    if (wanted.isPatch() || wanted.correctsId || wanted.isSigned())
         return std::nullopt;
     for (const QUuid &id :
          storage::timed_access::listRunning(tx, wanted.requesterId, wanted.secretId)) {

@@ -69,13 +69,16 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                    return {};
                });
 
-    routes.post(paths::requestWrapConsume, {.idempotency = Idempotency::Handler},
+    routes.post(paths::requestWrapConsume,
+                {.query = {names::sealed}, .idempotency = Idempotency::Handler},
                 [&](const Request &request) {
                     const QUuid id = idOf(request);
                     const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
                     checkUserId(request);
                     const QByteArray key = request.header("idempotency-key").value_or(QByteArray());
-                    return answerWithValue(orRefuse(reveal.reveal(request.call, id, wrapId, key)));
+                    const bool isSealed = orRefuse(flagQuery(request, names::sealed));
+                    return answerWithValue(
+                        orRefuse(reveal.reveal(request.call, id, wrapId, key, isSealed)));
                 });
 }
 

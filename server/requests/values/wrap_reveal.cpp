@@ -1,5 +1,6 @@
 #include "server/requests/values/wrap_reveal.h"
 
+#include "server/locks/lock_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/platform/crypto/storage_envelope.h"
@@ -41,6 +42,7 @@ struct WrapReveal::Revealable
     SecretWrap wrap = {};
     domain::RevealKind kind = domain::RevealKind::First;
     bool hasAccess = false;
+    bool isSealed = false;
 };
 
 Result<domain::AccessRequest> WrapReveal::visibleRequest(Transaction &tx,
@@ -96,7 +98,8 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
             return failure(fresh);
         return Revealable{.wrap = std::move(*wrap),
                           .kind = *allowed,
-                          .hasAccess = request->accessSeconds.has_value()};
+                          .hasAccess = request->accessSeconds.has_value(),
+                          .isSealed = request->isSigned()};
     }
     // Attempts on spent values and on values of other users are audited. Missing values and values
     // that are not ready are not.
@@ -107,7 +110,8 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
 }
 
 Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const QUuid &requestId,
-                                        const QUuid &wrapId, const QByteArray &key) const
+                                        const QUuid &wrapId, const QByteArray &key,
+                                        bool isSealed) const
 {
     const QByteArray mark = markOf(call, key);
     const auto consume = [&](Transaction &tx) {
@@ -118,6 +122,8 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
         const auto found = revealable(tx, call, requestId, wrapId, mark, Lock::Row);
         if (!found)
             return failure(found);
+        if (found->isSealed && !isSealed)
+            return failure(domain::signatureRequired());
         const SecretWrap *wrap = &found->wrap;
         const bool isFirst = found->kind == domain::RevealKind::First;
         auto value = crypto::openFromStorage(

@@ -43,10 +43,12 @@ public:
     /// Returns NotFound (also for the values of a patch), Forbidden, WrapConsumed or WrapExpired.
     /// Returns FreshLoginRequired if the workflow wants one, and NotReady before the request is
     /// executed. Returns Unavailable when the KMS is
-    /// unavailable, without consuming the value.
+    /// unavailable, without consuming the value. The values of an order need `isSealed`, or it
+    /// returns SignatureRequired: another client would use them up.
     [[nodiscard]] core::Result<RevealedWrap> reveal(const domain::CallContext &call,
                                                     const QUuid &requestId, const QUuid &wrapId,
-                                                    const QByteArray &key = {}) const;
+                                                    const QByteArray &key = {},
+                                                    bool isSealed = false) const;
 
     /// Returns the errors that `reveal` would return, without consuming the value.
     [[nodiscard]] core::Result<void> probe(const domain::CallContext &call, const QUuid &requestId,

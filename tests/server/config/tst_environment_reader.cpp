@@ -459,7 +459,8 @@ private Q_SLOTS:
     /// An administrator has them in the shell that also runs `sb-server migrate`.
     void settingsOfSbctlAreNoMistake()
     {
-        for (const QString &name : {u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s})
+        for (const QString &name :
+             {u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s, u"SB_SIGNING_KEY"_s})
             QCOMPARE(readOne(name, u"x"_s).warnings, QStringList());
     }
 

@@ -6,6 +6,7 @@
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/fakes/authenticator_app.h"
 #include "tests/support/services/secret_rows.h"
+#include "tests/support/signed_orders.h"
 
 #include <thread>
 
@@ -258,6 +259,19 @@ void TestRevokedWhileWaiting::addRequests()
         {own, stored.object().value("wrap_id"_L1).toString()});
     add("POST", "/api/v1/requests");
     add("POST", "/api/v1/requests/read");
+    QCOMPARE(m_fixture
+                 ->asAgent(agent, "POST", u"/heartbeat"_s,
+                           R"({"stores":[],"abilities":["versions","generate","orders"]})")
+                 .status,
+             204);
+    QCOMPARE(
+        m_fixture
+            ->asAgent(agent, "PUT", u"/lock"_s,
+                      QJsonDocument(QJsonObject{{u"lock"_s, test::lockFor({u"boss"_s})}}).toJson())
+            .status,
+        204);
+    add("POST", "/api/v1/requests/signed", {},
+        test::signedBodyOf(u"boss"_s, test::orderBy(u"boss"_s)));
     add("POST", "/api/v1/requests/{id}/approve", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/reject", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/cancel", {made(u"/api/v1/requests/read"_s, read)});

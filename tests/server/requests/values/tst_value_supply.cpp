@@ -239,7 +239,8 @@ private Q_SLOTS:
                        quoted(ignored));
         QCOMPARE(enter(ignored), u"not_found"_s);
         QCOMPARE(m_fixture->expiry.expireOverdue(JobFixture::asSystem(), 9), 1);
-        QVERIFY(mail().contains(u"Value: K: not entered by Ann"_s));
+        const QString expired = mail();
+        QVERIFY2(expired.contains(u"Value: K: not entered by Ann"_s), qPrintable(expired));
     }
 
     void noValueIsTakenForARequesterWithoutTheRight()

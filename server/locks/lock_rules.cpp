@@ -1,0 +1,56 @@
+#include "server/locks/lock_rules.h"
+
+#include "shared/lock/order_keys.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+bool isLocked(const std::vector<lock::LockFile> &files, const api::Location &secret)
+{
+    return std::ranges::any_of(files, [&](const lock::LockFile &file) {
+        const lock::Place *place = file.placeOf(secret);
+        return place && place->isLocked();
+    });
+}
+
+core::Error signatureRequired(bool hasValues)
+{
+    QString message =
+        u"This secret is locked. Use sbctl or the console, with the lock file from its operator."_s;
+    if (hasValues)
+        message += u" A value that you have sent has reached the server: choose another."_s;
+    return {.code = core::ErrorCode::SignatureRequired, .message = message};
+}
+
+core::Result<void> checkEnoughApprovals(int ofWorkflow, int ofLock)
+{
+    if (ofWorkflow >= ofLock)
+        return {};
+    return core::failure(
+        core::ErrorCode::Conflict,
+        u"The workflow needs fewer approvals (%1) than the lock file (%2). Ask an administrator to change one of them."_s
+            .arg(ofWorkflow)
+            .arg(ofLock));
+}
+
+qint64 secondsWithinOrder(const api::AccessRequest &request, qint64 seconds, core::Timestamp now)
+{
+    if (!request.isSigned())
+        return seconds;
+    const auto order = lock::orderFrom(request.order.toUtf8());
+    if (!order)
+        return seconds;
+    const core::Timestamp start = std::max(now, request.notBefore.value_or(now));
+    return std::clamp<qint64>(core::Timestamp{order->until.micros - start.micros}.seconds(), 0,
+                              seconds);
+}
+
+std::size_t sealBytesOf(const api::AccessRequest &request)
+{
+    return request.isSigned() ? lock::sealBytes : 0;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,64 @@
+#include "server/locks/reported_locks.h"
+
+#include "server/locks/lock_repository.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/crypto/sha256.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+Result<void> reportLock(const UnitOfWork &unitOfWork, const domain::CallContext &call,
+                        const QJsonObject &content)
+{
+    const auto file = lock::lockFileFrom(content);
+    if (!file)
+        return failure(file);
+    const QByteArray text = QJsonDocument(content).toJson(QJsonDocument::Compact);
+    const AuditEvent event{
+        .action = u"agent.lock.set"_s,
+        .resource = u"agent:"_s + core::toText(call.actor.id),
+        .metadata = {{u"lock_sha256"_s, QString::fromLatin1(crypto::sha256(text).toHex())},
+                     {u"people"_s, file->people.size()},
+                     {u"locked_places"_s, static_cast<qint64>(std::ranges::count_if(
+                                              file->places, &lock::Place::isLocked))}}};
+    const auto stored = unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        if (!storage::locks::store(tx, call.actor.id, *file))
+            return MaybeAudited<bool>{};
+        return MaybeAudited<bool>{.value = true, .events = {event}};
+    });
+    return stored ? Result<void>() : Result<void>(failure(stored));
+}
+
+Result<OrderTarget> checkSignature(Transaction &tx, const domain::Caller &caller,
+                                   const lock::Order &order, const QString &signature,
+                                   lock::Role role)
+{
+    const auto reported = storage::locks::findByKey(tx, order.agent);
+    if (!reported)
+        return lock::notInLock(
+            u"No agent has reported a lock file with the agent's key of this order. Check that the agent runs with --lock, and that you have its current file."_s);
+    const auto signer = lock::signerOf(reported->file, order, signature);
+    if (!signer)
+        return failure(signer);
+    if (signer->name != caller.email.toLower())
+        return lock::notInLock(
+            u"The lock file has this key for %1, but you are logged in as %2."_s.arg(
+                core::quoted(signer->name), core::quoted(caller.email)));
+    if (signer->role != role)
+        return lock::notInLock(
+            u"The signature must have the namespace %1."_s.arg(lock::nameSpaceOf(role)));
+    return OrderTarget{.agentId = reported->agentId,
+                       .approvals = lock::lockedPlaceOf(reported->file, order).value().approvals};
+}
+
+} // namespace sb::services

@@ -1,0 +1,111 @@
+#include "server/requests/submit/signed_submission.h"
+
+#include "server/locks/reported_locks.h"
+#include "shared/core/clock.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+const QString orderPointer = u"/order"_s;
+
+/// Returns the values in the sequence of the order's keys.
+Result<std::vector<SubmittedValue>> valuesOfOrder(const lock::Order &order,
+                                                  std::vector<SubmittedValue> sealed)
+{
+    std::ranges::sort(sealed, lock::isKeyBefore, &SubmittedValue::keyName);
+    const auto isValueOf = [](const SubmittedValue &value, const QString &key) {
+        return value.keyName == key && value.value.size() >= lock::sealBytes;
+    };
+    if (!std::ranges::equal(sealed, order.set, isValueOf))
+        return failure(ErrorCode::InvalidValue,
+                       u"must have one sealed value for each “set” line of the order"_s,
+                       u"/sealed_values"_s);
+    for (const lock::GeneratedKey &each : order.generate)
+        sealed.push_back(
+            {.keyName = each.key,
+             .generate = api::GeneratedValue{.length = each.length, .alphabet = each.alphabet},
+             .pointer = orderPointer});
+    for (const QString &key : order.remove)
+        sealed.push_back({.keyName = key, .isRemoved = true, .pointer = orderPointer});
+    return sealed;
+}
+
+/// The agent would refuse the order, or keep it waiting.
+Result<void> checkOrderTime(const lock::Order &order, core::Timestamp now)
+{
+    constexpr std::int64_t maxSkewSeconds = 300;
+    if (order.until > now && order.made <= now.plusSeconds(maxSkewSeconds))
+        return {};
+    return failure(
+        ErrorCode::InvalidValue,
+        u"The order has ended, or is from the future. Check the clock of your machine."_s,
+        orderPointer);
+}
+
+} // namespace
+
+Result<domain::AccessRequest> SignedSubmission::submit(const domain::CallContext &call,
+                                                       Submission sent) const
+{
+    const auto order = lock::orderFrom(sent.order.toUtf8());
+    if (!order)
+        return failure(ErrorCode::InvalidValue, order.error().message, orderPointer);
+    if (const auto inTime = checkOrderTime(*order, core::SystemClock().now()); !inTime)
+        return failure(inTime);
+    if (order->undo.isEmpty() == sent.undoesId.has_value())
+        return failure(ErrorCode::InvalidValue, u"is required for an undo, and only for that"_s,
+                       u"/undoes_id"_s);
+    const auto target = m_unitOfWork.read(call, [&](Transaction &tx) {
+        return checkSignature(tx, call.actor, *order, sent.signatures.front(), lock::Role::Request);
+    });
+    if (!target)
+        return failure(target);
+    auto values = valuesOfOrder(*order, std::move(sent.values));
+    if (!values)
+        return failure(values);
+    Submission wanted{lock::requestOf(*order), std::move(*values), target->approvals};
+    wanted.orderAgentId = target->agentId;
+    wanted.signatures = sent.signatures;
+    wanted.correctsId = sent.correctsId;
+    wanted.undoesId = sent.undoesId;
+    wanted.dueAt = sent.dueAt;
+    wanted.projectId = sent.projectId;
+    wanted.environment = sent.environment;
+    if (const auto added = wanted.undoesId ? addUndone(call, *order, wanted) : Result<void>();
+        !added)
+        return failure(added);
+    return m_submission.submit(call, wanted);
+}
+
+Result<void> SignedSubmission::addUndone(const domain::CallContext &call, const lock::Order &order,
+                                         Submission &undo) const
+{
+    const auto usual = m_undo.submissionFor(call, undo.undoesId.value(), undo);
+    if (!usual)
+        return failure(usual);
+    undo.undone = usual->undone;
+    undo.targetKeys = usual->targetKeys;
+    undo.projectId = usual->projectId;
+    undo.environment = usual->environment;
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<void> {
+        const auto request = storage::requests::find(tx, undo.undoesId.value());
+        const auto undone = lock::orderFrom(request ? request->order.toUtf8() : QByteArray());
+        if (undone && lock::idOf(*undone) == order.undo && undone->secret == order.secret)
+            return {};
+        return failure(ErrorCode::InvalidValue,
+                       u"must be the request of the order that is to be undone"_s, u"/undoes_id"_s);
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,380 @@
+// What an honest server does with orders. tests/e2e/test_dishonest_server.py has the agent's
+// checks.
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/signed_orders.h"
+
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using lock::Role;
+using test::Reply;
+
+namespace {
+
+const QString carl = u"developer"_s;
+const QString ana = u"approver"_s;
+const QByteArray abilities = R"({"abilities":["versions","generate","remove","undo","orders"]})";
+
+QByteArray jsonOf(const QJsonObject &object)
+{
+    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+QString idIn(const Reply &reply)
+{
+    if (reply.status != 201)
+        qFatal("%s", reply.body.constData());
+    return reply.object().value(u"id").toString();
+}
+
+struct LockedBroker : test::BrokerFixture
+{
+    LockedBroker() : agent(mintAgent())
+    {
+        if (asAgent(agent, "POST", u"/heartbeat"_s, abilities).status != 204 ||
+            report(test::lockFor({carl, ana, u"olli"_s})).status != 204)
+            qFatal("no lock");
+    }
+
+    Reply report(const QJsonObject &file)
+    {
+        return asAgent(agent, "PUT", u"/lock"_s, jsonOf({{u"lock"_s, file}}));
+    }
+
+    Reply submit(const lock::Order &order, const QJsonObject &more = {}, const QString &who = carl)
+    {
+        QJsonObject body = test::signedBodyOf(who, order);
+        for (auto member = more.begin(); member != more.end(); ++member)
+            body.insert(member.key(), member.value());
+        return post(u"/api/v1/requests/signed"_s, who, jsonOf(body));
+    }
+
+    Reply step(const QString &id, const QString &verb, const QString &who,
+               const QJsonObject &body = {})
+    {
+        return post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, jsonOf(body));
+    }
+
+    /// Submits and approves the order, and returns its job.
+    QJsonObject claim(const lock::Order &order, const QJsonObject &more = {})
+    {
+        const Reply vote = step(idIn(submit(order, more)), u"approve"_s, ana,
+                                {{u"signature"_s, test::signatureOf(ana, Role::Approve, order)}});
+        if (vote.status != 200)
+            qFatal("%s", vote.body.constData());
+        return asAgent(agent, "POST", u"/jobs/claim"_s, abilities).object();
+    }
+
+    int complete(const QJsonObject &job, const QByteArray &more = {})
+    {
+        return asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(job[u"id"].toString()),
+                       R"({"status":"succeeded")" + more + '}')
+            .status;
+    }
+
+    QJsonObject request(const QString &id)
+    {
+        return get(u"/api/v1/requests/"_s + id, carl).object();
+    }
+
+    BenchAgent agent;
+};
+
+QString requestIn(const QJsonObject &job)
+{
+    return job[u"payload"][u"request_id"].toString();
+}
+
+lock::Order setting(const QString &key)
+{
+    lock::Order order = test::orderBy(carl);
+    order.remove.clear();
+    order.set = {key};
+    return order;
+}
+
+QJsonObject sealedValues(const QString &key, qsizetype bytes)
+{
+    return {{u"sealed_values"_s,
+             QJsonObject{{key, QString::fromLatin1(QByteArray(bytes, '\xff').toBase64())}}}};
+}
+
+const QByteArray plainTarget =
+    R"("target_provider_type":"vault","target_provider_config":{"kvMount":"kv"},"target_secret_ref":"prod/db","justification":"j")";
+
+} // namespace
+
+class TestSignedRequests : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void theJobGoesToOneAgentAndNamesNoSecret()
+    {
+        LockedBroker broker;
+        const auto other = broker.mintAgent();
+        QCOMPARE(broker.asAgent(other, "POST", u"/heartbeat"_s, abilities).status, 204);
+        QCOMPARE(broker
+                     .asAgent(other, "PUT", u"/lock"_s,
+                              jsonOf({{u"lock"_s, test::lockFor({carl, ana})}}))
+                     .status,
+                 204);
+        const lock::Order order = setting(u"K"_s);
+        // The largest value, with its seal. It is no text, and only the client can check that.
+        const QString id = idIn(broker.submit(order, sealedValues(u"K"_s, 1024 * 1024 + 28)));
+        QCOMPARE(broker
+                     .step(id, u"approve"_s, ana,
+                           {{u"signature"_s, test::signatureOf(ana, Role::Approve, order)}})
+                     .status,
+                 200);
+        QCOMPARE(broker.asAgent(other, "POST", u"/jobs/claim"_s, abilities).status, 204);
+        QCOMPARE(broker
+                     .asAgent(broker.agent, "POST", u"/jobs/claim"_s,
+                              R"({"abilities":["versions","generate"]})")
+                     .status,
+                 204);
+        const QJsonObject job =
+            broker.asAgent(broker.agent, "POST", u"/jobs/claim"_s, abilities).object();
+        const QJsonObject payload = job[u"payload"].toObject();
+        QVERIFY(!payload.contains(u"target_secret_ref"));
+        QCOMPARE(payload[u"order"].toString().toUtf8(), lock::toText(order));
+        QVERIFY(lock::checkApproved(lock::lockFileFrom(test::lockFor({carl, ana})).value(), order,
+                                    payload[u"signatures"].toVariant().toStringList()));
+        QCOMPARE(broker.count("access_requests WHERE expires_at <= to_timestamp(" +
+                              QByteArray::number(order.until.seconds()) + ")"),
+                 1);
+        QCOMPARE(broker.complete(job, R"(,"receipt":"AAEC")"), 204);
+        QCOMPARE(broker.request(id)[u"receipt"], u"AAEC"_s);
+        QCOMPARE(
+            broker.value(
+                "SELECT metadata ->> 'order_id' FROM audit_events WHERE action = 'request.submit'"),
+            lock::idOf(order));
+    }
+
+    void nothingUnsignedIsTakenWhileTheAgentHasItsLock()
+    {
+        LockedBroker broker;
+        const QByteArray patch = '{' + plainTarget + R"(,"key_values":{"K":"v"}})";
+        const Reply refused = broker.post(u"/api/v1/requests"_s, carl, patch);
+        QCOMPARE(refused.error(), u"signature_required"_s);
+        QVERIFY(refused.body.contains("choose another"));
+        QCOMPARE(broker.post(u"/api/v1/requests/read"_s, carl, '{' + plainTarget + '}').error(),
+                 u"signature_required"_s);
+        const QString id = idIn(broker.submit(setting(u"K"_s), sealedValues(u"K"_s, 30)));
+        const QString details =
+            u"/api/v1/secrets/%1/details"_s.arg(broker.request(id)[u"secret_id"].toString());
+        QVERIFY(broker.get(details, u"admin"_s).object()[u"is_locked"].toBool());
+        QVERIFY(
+            broker
+                .post(
+                    u"/api/v1/requests/preview"_s, u"admin"_s,
+                    R"({"type":"read","target_provider_type":"vault","target_provider_config":{"kvMount":"kv"},"target_secret_ref":"prod/db"})")
+                .object()[u"is_locked"]
+                .toBool());
+
+        QCOMPARE(broker.asAgent(broker.agent, "POST", u"/heartbeat"_s, "{}").status, 204);
+        QVERIFY(!broker.get(details, u"admin"_s).object()[u"is_locked"].toBool(true));
+        QCOMPARE(broker.submit(test::orderBy(carl)).error(), u"not_in_lock"_s);
+        const Reply kept =
+            broker.post(u"/api/v1/requests"_s, carl,
+                        '{' + plainTarget + R"(,"key_values":{"K":{"keep":true}},"corrects_id":")" +
+                            id.toLatin1() + "\"}");
+        QVERIFY2(kept.body.contains("not possible for locked secrets"), kept.body.constData());
+        QCOMPARE(broker.post(u"/api/v1/requests"_s, carl, patch).status, 201);
+    }
+
+    void anAccessFromBeforeTheLockEnds()
+    {
+        LockedBroker broker;
+        broker.sql("UPDATE agents SET abilities = '[]'; UPDATE workflow_definitions SET "
+                   "max_access_seconds = 7200");
+        const QString id = idIn(broker.post(u"/api/v1/requests/read"_s, carl,
+                                            '{' + plainTarget + R"(,"access_seconds":3600})"));
+        broker.approve(id);
+        QCOMPARE(broker.step(id, u"approve"_s, u"admin"_s, {{u"signature"_s, u"x"_s}}).status, 409);
+        const QJsonObject job = broker.asAgent(broker.agent, "POST", u"/jobs/claim"_s).object();
+        const Reply wrap = broker.asAgent(
+            broker.agent, "POST", u"/wraps"_s,
+            jsonOf({{u"request_id"_s, id}, {u"key_name"_s, u"K"_s}, {u"value"_s, u"dg=="_s}}));
+        QCOMPARE(broker.complete(job), 204);
+        QCOMPARE(
+            broker.step(id, u"wraps/%1/consume"_s.arg(wrap.object()[u"wrap_id"].toString()), carl)
+                .status,
+            200);
+        QCOMPARE(broker.asAgent(broker.agent, "POST", u"/heartbeat"_s, abilities).status, 204);
+        QCOMPARE(broker.step(id, u"reveal-again"_s, carl).error(), u"signature_required"_s);
+        lock::Order order = test::orderBy(carl);
+        order.read = std::exchange(order.remove, {});
+        QCOMPARE(broker.submit(order).object()[u"status"], u"pending"_s);
+    }
+
+    void aChangedFileIsAuditedOnce()
+    {
+        LockedBroker broker;
+        QCOMPARE(broker.report(test::lockFor({carl, ana})).status, 204);
+        QCOMPARE(broker.report(test::lockFor({carl, ana})).status, 204);
+        QCOMPARE(broker.report(test::lockFor({carl}, 2)).error(), u"invalid_value"_s);
+        QCOMPARE(broker.count("audit_events WHERE action = 'agent.lock.set'"), 2);
+    }
+
+    void aVoteNeedsASignatureThatTheAgentCounts()
+    {
+        LockedBroker broker;
+        broker.addUser(u"zoe"_s, {u"approver"_s});
+        broker.sql("INSERT INTO roles (name, permissions) VALUES ('oncall', '[]'); UPDATE "
+                   "workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE name "
+                   "= 'oncall')");
+        broker.addUser(u"olli"_s, {u"oncall"_s});
+        const lock::Order order = test::orderBy(carl);
+        const QString id = idIn(broker.submit(order));
+        const auto approve = [&](const QString &who, const QString &signature) {
+            return broker.step(id, u"approve"_s, who, {{u"signature"_s, signature}}).error();
+        };
+        QCOMPARE(broker.step(id, u"approve"_s, ana).error(), u"signature_required"_s);
+        QCOMPARE(approve(u"zoe"_s, test::signatureOf(u"zoe"_s, Role::Approve, order)),
+                 u"not_in_lock"_s);
+        QCOMPARE(approve(u"zoe"_s, test::signatureOf(ana, Role::Approve, order)), u"not_in_lock"_s);
+        QCOMPARE(approve(ana, test::signatureOf(ana, Role::Emergency, order)), u"not_in_lock"_s);
+        QCOMPARE(approve(ana, test::signatureOf(ana, Role::Approve, test::orderBy(carl))),
+                 u"not_in_lock"_s);
+        QCOMPARE(broker.step(broker.submitPatch(), u"approve"_s, ana, {{u"signature"_s, u"x"_s}})
+                     .error(),
+                 u"invalid_value"_s);
+        const auto inEmergency = [&](const QString &signature) {
+            return broker.step(id, u"emergency"_s, u"olli"_s,
+                               {{u"reason"_s, u"down"_s}, {u"signature"_s, signature}});
+        };
+        QCOMPARE(inEmergency({}).error(), u"signature_required"_s);
+        QCOMPARE(inEmergency(test::signatureOf(u"olli"_s, Role::Approve, order)).error(),
+                 u"not_in_lock"_s);
+        QCOMPARE(broker.count("approvals") + broker.count("sync_jobs WHERE job_type = 'patch'"), 0);
+        QCOMPARE(inEmergency(test::signatureOf(u"olli"_s, Role::Emergency, order))
+                     .object()[u"signatures"]
+                     .toArray()
+                     .size(),
+                 2);
+        QCOMPARE(broker.count("sync_jobs WHERE jsonb_array_length(payload -> 'signatures') = 2"),
+                 1);
+    }
+
+    void onlyAClientThatCanOpenAValueUsesItUp()
+    {
+        LockedBroker broker;
+        lock::Order order = test::orderBy(carl);
+        order.read = std::exchange(order.remove, {});
+        const QJsonObject job = broker.claim(order);
+        const QString sealed = QString::fromLatin1(QByteArray(1024 * 1024 + 28, 'x').toBase64());
+        const Reply wrap = broker.asAgent(broker.agent, "POST", u"/wraps"_s,
+                                          jsonOf({{u"request_id"_s, requestIn(job)},
+                                                  {u"key_name"_s, u"K"_s},
+                                                  {u"value"_s, sealed}}));
+        QCOMPARE(broker.complete(job), 204);
+        const QString path = u"/api/v1/requests/%1/wraps/%2"_s.arg(
+            requestIn(job), wrap.object()[u"wrap_id"].toString());
+        QCOMPARE(broker.get(path, carl).error(), u"signature_required"_s);
+        QCOMPARE(broker.post(path + u"/consume"_s, carl).error(), u"signature_required"_s);
+        QVERIFY(broker.post(path + u"/consume?sealed=true"_s, carl).object()[u"value"] == sealed);
+    }
+
+    void anUndoNamesTheOrderOfItsRequest()
+    {
+        LockedBroker broker;
+        const lock::Order first = test::orderBy(carl);
+        const QJsonObject job = broker.claim(first);
+        const QJsonObject undoes{{u"undoes_id"_s, requestIn(job)}};
+        lock::Order undo = test::orderBy(carl);
+        undo.remove.clear();
+        undo.undo = lock::idOf(first);
+        QCOMPARE(broker.submit(undo, undoes).error(), u"wrong_state"_s);
+        QCOMPARE(broker.complete(job, R"(,"version_before":"3","version_after":"4")"), 204);
+        QCOMPARE(
+            broker.step(requestIn(job), u"undo"_s, carl, {{u"justification"_s, u"j"_s}}).error(),
+            u"signature_required"_s);
+        QCOMPARE(broker.submit(undo).error(), u"invalid_value"_s);
+        QCOMPARE(broker.submit(undo, undoes).object()[u"target_keys"], QJsonArray{u"K"_s});
+        undo.undo = lock::idOf(undo);
+        QCOMPARE(broker.submit(undo, undoes).error(), u"invalid_value"_s);
+    }
+
+    void removingTheJustificationRemovesTheOrder()
+    {
+        LockedBroker broker;
+        const QString approved = requestIn(broker.claim(test::orderBy(carl)));
+        const lock::Order order = test::orderBy(carl);
+        const QString pending = idIn(broker.submit(order));
+        for (const QString &id : {approved, pending})
+            QVERIFY(
+                broker.step(id, u"redact"_s, u"admin"_s, {{u"part"_s, u"justification"_s}}).status <
+                300);
+        QCOMPARE(broker.count("access_requests r WHERE r::text LIKE '%rotation%'") +
+                     broker.count("sync_jobs j WHERE j::text LIKE '%rotation%'"),
+                 0);
+        QCOMPARE(broker
+                     .step(pending, u"approve"_s, ana,
+                           {{u"signature"_s, test::signatureOf(ana, Role::Approve, order)}})
+                     .error(),
+                 u"wrong_state"_s);
+    }
+
+    void aSubmissionIsRefusedWithItsCause()
+    {
+        LockedBroker broker;
+        const lock::Order order = test::orderBy(carl);
+        const auto changed = [&](auto change) {
+            lock::Order other = order;
+            change(other);
+            return broker.submit(other).error();
+        };
+        QCOMPARE(broker.submit(order, {{u"order"_s, u"set: K"_s}}).error(), u"invalid_value"_s);
+        QCOMPARE(broker.submit(order, sealedValues(u"K"_s, 30)).error(), u"invalid_value"_s);
+        QCOMPARE(broker.submit(setting(u"K"_s), sealedValues(u"K"_s, 27)).error(),
+                 u"invalid_value"_s);
+        QCOMPARE(broker.submit(setting(u"K"_s), sealedValues(u"K"_s, 1024 * 1024 + 29)).error(),
+                 u"invalid_value"_s);
+        QCOMPARE(
+            changed([](lock::Order &late) { late.made = late.from = late.from.plusSeconds(1800); }),
+            u"invalid_value"_s);
+        QCOMPARE(changed([](lock::Order &other) { other.by = u"approver@example.org"_s; }),
+                 u"not_in_lock"_s);
+        QCOMPARE(changed([](lock::Order &other) { other.secret.effectiveRef = u"dev/db"_s; }),
+                 u"not_in_lock"_s);
+        QCOMPARE(changed([](lock::Order &other) { other.secret.effectiveRef = u"prod/../db"_s; }),
+                 u"invalid_target"_s);
+        QCOMPARE(broker
+                     .submit(order, {{u"corrects_id"_s,
+                                      QUuid::createUuid().toString(QUuid::WithoutBraces)}})
+                     .error(),
+                 u"not_found"_s);
+        const QString id = idIn(broker.submit(order));
+        broker.grant(broker.idOf(ana), u"developer"_s, "{}");
+        QCOMPARE(broker.submit(test::orderBy(ana), {{u"corrects_id"_s, id}}, ana).error(),
+                 u"forbidden"_s);
+        QCOMPARE(broker.submit(test::orderBy(carl), {{u"corrects_id"_s, id}}).status, 201);
+        QCOMPARE(broker.submit(test::orderBy(carl), {{u"corrects_id"_s, id}}).error(),
+                 u"not_pending"_s);
+
+        QCOMPARE(broker.report(test::lockFor({carl, ana}, 2)).status, 204);
+        QVERIFY(broker.submit(order).body.contains("fewer approvals (1) than the lock file (2)"));
+        broker.sql("DELETE FROM policy_rules");
+        broker.sql("UPDATE workflow_definitions SET is_default = false");
+        QCOMPARE(broker.submit(order).error(), u"no_workflow"_s);
+        broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('shop') RETURNING id), "
+                   "e AS (INSERT INTO environments (project_id, name, type) SELECT id, 'prod', "
+                   "'prod' FROM p RETURNING id) "
+                   "INSERT INTO environment_targets (environment_id, provider_type, "
+                   "secret_ref_prefix) SELECT id, 'vault', 'prod/' FROM e");
+        QCOMPARE(broker
+                     .submit(order, {{u"project_id"_s, broker.value("SELECT id FROM projects")},
+                                     {u"environment"_s, u"dev"_s}})
+                     .error(),
+                 u"environment_mismatch"_s);
+        broker.sql("UPDATE environment_targets SET cluster_name = 'eu'");
+        QCOMPARE(broker.submit(order).error(), u"cluster_ambiguous"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSignedRequests)
+#include "tst_signed_requests.moc"
