@@ -47,7 +47,7 @@ set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "postgresql, haproxy, secret-broker-cli
 set(CPACK_DEBIAN_AGENT_PACKAGE_DEPENDS "adduser")
 set(CPACK_DEBIAN_AGENT_PACKAGE_RECOMMENDS "ca-certificates")
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_RECOMMENDS "ca-certificates, gnome-keyring | kwalletmanager, qt6-wayland")
-set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS "bash-completion, ca-certificates")
+set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS "bash-completion, ca-certificates, openssh-client")
 foreach(component server agent)
     string(TOUPPER ${component} upper)
     set(control ${CMAKE_CURRENT_SOURCE_DIR}/debian/${component})

@@ -4,6 +4,7 @@
 #include "cli/core/object_columns.h"
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/order_view.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/local_time.h"
@@ -177,11 +178,16 @@ int showSecret(Session &session, const QString &id)
         all.insert(member.key(), member.value());
     all[u"open_requests"] = open;
     all[u"history"] = history.value;
+    const QString lockText = lockTextOf(secret);
+    if (!lockText.isEmpty())
+        all[u"lock_text"] = lockText;
     if (session.form() == OutputForm::Json)
         return session.showObject(all, {});
 
     const int shown =
         session.showObject(secretForPeople(all, secret), secretColumns(!discovered.isEmpty()));
+    if (!lockText.isEmpty())
+        print(u"%1 %2"_s.arg(u"lock:"_s, -18).arg(lockText));
     // The link is not wrapped, so that a terminal can open it.
     if (terminalWidth() && !secret.url.isEmpty())
         print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(harmless(secret.url)));

@@ -16,6 +16,8 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> valueCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 [[nodiscard]] std::vector<Command> runCommands();
+/// `key` and `lock`.
+[[nodiscard]] std::vector<Command> lockCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();
 [[nodiscard]] std::vector<Command> storeCommands();

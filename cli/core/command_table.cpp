@@ -47,7 +47,7 @@ const std::vector<Command> &commandTable()
                               helpCommands(),         overviewCommands(),  userSessionCommands(),
                               secondFactorCommands(), scimTokenCommands(), valueCommands(),
                               storeCommands(),        reportCommands(),    runCommands(),
-                              trustCommands()})
+                              trustCommands(),        lockCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);
@@ -76,6 +76,9 @@ const std::vector<CommandSection> &commandSections()
           {u"run"_s},
           {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},
           {u"secret"_s, u"Find secrets, and see their keys, history and due dates"_s}}},
+        {u"Locked secrets"_s,
+         {{u"key"_s, u"Create and show the key with which you sign orders"_s},
+          {u"lock"_s, u"Manage the lock files that say which secrets are locked"_s}}},
         {u"Your login"_s,
          {{u"login"_s},
           {u"logout"_s},

@@ -37,8 +37,6 @@ void addMatch(client::ApiCall &call, const QByteArray &entityTag)
         call.headers.emplace_back("If-Match", entityTag);
 }
 
-/// Shorter beginnings are more likely a mistyped name.
-constexpr qsizetype minIdPartLength = 4;
 /// Number of objects that an error lists.
 constexpr qsizetype maxListed = 5;
 

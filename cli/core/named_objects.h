@@ -10,6 +10,9 @@
 
 namespace sb::cli {
 
+/// Shorter beginnings of an id are more likely a mistyped name.
+inline constexpr qsizetype minIdPartLength = 4;
+
 struct NamedObject
 {
     QJsonObject object = {};

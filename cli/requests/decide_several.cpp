@@ -3,6 +3,7 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/object_names.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
@@ -204,6 +205,8 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
     const bool isAlike = given.has(alikeOption);
     if (isAlike && !given.further.isEmpty())
         stop(u"Name one request with --alike, or several without it."_s);
+    if (given.has(orderOption().name))
+        stop(u"Several votes at once are not possible for locked secrets."_s);
     // Otherwise a request that has just arrived would get a vote that nobody has meant.
     if (isAlike && (given.has(withoutQuestion) || !canAsk()))
         stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);

@@ -45,7 +45,8 @@ std::vector<Command> emergencyCommands()
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
          .said = u"Approved in an emergency. One of the approvers must review it."_s,
-         .before = confirmDespiteWarnings});
+         .before = confirmDespiteWarnings,
+         .signsAs = lock::Role::Emergency});
     emergency.options.push_back(withoutQuestionOption());
     return {
         remindCommand(), std::move(emergency),

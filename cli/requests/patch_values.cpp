@@ -13,6 +13,25 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 
+PatchValues PatchValues::outline(const QStringList &further) const
+{
+    const auto standIn = [] { return core::SecretBytes::copyOf(std::string_view("x")); };
+    PatchValues copy;
+    copy.m_all.reserve(m_all.size());
+    for (const client::PatchValue &each : m_all)
+        copy.m_all.push_back({.keyName = each.keyName,
+                              .value = standIn(),
+                              .generate = each.generate,
+                              .isKept = each.isKept,
+                              .isRemoved = each.isRemoved,
+                              .ask = each.ask});
+    for (const QString &key : further) {
+        if (!copy.has(key))
+            copy.m_all.push_back({.keyName = key, .value = standIn()});
+    }
+    return copy;
+}
+
 bool PatchValues::has(const QString &key) const
 {
     return std::any_of(m_all.begin(), m_all.end(),

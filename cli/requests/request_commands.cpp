@@ -3,6 +3,8 @@
 #include "cli/core/object_commands.h"
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/order_view.h"
+#include "cli/locks/own_orders.h"
 #include "cli/requests/comment_commands.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
@@ -36,7 +38,7 @@ const QString requestWord = u"request"_s;
 QUuid namedRequestId(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    return QUuid(lookUpRequest(session, given.argument(requestWord)));
+    return findRequest(session, given.argument(requestWord));
 }
 
 /// One call searches only some requests. Goes on until the page is full or the list ends.
@@ -116,19 +118,20 @@ void useWarningsOf(const api::Explanation &explanation, api::AccessRequest &requ
 int showOneRequest(Session &session, const Invocation &given)
 {
     const QUuid id = namedRequestId(session, given);
-    api::AccessRequest request = session.orStop(session.tryCall(session.requests().get, id));
+    api::AccessRequest request = session.orStop(fetchRequest(session, id));
     if (request.isPending()) {
         // Without an explanation, the request still has its own warnings.
         if (const auto explanation = session.tryCall(session.requests().explain, id))
             useWarningsOf(*explanation, request);
     }
-    const int shown = showRequest(session, request);
+    (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {
         print({});
         sayComments(session, core::toText(id));
     }
     showVotes(session, request);
-    return shown;
+    showOrder(session, request);
+    return showExecution(session, request);
 }
 
 Command voting(api::Decision decision, const RequestStep &step)
@@ -188,16 +191,17 @@ int timeline(Session &session, const Invocation &given)
                              {u"REVEAL UNTIL"_s, u"until_text"_s, Shown::AtTerminal}});
 }
 
-/// Prints what `watch` has not told yet about a request that has ended.
-void showEnd(Session &session, const api::AccessRequest &request)
+/// Prints what `watch` has not told yet about a request that has ended. Returns the exit code.
+int showEnd(Session &session, const api::AccessRequest &request)
 {
     const bool isDone = request.status == api::RequestStatus::Executed;
     if (!isForPrograms(session)) {
-        if (isDone)
-            sayIndented(keyChangeLines(request.keyChanges));
-        if (isDone && !request.isPatch())
+        if (!isDone)
+            return exit_codes::refused;
+        sayIndented(keyChangeLines(request.keyChanges));
+        if (!request.isPatch())
             print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
-        return;
+        return executionOf(request).value_or(OrderExecution()).exitCode;
     }
     if (session.form() == OutputForm::Json)
         (void)session.showObject(request.source, {});
@@ -205,6 +209,7 @@ void showEnd(Session &session, const api::AccessRequest &request)
         printError(harmless(why));
     if (isDone && !request.note.isEmpty())
         printError(u"Check this: "_s + harmless(request.note));
+    return isDone ? showExecution(session, request) : exit_codes::refused;
 }
 
 /// Polls until the request has ended. Once the server has answered, later outages are retried.
@@ -218,7 +223,7 @@ int watch(Session &session, const Invocation &given)
     constexpr std::chrono::milliseconds lookInterval(700);
     QString lastState;
     for (bool hasAnswered = false;;) {
-        const auto request = session.tryCall(session.requests().get, id);
+        const auto request = fetchRequest(session, id);
         if (!request && (!hasAnswered || !request.error().isTransient() ||
                          !request.error().refusedCertificate.isEmpty()))
             return session.complain(request.error());
@@ -233,11 +238,8 @@ int watch(Session &session, const Invocation &given)
             terminalWidth() ? stateText(*request) : harmless(request->status.text());
         if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
             print(state);
-        if (!request->isPending() && request->status != api::RequestStatus::Approved) {
-            showEnd(session, *request);
-            return request->status == api::RequestStatus::Executed ? exit_codes::done
-                                                                   : exit_codes::refused;
-        }
+        if (!request->isPending() && request->status != api::RequestStatus::Approved)
+            return showEnd(session, *request);
         (void)client::pauseFor(lookInterval, {});
     }
 }
@@ -287,7 +289,8 @@ std::vector<Command> requestCommands()
                 .route = routes::requestApprove,
                 .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
                 .said = u"Approved."_s,
-                .before = confirmDespiteWarnings}),
+                .before = confirmDespiteWarnings,
+                .signsAs = lock::Role::Approve}),
         voting(
             api::Decision::Reject,
             {.word = u"reject"_s,

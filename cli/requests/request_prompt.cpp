@@ -1,6 +1,7 @@
 #include "cli/requests/request_prompt.h"
 
 #include "cli/core/object_names.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
@@ -117,8 +118,13 @@ private:
     bool askKeys()
     {
         m_endOfWait = QDeadlineTimer(maxWaitForKeys);
-        if (const QStringList keys = previewWith({}).secretKeys; !keys.isEmpty())
-            print(harmless(u"Keys of the secret: "_s + keys.join(u", "_s)));
+        announceLocks(m_draft, {m_draft.targetSecretRef}, {});
+        if (m_isPatch)
+            confirmOpenPlace(m_draft);
+        const api::RequestPreview preview = previewWith({});
+        checkHasLock(preview, m_draft);
+        if (!preview.secretKeys.isEmpty())
+            print(harmless(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
             print(harmless(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
         for (;;) {

@@ -1,6 +1,7 @@
 #include "cli/requests/request_series.h"
 
 #include "cli/core/value_text.h"
+#include "cli/locks/order_view.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
@@ -47,6 +48,8 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
     QJsonObject row = seriesRow(core::toText(answer->id), secret, m_done);
     row.insert(u"request"_s, answer->source);
     m_rows.append(row);
+    if (const int code = showExecution(m_session, *answer); m_exitCode == exit_codes::done)
+        m_exitCode = code;
     if (isForPrograms(m_session)) {
         if (id.isEmpty())
             warnOfKeys(*answer);

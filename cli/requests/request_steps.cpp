@@ -1,10 +1,34 @@
 #include "cli/requests/request_steps.h"
 
+#include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
+
 #include <QJsonDocument>
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Runs `before`, and adds the signature that the step needs.
+void prepareStep(Session &session, const Invocation &given, const RequestStep &step,
+                 const QUuid &id, QJsonObject &body)
+{
+    auto seen = fetchRequest(session, id);
+    // In an emergency, the caller need not be allowed to see the request.
+    if (!seen && seen.error().status == 404)
+        return;
+    const api::AccessRequest request = session.orStop(std::move(seen));
+    step.before(given, request);
+    if (!step.signsAs)
+        return;
+    if (const QString signature = signVote(session, given, request, *step.signsAs);
+        !signature.isEmpty())
+        body.insert(u"signature"_s, signature);
+}
+
+} // namespace
 
 QString RequestStep::textIn(const Invocation &given) const
 {
@@ -16,9 +40,14 @@ QString RequestStep::textIn(const Invocation &given) const
 
 Command takingStep(const RequestStep &step)
 {
+    std::vector<Option> options;
+    if (step.text)
+        options.push_back(*step.text);
+    if (step.signsAs)
+        options.push_back(orderOption());
     return {.words = {u"request"_s, step.word},
             .positionals = {u"request"_s},
-            .options = step.text ? std::vector{*step.text} : std::vector<Option>(),
+            .options = std::move(options),
             .help = step.help,
             .examples = {u"sbctl request %1 %2"_s.arg(step.word, step.example).trimmed()},
             .run = [=](Session &session, const Invocation &given) {
@@ -27,12 +56,8 @@ Command takingStep(const RequestStep &step)
                     body.insert(step.text->name.sliced(2), text);
                 session.requireLogin();
                 const QString id = step.find(session, given.argument(u"request"_s));
-                if (step.before) {
-                    const auto seen = session.tryCall(session.requests().get, QUuid(id));
-                    // In an emergency, the caller need not be allowed to see the request.
-                    if (seen || seen.error().status != 404)
-                        step.before(given, session.orStop(seen));
-                }
+                if (step.before)
+                    prepareStep(session, given, step, QUuid(id), body);
                 const auto answer = session.post(contract::pathOf(step.route, {id}),
                                                  QJsonDocument(body).toJson(QJsonDocument::Compact),
                                                  client::makeIdempotencyKey());

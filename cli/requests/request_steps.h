@@ -3,6 +3,7 @@
 
 #include "cli/core/object_commands.h"
 #include "cli/requests/request_view.h"
+#include "shared/lock/order_rules.h"
 
 namespace sb::cli {
 
@@ -22,6 +23,8 @@ struct RequestStep
     int (*show)(Session &, const QJsonValue &answer, const QString &said) = showDecided;
     /// Gets the request before the step is sent, and may end the command.
     void (*before)(const Invocation &, const api::AccessRequest &request) = nullptr;
+    /// With `before`: the step signs the order of a locked secret in this role.
+    std::optional<lock::Role> signsAs = {};
     Finder find = finderOf(requestRoutes);
 
     [[nodiscard]] QString textIn(const Invocation &given) const;

@@ -2,6 +2,8 @@
 
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/order_view.h"
+#include "cli/locks/own_orders.h"
 #include "cli/requests/key_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
@@ -13,6 +15,7 @@
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
 
 #include <algorithm>
 
@@ -288,8 +291,16 @@ std::vector<Column> inboxColumns()
     return columns;
 }
 
-QString requestTitle(const AccessRequest &request)
+QString requestTitle(const AccessRequest &told)
 {
+    // A receipt confirms the kept order, whatever the server says about the request.
+    const auto kept = keptOrderOf(told.id);
+    AccessRequest request = told;
+    if (kept && !lock::checkSaysSame(told, kept->order)) {
+        request = lock::requestOf(kept->order);
+        request.id = told.id;
+        request.effectiveRef = request.targetSecretRef;
+    }
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change of"_s : u"change"_s;
     return harmless(
@@ -303,12 +314,15 @@ QString stateText(const AccessRequest &request)
                                                {u"cancelled"_s, u"withdrawn"_s}};
     const QString word = words.value(request.status.text(), request.status.text());
     QString start = word.left(1).toUpper() + word.mid(1) + u'.';
+    if (const auto execution = executionOf(request))
+        return withProgress(execution->text, {.status = request.status, .note = request.note});
     if (request.correctedById)
         return u"Withdrawn for the corrected request %1."_s.arg(listedId(*request.correctedById));
     if (request.progressText.isEmpty())
         start = QString(start + u' ' + request.rejectReason + request.failureReason).trimmed();
     else if (!isOpen(request) && request.status != RequestStatus::Executed)
-        start.clear(); // The server's text begins with the status.
+        // The server's text begins with the status. It must not pass for the agent's confirmation.
+        start = keptOrderOf(request.id) ? u"The server says:"_s : QString();
     return withProgress(start, request);
 }
 
@@ -370,7 +384,9 @@ int showSubmitted(Session &session, const AccessRequest &request)
 {
     if (isForPrograms(session)) {
         warnOfKeys(request);
-        return showRequest(session, request);
+        (void)showRequest(session, request);
+        showOrder(session, request);
+        return showExecution(session, request);
     }
     print(u"Requested "_s + requestTitle(request));
     sayIndented(keyChangeLines(request.keyChanges));
@@ -388,7 +404,8 @@ int showSubmitted(Session &session, const AccessRequest &request)
     if (request.isPending() && !request.lacksValues())
         print(u"An approver runs: sbctl request approve "_s + id);
     print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s, id));
-    return exit_codes::done;
+    showOrder(session, request);
+    return executionOf(request).value_or(OrderExecution()).exitCode;
 }
 
 int showDecided(Session &session, const QJsonValue &response, const QString &done)

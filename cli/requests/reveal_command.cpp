@@ -1,6 +1,8 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/own_orders.h"
+#include "cli/locks/value_opener.h"
 #include "cli/requests/repeat_reveal.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/host.h"
@@ -167,7 +169,7 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
     if (wasRevealed)
         stop(u"These values were revealed already. Request them again to see them."_s,
              exit_codes::conflict);
-    const auto request = session.orStop(session.tryCall(session.requests().get, QUuid(requestId)));
+    const auto request = session.orStop(fetchRequest(session, QUuid(requestId)));
     if (request.isPending() || request.status == api::RequestStatus::Approved)
         stop(u"The values are not there yet. "_s + stateText(request), exit_codes::conflict);
     stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(
@@ -226,8 +228,10 @@ int reveal(Session &session, const Invocation &given)
         stop(u"The argument <request> is empty. Give the ID of the request."_s);
     if (isNamed)
         session.requireLogin();
-    QString requestId =
-        isNamed ? lookUpRequest(session, given.argument(requestArgument)) : proposeRequest(session);
+    QString requestId = isNamed
+                            ? core::toText(findRequest(session, given.argument(requestArgument)))
+                            : proposeRequest(session);
+    ValueOpener opener(session, QUuid(requestId));
     const QString key = given.value(u"--key"_s);
     std::vector<WrapInfo> wraps = wrapsOf(session, requestId, key);
     // This machine's clock may be wrong, so the server has the last word on a late value.
@@ -235,7 +239,8 @@ int reveal(Session &session, const Invocation &given)
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
         });
-    if (const QString look = isAnyMissing ? lookAgain(session, requestId, key) : QString();
+    if (const QString look =
+            isAnyMissing && !opener.isSealed() ? lookAgain(session, requestId, key) : QString();
         !look.isEmpty()) {
         requestId = look;
         wraps = wrapsOf(session, look, key);
@@ -258,11 +263,13 @@ int reveal(Session &session, const Invocation &given)
                exit_codes::refused);
     std::vector<RevealedValue> values;
     for (const WrapInfo &wrap : wraps) {
-        auto value = session.wait<RevealedValue>(
+        auto answer = session.wait<RevealedValue>(
             [&](QObject *context, PeopleCallback<RevealedValue> callback) {
                 tellIfOverdue(context);
-                session.api().reveal(QUuid(requestId), wrap.id, context, std::move(callback));
+                session.api().reveal(QUuid(requestId), wrap.id, context, std::move(callback),
+                                     opener.isSealed());
             });
+        auto value = opener.open(wrap, std::move(answer));
         if (!value) {
             // The server has already deleted the values before this one, so they must be output.
             const int code = session.complain(value.error());
@@ -272,7 +279,11 @@ int reveal(Session &session, const Invocation &given)
         }
         values.push_back(std::move(*value));
     }
-    return hand(session, given, values);
+    const int exitCode = hand(session, given, values);
+    if (key.isEmpty())
+        opener.tellMissing();
+    opener.finish();
+    return exitCode;
 }
 
 } // namespace

@@ -4,6 +4,8 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/pipeline_login.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/own_orders.h"
+#include "cli/locks/value_opener.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/run_variables.h"
 #include "cli/requests/submit_commands.h"
@@ -95,10 +97,12 @@ public:
     {
         const Interruption interruption;
         try {
-            if (given.has(runRequest))
+            if (given.has(runRequest)) {
                 takeExisting(given.value(runRequest));
-            else
+            } else {
                 begin(sendRead(m_session, draftFrom(m_session, given), m_keys));
+                m_opener.emplace(m_session, m_request.id);
+            }
             waitForValues();
             return checkedWraps();
         } catch (const Stop &) {
@@ -108,6 +112,9 @@ public:
     }
 
     [[nodiscard]] const QUuid &requestId() const { return m_request.id; }
+
+    /// Call it after prepare().
+    [[nodiscard]] ValueOpener &opener() { return m_opener.value(); }
 
 private:
     [[nodiscard]] bool isOpen() const
@@ -125,15 +132,16 @@ private:
 
     void takeExisting(const QString &name)
     {
-        const QUuid id(lookUpRequest(m_session, name));
-        m_request = m_session.orStop(m_session.tryCall(m_session.requests().get, id));
+        const QUuid id = findRequest(m_session, name);
+        const bool isSealed = m_opener.emplace(m_session, id).isSealed();
+        m_request = m_session.orStop(fetchRequest(m_session, id));
         if (m_request.isPatch())
             stop(u"This request changes values. Name one that reads them."_s);
         for (const QString &key : m_keys) {
             if (!m_request.targetKeys.isEmpty() && !m_request.targetKeys.contains(key))
                 stop(u"The request does not ask for the key %1."_s.arg(core::quoted(key)));
         }
-        if (isOpen() || !m_request.accessIsRunning.value_or(false))
+        if (isSealed || isOpen() || !m_request.accessIsRunning.value_or(false))
             return;
         std::vector<WrapInfo> wraps = wrapsOfKeys();
         std::erase_if(wraps, [](const WrapInfo &wrap) {
@@ -170,11 +178,11 @@ private:
         for (auto interval = 100ms; isOpen(); interval = std::min(interval * 2, 1000ms)) {
             tell(stateText(m_request));
             pause(interval);
-            auto now = m_session.tryCall(m_session.requests().get, m_request.id);
+            auto now = fetchRequest(m_session, m_request.id);
             while (!now && now.error().isTransient() && now.error().refusedCertificate.isEmpty()) {
                 tell(u"The server does not answer. sbctl keeps waiting."_s);
                 pause(std::chrono::seconds(std::max(now.error().error.retryAfterSeconds, 2)));
-                now = m_session.tryCall(m_session.requests().get, m_request.id);
+                now = fetchRequest(m_session, m_request.id);
             }
             m_request = m_session.orStop(std::move(now));
         }
@@ -226,18 +234,20 @@ private:
     QStringList m_keys;
     QDeadlineTimer m_end;
     AccessRequest m_request;
+    std::optional<ValueOpener> m_opener;
     /// This command has made the request.
     bool m_isOwn = false;
 };
 
-core::SecretBytes revealForVariable(const Session &session, const QUuid &requestId,
-                                    const WrapInfo &wrap)
+core::SecretBytes revealForVariable(const Session &session, ReadForRun &read, const WrapInfo &wrap)
 {
     using client::RevealedValue;
-    auto revealed = session.orStop(session.wait<RevealedValue>(
+    auto answer = session.wait<RevealedValue>(
         [&](QObject *context, client::PeopleCallback<RevealedValue> callback) {
-            session.api().reveal(requestId, wrap.id, context, std::move(callback));
-        }));
+            session.api().reveal(read.requestId(), wrap.id, context, std::move(callback),
+                                 read.opener().isSealed());
+        });
+    auto revealed = session.orStop(read.opener().open(wrap, std::move(answer)));
     if (viewOf(revealed.value).contains('\0'))
         stop(u"The value of %1 has a NUL byte, which a variable cannot hold. The command was not "
              "started. Request it again, and write it to a file with “sbctl reveal”."_s.arg(
@@ -262,7 +272,8 @@ int runWithValues(Session &session, const Invocation &given)
     session.requireLogin();
     std::map<QString, core::SecretBytes> values;
     for (const WrapInfo &wrap : read.prepare(given))
-        values.emplace(wrap.keyName, revealForVariable(session, read.requestId(), wrap));
+        values.emplace(wrap.keyName, revealForVariable(session, read, wrap));
+    read.opener().finish();
     for (const auto &[name, key] : variables)
         program.variables.emplace_back(name, values.at(key).clone());
     const auto code = runInstead(program);

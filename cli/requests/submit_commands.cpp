@@ -3,6 +3,8 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/member_options.h"
 #include "cli/core/named_objects.h"
+#include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
@@ -242,7 +244,8 @@ QStringList namedSecrets(const Invocation &given, const QString &first)
 }
 
 /// Asks whether to go on with keys that look misspelt. A script gets its warning from the request.
-void confirmKeys(Session &session, const Invocation &given, api::RequestDraft draft)
+void confirmKeys(Session &session, const Invocation &given, RequestDraft wanted,
+                 api::RequestDraft draft)
 {
     if (draft.targetKeys.isEmpty() || !canAsk() || isForPrograms(session) ||
         given.has(withoutQuestionOption().name))
@@ -251,7 +254,10 @@ void confirmKeys(Session &session, const Invocation &given, api::RequestDraft dr
     bool hasDoubts = false;
     for (const QString &secret : namedSecrets(given, draft.targetSecretRef)) {
         draft.targetSecretRef = secret;
-        const QStringList doubts = keyDoubts(fetchPreview(session, draft, end).keyChanges);
+        wanted.targetSecretRef = secret;
+        const api::RequestPreview preview = fetchPreview(session, draft, end);
+        checkHasLock(preview, wanted);
+        const QStringList doubts = keyDoubts(preview.keyChanges);
         if (!doubts.isEmpty() && given.has(alsoOption))
             print(harmless(secret) + u':');
         for (const QString &doubt : doubts)
@@ -285,7 +291,9 @@ int submitPatch(Session &session, const Invocation &given)
     if (draft.dueAt)
         session.requireFeature(u"/due_at"_s);
     PatchValues values = valuesFrom(given);
-    confirmKeys(session, given,
+    announceLocks(draft, namedSecrets(given, draft.targetSecretRef),
+                  values.outline(allKeys(values, given)).all());
+    confirmKeys(session, given, draft,
                 previewDraftOf(draft, api::RequestType::Patch, allKeys(values, given),
                                given.options.value(removeKeyOption)));
     addEntered(values, given);
@@ -300,7 +308,7 @@ int submitRead(Session &session, const Invocation &given)
 {
     const auto draft = draftFrom(session, given);
     const QStringList keys = given.options.value(keyOption);
-    confirmKeys(session, given, previewDraftOf(draft, api::RequestType::Read, keys));
+    confirmKeys(session, given, draft, previewDraftOf(draft, api::RequestType::Read, keys));
     return submitEach(session, given, draft,
                       [&](const RequestDraft &each) { return sendRead(session, each, keys); });
 }
@@ -339,14 +347,8 @@ QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
     return keys;
 }
 
-ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
-                                      const RequestDraft &draft)
+void addStaying(PatchValues &values, const RequestDraft &draft, const QStringList &staying)
 {
-    if (given.has(forOption))
-        stop(forOption + u" is for reads, and this request changes values."_s);
-    const QStringList staying = keysThatStay(given, draft);
-    PatchValues values = valuesFrom(given);
-    addEntered(values, given);
     for (const QString &key : staying) {
         const QJsonValue random = draft.generatedValues.value(key);
         if (values.has(key))
@@ -360,6 +362,21 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
         else
             values.keep(key);
     }
+}
+
+ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
+                                      const RequestDraft &draft)
+{
+    if (given.has(forOption))
+        stop(forOption + u" is for reads, and this request changes values."_s);
+    const QStringList staying = keysThatStay(given, draft);
+    PatchValues values = valuesFrom(given);
+    PatchValues outline = values.outline(allKeys(values, given));
+    addStaying(outline, draft, staying);
+    announceLocks(draft, {draft.targetSecretRef}, outline.all());
+    confirmOpenPlace(draft);
+    addEntered(values, given);
+    addStaying(values, draft, staying);
     return sendPatch(session, draft, values);
 }
 
@@ -389,18 +406,13 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
     if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
              u" If that is intended, add %1."_s.arg(anywayOption));
-    const client::UndoDraft undo{.justification = draft.justification,
-                                 .notBefore = draft.notBefore,
-                                 .correctsId = draft.correctsId};
-    const auto made =
-        session.tryCall(session.requests().undo, undone, undo, client::makeIdempotencyKey());
-    return showSubmitted(session, session.orStop(made));
+    return showSubmitted(session, sendUndo(session, given, undone, draft));
 }
 
 int requestUndo(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    const QUuid id = findRequest(session, given.argument(u"request"_s));
     RequestDraft draft;
     applyOptions(session, given, draft);
     return submitUndo(session, given, id, draft);
@@ -412,6 +424,7 @@ Command undoCommand(std::vector<Option> options)
         return option.name != justification && option.name != notBeforeOption;
     });
     options.push_back({anywayOption, {}, u"Go on although the secret has changed since"_s});
+    options.push_back(orderOption());
     return {
         .words = {u"request"_s, u"undo"_s},
         .positionals = {u"request"_s},
@@ -438,8 +451,8 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
 int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
 {
     session.requireLogin();
-    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
-    const AccessRequest earlier = session.call(session.requests().get, id);
+    const AccessRequest earlier =
+        requestToCorrect(session, findRequest(session, given.argument(u"request"_s)));
     // Otherwise people type values for nothing.
     if (!earlier.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
@@ -519,15 +532,13 @@ std::vector<Option> readTargetOptions()
 ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
                                    const PatchValues &values)
 {
-    return session.tryCall(session.requests().submitPatch, draft, values.all(),
-                           client::makeIdempotencyKey());
+    return sendRequest(session, draft, {.values = &values.all()});
 }
 
 ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
                                   const QStringList &keys)
 {
-    return session.tryCall(session.requests().submitRead, draft, keys,
-                           client::makeIdempotencyKey());
+    return sendRequest(session, draft, {.keys = keys});
 }
 
 std::vector<Command> submitCommands()

@@ -2,6 +2,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/report.h"
+#include "cli/locks/own_orders.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
@@ -61,6 +62,11 @@ int enterValue(Session &session, const Invocation &given)
         stop(u"Use either %1 or %2."_s.arg(enteredFileOption, enteredStdinOption));
     session.requireLogin();
     const api::WantedValue wanted = chosenWanted(session, given);
+    refuseIfLocked(requestNaming({.providerType = wanted.providerType,
+                                  .clusterName = wanted.clusterName,
+                                  .kvMount = wanted.kvMount,
+                                  .effectiveRef = wanted.effectiveRef}),
+                   u"Entering a value for somebody else"_s);
     printError(harmless(u"%1 asks for %2 of %3."_s.arg(
         core::personText(wanted.requesterName, wanted.requesterEmail), core::quoted(wanted.keyName),
         api::destinationOf(wanted))));
@@ -105,6 +111,7 @@ int createLink(Session &session, const Invocation &given)
     const client::RequestApi &requests = session.requests();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const api::AccessRequest request = session.call(requests.get, id);
+    refuseIfLocked(request, u"A link for a value"_s);
     QStringList keys;
     for (const api::AskedValue &asked : request.askedValues) {
         if (asked.isByLink() && !asked.enteredAt)

@@ -25,6 +25,17 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_nginx PROPERTIES LABELS long TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endif()
 
+add_test(NAME test_dishonest_server COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_dishonest_server.py)
+set_tests_properties(test_dishonest_server PROPERTIES LABELS invariant TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+if(NOT SB_SANITIZE)
+    foreach(part Life Keys DishonestServer)
+        add_test(NAME test_locked_sbctl_${part} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_locked_sbctl.py ${part})
+        set_tests_properties(test_locked_sbctl_${part} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+    endforeach()
+    set_tests_properties(test_locked_sbctl_DishonestServer PROPERTIES LABELS invariant)
+endif()
+
 add_test(NAME test_spreadsheets COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_spreadsheets.py)
 set_tests_properties(test_spreadsheets PROPERTIES LABELS all-only TIMEOUT 1200 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 

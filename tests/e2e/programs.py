@@ -81,12 +81,12 @@ class ProgramTest(unittest.TestCase):
         for role in roles:
             self.sbctl(role, "login", self.people[role]["email"], "--password-stdin", typed=self.people[role]["password"])
 
-    def start_agent(self, **settings):
+    def start_agent(self, *flags, **settings):
         """Starts an agent for the files in the folder `secrets`. Needs a login of the administrator."""
         identity = f"{self.folder}/identity.json"
         self.sbctl("admin", "agent", "mint", "first", "--provider", "file", "--identity-file", identity)
         os.makedirs(f"{self.folder}/secrets", exist_ok=True)
-        self.start("sb-agent", env=self.home_of(
+        self.start("sb-agent", *flags, env=self.home_of(
             "agent", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_IDENTITY_FILE=identity,
             SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/agent/agent.key", SB_FILE_ROOT=f"{self.folder}/secrets", SB_LOCAL_ADDR="127.0.0.1:0",
             **settings))

@@ -1,0 +1,99 @@
+#include "cli/locks/order_view.h"
+
+#include "cli/locks/own_orders.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+#include "shared/lock/order_text.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+QStringList linesAboutOrder(const AccessRequest &request)
+{
+    if (const auto kept = keptOrderOf(request.id)) {
+        QStringList lines = orderLines(u"Order, as you have signed it"_s, kept->order);
+        // The server removes the order of an old request together with its justification.
+        if (const auto same = lock::checkSaysSame(request, kept->order);
+            !same && request.isSigned())
+            lines.append(same.error().message);
+        return lines;
+    }
+    if (!request.isSigned())
+        return {};
+    const auto order = lock::orderFrom(request.order.toUtf8());
+    if (!order)
+        return {u"The request's order is not valid. "_s + harmless(order.error().message)};
+    const auto known = lock::knownOrderOf(ownLocks(), request);
+    if (!known)
+        return orderLines(u"Order, unchecked"_s, *order) << harmless(known.error().message);
+    return orderLines(u"Order, checked with your lock file"_s, *order);
+}
+
+} // namespace
+
+QStringList orderLines(const QString &heading, const lock::Order &order)
+{
+    QStringList lines{heading};
+    for (const QString &line : lock::linesOf(order))
+        lines.append(u"  "_s + harmless(line));
+    return lines << u"  ID: "_s + lock::idOf(order);
+}
+
+std::optional<OrderExecution> executionOf(const AccessRequest &request)
+{
+    if (request.status != api::RequestStatus::Executed)
+        return std::nullopt;
+    const auto kept = keptOrderOf(request.id);
+    if (!kept && request.isSigned() && request.isPatch())
+        return OrderExecution{.text = lock::uncheckedText.toString()};
+    if (!kept && request.isPatch()) {
+        if (const auto locked = lock::findLock(ownLocks(), request); !locked || *locked)
+            return OrderExecution{.text = lock::withoutOrderText.toString(),
+                                  .exitCode = exit_codes::refused};
+    }
+    if (!kept || kept->order.isRead())
+        return std::nullopt;
+    if (lock::isReceipt(kept->down, QByteArray::fromBase64(request.receipt.toLatin1())))
+        return OrderExecution{.text = lock::confirmedText.toString()};
+    return OrderExecution{.text = lock::unconfirmedText.toString(),
+                          .exitCode = exit_codes::refused};
+}
+
+void showOrder(const Session &session, const AccessRequest &request)
+{
+    const QStringList lines = linesAboutOrder(request);
+    if (lines.isEmpty())
+        return;
+    if (session.form() == OutputForm::Json)
+        printError(lines.join(u'\n'));
+    else
+        print(u'\n' + lines.join(u'\n'));
+}
+
+int showExecution(const Session &session, const AccessRequest &request)
+{
+    const auto execution = executionOf(request);
+    if (!execution)
+        return exit_codes::done;
+    const bool isForPerson = session.form() == OutputForm::Table && terminalWidth();
+    (isForPerson ? print : printError)(execution->text);
+    return execution->exitCode;
+}
+
+QString lockTextOf(const api::SecretDetails &secret)
+{
+    const auto locked = lock::findLock(ownLocks(), requestNaming(secret.location));
+    if (locked && *locked)
+        return u"Locked. Its agent acts only on signed orders."_s;
+    if (!locked)
+        return u"Locked, or named much like a locked place. See “sbctl lock list”."_s;
+    return secret.isLocked ? u"Locked, says the server. You have no lock file for it."_s
+                           : QString();
+}
+
+} // namespace sb::cli

@@ -1,0 +1,238 @@
+#include "cli/locks/signed_requests.h"
+
+#include "cli/locks/order_view.h"
+#include "cli/locks/own_orders.h"
+#include "cli/locks/signing_key.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using client::ApiResult;
+using client::RequestDraft;
+
+namespace {
+
+const QString undoneHeading = u"Order to undo"_s;
+
+core::Result<lock::NewOrder> orderFor(const lock::LockedSecret &locked, const RequestDraft &draft,
+                                      const lock::OrderWish &wish)
+{
+    const auto key = ownSigningKey();
+    if (!key)
+        return core::failure(key);
+    crypto::SystemRandom random;
+    return lock::makeOrder(locked, *key, draft, wish, core::SystemClock().now(), random);
+}
+
+ApiResult<AccessRequest> sendOrder(Session &session, const lock::LockedSecret &locked,
+                                   const RequestDraft &draft, const lock::OrderWish &wish)
+{
+    auto made = orderFor(locked, draft, wish);
+    if (!made)
+        return refusedHere(made.error());
+    if (const auto ready = lock::prepareToKeep(core::SystemClock().now()); !ready)
+        return refusedHere(ready.error());
+    const auto signature = signOrder(made->order, lock::Role::Request);
+    if (!signature)
+        return refusedHere(signature.error());
+    made->draft.signature = *signature;
+    auto answer =
+        session.tryCall(session.requests().submitSigned, made->draft, client::makeIdempotencyKey());
+    if (!answer)
+        return answer;
+    if (const auto kept = lock::keepOrder(answer->id, made->order, made->down); !kept)
+        stop(u"The order was sent as request %1, but cannot be kept here. %2"_s.arg(
+                 core::toText(answer->id), harmless(kept.error().message)),
+             exit_codes::refused);
+    return answer;
+}
+
+/// The values or the receipt of a kept order must not pass for those of another request.
+ApiResult<AccessRequest> withoutOrder(ApiResult<AccessRequest> answer)
+{
+    if (answer && keptOrderOf(answer->id))
+        stop(u"The server has given this request the ID of an earlier one. Do not trust it."_s,
+             exit_codes::refused);
+    return answer;
+}
+
+void refuseOrderOption(const Invocation &given)
+{
+    if (given.has(orderOption().name))
+        stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
+}
+
+/// Prints the lines, and ends the command unless the person agrees to this very order.
+void confirmOrder(const Invocation &given, const QStringList &lines, const lock::Order &order)
+{
+    const QString option = orderOption().name;
+    const bool asks = !given.has(option) && canAsk();
+    (asks ? print : printError)(lines.join(u'\n'));
+    if (asks) {
+        if (!askYesNo(u"Sign?"_s, Usual::No))
+            stop(u"Nothing was signed."_s, exit_codes::refused);
+    } else if (!given.has(option)) {
+        stop(u"Nothing was signed. Without a terminal, confirm this order with --order ID."_s);
+    } else if (given.value(option) != lock::idOf(order)) {
+        stop(u"Nothing was signed. --order is not the whole ID of this order."_s,
+             exit_codes::refused);
+    }
+}
+
+/// Returns nullopt if the change was made without an order.
+std::optional<lock::Order> orderToUndo(Session &session, const Invocation &given,
+                                       const QUuid &undoneId, const RequestDraft &draft)
+{
+    const auto kept = keptOrderOf(undoneId);
+    if (!kept && !draft.isSigned() && ownLocks().empty())
+        return std::nullopt;
+    const AccessRequest undone =
+        kept ? lock::requestOf(kept->order) : session.orStop(fetchRequest(session, undoneId));
+    // A correction undoes the same order as before, whichever request the server names.
+    if (draft.isSigned())
+        return orRefuse(
+            lock::undoneOrderOf(orRefuse(lock::orderFrom(draft.order.toUtf8())), undone));
+    if (!undone.isSigned()) {
+        refuseIfLocked(undone, u"Undoing a change without an order"_s);
+        return std::nullopt;
+    }
+    // Its requester may have left the lock file. The agent undoes only what its journal has.
+    lock::Order order = orRefuse(lock::orderFrom(undone.order.toUtf8()));
+    if (!kept || given.has(orderOption().name))
+        confirmOrder(given, orderLines(undoneHeading, order), order);
+    return order;
+}
+
+} // namespace
+
+Option orderOption()
+{
+    return {u"--order"_s, u"ID"_s,
+            u"For a locked secret: sign without asking if the order has this whole ID"_s};
+}
+
+void announceLocks(RequestDraft draft, const QStringList &secrets,
+                   const std::vector<client::PatchValue> &outline)
+{
+    qsizetype lockedCount = 0;
+    for (const QString &secret : secrets) {
+        draft.targetSecretRef = secret;
+        const auto locked = lockOf(draft);
+        if (!locked)
+            continue;
+        ++lockedCount;
+        printError(harmless(u"Locked: %1. The server cannot see its values."_s.arg(
+            lock::placeText(locked->secret))));
+        const auto tried =
+            orderFor(*locked, draft, {.values = outline.empty() ? nullptr : &outline});
+        if (tried)
+            continue;
+        printError(harmless(tried.error().message));
+        if (std::ranges::any_of(outline, &client::PatchValue::isKept))
+            printError(u"Give each value again, such as with --key, or use --without."_s);
+        throw Stop{exit_codes::refused};
+    }
+    const bool hasValue = std::ranges::any_of(
+        outline, [](const client::PatchValue &each) { return !each.generate && !each.isRemoved; });
+    if (hasValue && lockedCount > 0 && lockedCount < secrets.size())
+        stop(u"Only some of these secrets are locked. The server would see their value in the "
+             "requests for the others."_s,
+             exit_codes::refused);
+}
+
+void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
+{
+    if (preview.isLocked && !lockOf(draft))
+        stop(u"The server says that this secret is locked. Get its lock file from the agent's "
+             "operator, and add it: sbctl lock add FILE"_s,
+             exit_codes::refused);
+}
+
+void confirmOpenPlace(const RequestDraft &draft)
+{
+    if (lockOf(draft) || !lock::isNameLocked(ownLocks(), draft.targetSecretRef))
+        return;
+    const QString mount = draft.targetProviderConfig.value("kvMount"_L1).toString();
+    const api::Location place{.providerType = draft.targetProviderType,
+                              .clusterName = draft.clusterName,
+                              .kvMount = mount.isEmpty() ? std::nullopt : std::optional(mount),
+                              .effectiveRef = draft.targetSecretRef};
+    printError(harmless(
+        u"A secret of this name is locked, but not %1. The server would see its values."_s.arg(
+            lock::placeText(place))));
+    if (!canAsk() || !askYesNo(u"Go on without a lock?"_s, Usual::No))
+        stop(u"Nothing was requested. If you mean this place, name it in a new request."_s,
+             exit_codes::refused);
+}
+
+ApiResult<AccessRequest> sendRequest(Session &session, const RequestDraft &draft,
+                                     const lock::OrderWish &wish)
+{
+    const auto locked = lock::findLock(ownLocks(), draft);
+    if (!locked)
+        return refusedHere(locked.error());
+    if (const std::optional<lock::LockedSecret> &found = *locked)
+        return sendOrder(session, *found, draft, wish);
+    const client::RequestApi &requests = session.requests();
+    const QString key = client::makeIdempotencyKey();
+    return withoutOrder(wish.values
+                            ? session.tryCall(requests.submitPatch, draft, *wish.values, key)
+                            : session.tryCall(requests.submitRead, draft, wish.keys, key));
+}
+
+AccessRequest sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
+                       RequestDraft draft)
+{
+    const auto undone = orderToUndo(session, given, undoneId, draft);
+    if (!undone) {
+        refuseOrderOption(given);
+        const client::UndoDraft undo{.justification = draft.justification,
+                                     .notBefore = draft.notBefore,
+                                     .correctsId = draft.correctsId};
+        return session.orStop(withoutOrder(session.tryCall(session.requests().undo, undoneId, undo,
+                                                           client::makeIdempotencyKey())));
+    }
+    const auto locked = lockOf(requestNaming(undone->secret));
+    if (!locked)
+        stop(u"None of your lock files has the secret of this order."_s, exit_codes::refused);
+    draft.undoesId = undoneId;
+    return session.orStop(sendOrder(session, *locked, draft, {.undo = lock::idOf(*undone)}));
+}
+
+QString signVote(Session &session, const Invocation &given, const AccessRequest &request,
+                 lock::Role role)
+{
+    const auto known = orRefuse(lock::knownOrderOf(ownLocks(), request));
+    if (!known) {
+        refuseOrderOption(given);
+        return {};
+    }
+    // The server could use the signature even if it refuses the vote.
+    if (!request.isPending())
+        stop(u"Nothing was signed. The request's status is “%1”."_s.arg(
+                 harmless(request.status.text())),
+             exit_codes::conflict);
+    orStop(lock::checkMaySign(*known, orRefuse(ownSigningKey()), role, core::SystemClock().now()),
+           exit_codes::forbidden);
+    QStringList lines =
+        orderLines(role == lock::Role::Emergency ? u"Order to approve in an emergency"_s
+                                                 : u"Order to approve"_s,
+                   known->order);
+    if (!known->order.undo.isEmpty()) {
+        const auto undone =
+            session.orStop(fetchRequest(session, request.undoesId.value_or(QUuid())));
+        lines += orderLines(undoneHeading, orRefuse(lock::undoneOrderOf(known->order, undone)));
+    }
+    confirmOrder(given, lines, known->order);
+    return orRefuse(signOrder(known->order, role));
+}
+
+} // namespace sb::cli

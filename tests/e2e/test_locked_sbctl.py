@@ -1,0 +1,382 @@
+#!/usr/bin/python3
+"""sbctl and locked secrets: with an honest server, and with one whose answers a proxy changes."""
+
+import base64
+import json
+import os
+import shutil
+import subprocess
+import unittest
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+
+from desktop import wait_for
+from locked_site import LockedSite, id_of
+
+CANARY = "canary-7f3a9c1e5b"
+CONFIRMED = "Executed. The agent has confirmed it."
+UNCONFIRMED = "The server says executed, but the agent has not confirmed it. Check the secret."
+# From scripts/unpack-sk-dummy.
+SK_DUMMY = os.path.abspath(f"{os.path.dirname(__file__)}/../../build/sk-dummy.so")
+site = LockedSite()
+
+
+def setUpModule():
+    unittest.addModuleCleanup(site.doCleanups)
+    site.open()
+
+
+class LockedTest(unittest.TestCase):
+    def setUp(self):
+        site.proxy.calls.clear()
+        self.addCleanup(site.proxy.lies.clear)
+
+    def check(self, run, code, text):
+        self.assertEqual(run.code, code, run)
+        self.assertIn(text, run.out + run.error)
+
+    def check_canary_is_unseen(self):
+        # Base64 has three forms of a text, by its position.
+        forms = [CANARY.encode()] + [base64.b64encode(CANARY[at:at + 12].encode()) for at in range(3)]
+        self.assertEqual([call for call in site.proxy.calls if any(form in call.body + call.answer for form in forms)], [])
+
+
+class Life(LockedTest):
+    def check_signature(self, person, role, order, signature):
+        email = site.email_of(person)
+        for name, text in (("signers", f"{email} {site.keys[email][0]}\n"), ("signature", signature)):
+            with open(f"{site.folder}/{name}", "w", encoding="utf-8") as file:
+                file.write(text)
+        subprocess.run(["ssh-keygen", "-q", "-Y", "verify", "-f", "signers", "-I", email, "-n", f"{role}@secret-broker", "-s", "signature"],
+                       input=order, text=True, cwd=site.folder, check=True)
+
+    def test_a_change_is_signed_sealed_and_confirmed(self):
+        site.write_secret("prod/db", {"OLD": "1", "USER": "shop"})
+        made = site.at_terminal("developer", "request patch file prod/db --key PASSWORD --generate TOKEN --remove OLD --justification rotation",
+                                ("Value of PASSWORD:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"))
+        self.check(made, 0, "Order, as you have signed it")
+        self.assertLess(made.out.index("Locked: file prod/db"), made.out.index("Value of"))
+        request = site.sbctl_json("developer", "request", "show")
+        short = request["id"][:8]
+        self.check(site.attempt("approver", f"request show {short}"), 0, "Order, checked with your lock file")
+        self.check(site.attempt("admin", f"request show {short}"), 0, "Order, unchecked")
+        self.check(site.attempt("admin", f"request approve {short}"), 1, "You have no lock file")
+        self.check(site.attempt("approver", f"request approve {short} --yes"), 2, f"ID: {id_of(request['order'])}")
+        self.check(site.attempt("approver", f"request approve {short} --order {id_of(request['order'])[:32]}"), 1, "Nothing was signed")
+        self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "\n")), 1, "Nothing was signed")
+        self.assertEqual(site.sent("/approve"), [])
+        self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "y\n")), 0,
+                   "Change PASSWORD, TOKEN and OLD of file prod/db for developer@")
+        self.check(site.at_terminal("developer", f"request watch {short}"), 0, CONFIRMED)
+        self.check(site.attempt("approver", f"request watch {short}"), 0, "Only the requester's machine can check that.")
+        stored = site.secret("prod/db")
+        self.assertEqual((len(stored.pop("TOKEN")), stored), (32, {"PASSWORD": CANARY, "USER": "shop"}))
+        self.check_canary_is_unseen()
+        self.check_signature("developer", "request", request["order"], site.sent("/signed")[0]["signature"])
+        self.check_signature("approver", "approve", request["order"], site.sent("/approve")[0]["signature"])
+        self.check(site.attempt("developer", f"secret show {request['secret_id']}"), 0, "Locked. Its agent")
+        self.check(site.attempt("admin", f"secret show {request['secret_id']}"), 0, "Locked, says the server.")
+
+    def test_a_read_is_revealed_once_and_its_key_deleted(self):
+        site.write_secret("prod/read", {"A": CANARY, "B": "b"})
+        request = site.execute("read file prod/read")
+
+        def key_on_disk():
+            with open(site.own_file("developer", f"orders/{request['id']}"), encoding="utf-8") as file:
+                return json.load(file)["down"]
+        self.assertEqual(site.sbctl("developer", "reveal", request["id"][:8], "--key", "A"), CANARY)
+        self.assertTrue(key_on_disk())
+        self.assertEqual(site.sbctl("developer", "reveal", request["id"]), "B=b\n")
+        self.assertFalse(key_on_disk())
+        self.check(site.attempt("developer", f"reveal {request['id']}"), 6, "revealed already")
+        self.check_canary_is_unseen()
+
+    def test_run_gets_the_value_and_its_own_input(self):
+        site.write_secret("prod/run", {"A": CANARY})
+        with ThreadPoolExecutor() as pool:
+            run = pool.submit(site.sbctl, "developer", *"run file prod/run --key A --justification job --timeout 50s --".split(),
+                              "sh", "-c", 'echo "$A"; cat', typed="input")
+            site.approve(json.loads(wait_for(lambda: [call.answer for call in site.proxy.calls if call.name.endswith("/signed")], "it asks")[0]))
+            self.assertEqual(run.result(), f"{CANARY}\ninput")
+        self.check_canary_is_unseen()
+
+    def test_a_correction_is_approved_in_an_emergency(self):
+        site.sbctl("admin", "workflow", "update", site.sbctl_json("admin", "workflow", "list")[0]["id"], "--emergency-role", "approver")
+        first = site.request("patch file prod/fix --value-stdin A --generate B", "wrong")
+        self.check(site.at_terminal("developer", f"request correct {first['id']} --key C"), 1, "Keeping the value of “A” is not possible")
+        second = site.request(f"correct {first['id'][:8]} --value-stdin A", CANARY)
+        self.check(site.attempt("approver", f"request approve {first['id']} --order {id_of(first['order'])}"), 6, "Nothing was signed")
+        site.sbctl("approver", "request", "emergency", second["id"], "--reason", "down", "--order", id_of(second["order"]))
+        self.check(site.attempt("developer", f"request watch {second['id']} -o json"), 0, CONFIRMED)
+        self.assertEqual((site.secret("prod/fix")["A"], len(site.secret("prod/fix")["B"])), (CANARY, 32))
+        self.check_signature("approver", "emergency", second["order"], site.sent("/emergency")[0]["signature"])
+        self.check_canary_is_unseen()
+
+    def test_several_secrets_get_an_order_and_a_vote_each(self):
+        rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
+        self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2, "not possible for locked secrets")
+        self.assertEqual(len(site.sent("/signed")), 2)
+        self.check_canary_is_unseen()
+
+    def test_the_form_says_locked_before_a_value(self):
+        made = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("Secret:", "prod/form"), ("Another secret: prod/form", "\n"),
+                                ("Type of the secret store:", "fil\n"), ("Name of the store", "\n"), ("Key:", "A\n"),
+                                ("Value of A:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"), ("Another key", "\n"), ("Reason", "form\n"),
+                                ("Send the request?", "\n"))
+        self.check(made, 0, "Order, as you have signed it")
+        self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value of"))
+        self.check_canary_is_unseen()
+
+
+class Keys(LockedTest):
+    def test_what_is_not_possible_is_refused_before_a_value(self):
+        for person, line, variables, text in (
+                ("developer", "patch file prod/db --key A --ask-link B", {}, "not possible for locked secrets"),
+                ("developer", "read file prod/db --for 1h", {}, "not possible for locked secrets"),
+                ("developer", "patch file prod/db --key A --also dev/db", {}, "Only some of these secrets are locked"),
+                ("developer", "patch file Prod/db --key A", {}, "close to the locked place"),
+                ("developer", "patch file prod/db --key A", {"SB_SIGNING_KEY": "/none"}, "sbctl key create"),
+                ("developer", "patch file prod/db --key A", {"PATH": "/none"}, "need ssh-keygen"),
+                ("approver", "patch file prod/db --key A", {}, "does not list"),
+                ("admin", "patch file prod/db --key A", {}, "The server says that this secret is locked")):
+            with self.subTest(line=line, text=text):
+                run = site.at_terminal(person, f"request {line} --justification no", **variables)
+                self.check(run, 1, text)
+                self.assertNotIn("Value of", run.out)
+
+    def test_a_damaged_lock_file_sends_nothing(self):
+        with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:
+            file.write("{")
+        self.addCleanup(os.remove, file.name)
+        self.check(site.attempt("developer", "request patch file dev/db --value-stdin A --justification no", CANARY), 1, "damaged.json")
+        self.check_canary_is_unseen()
+
+    def test_a_key_is_never_replaced(self):
+        self.check(site.attempt("developer", "key create"), 1, "You have a key already")
+        self.assertEqual([site.sbctl("developer", "key", "show").strip()], site.keys[site.email_of("developer")])
+        self.assertEqual(os.stat(site.own_file("developer", "keys")).st_mode & 0o777, 0o700)
+
+    def test_losses_need_a_confirmation(self):
+        self.check(site.attempt("newcomer", f"lock add {site.lock}"), 0, "Locked: file prod/*")
+        other = site.write_lock("other.json", prefix="shop/")
+        self.check(site.attempt("newcomer", f"lock add {other}"), 2, "Secrets in file prod/ are no longer locked")
+        self.check(site.at_terminal("newcomer", f"lock add {other}", ("[y/N]", "n\n")), 1, "Nothing was changed")
+        self.check(site.attempt("newcomer", "lock list"), 0, "prod/")
+        self.check(site.attempt("newcomer", f"lock add {other} --yes"), 0, "added")
+        self.check(site.attempt("newcomer", f"lock remove {site.agent_key[:6]}"), 2, "Secrets in file shop/ are no longer locked")
+        self.check(site.at_terminal("newcomer", f"lock remove {site.agent_key[:6]}", ("[y/N]", "y\n")), 0, "Removed")
+        self.assertEqual(site.sbctl_json("newcomer", "lock", "list"), [])
+        self.assertEqual([call for call in site.proxy.calls if "/agents/" not in call.name], [])
+
+    def enrol(self, person, variables):
+        """Adds the key that the variables name to everybody's lock file."""
+        site.keys[site.email_of(person)].append(site.attempt(person, "key show", **variables).out.strip())
+        os.replace(site.write_lock("next.json"), site.lock)
+        for each in ("developer", "approver"):
+            site.sbctl(each, "lock", "add", site.lock, "--yes")
+        wait_for(lambda: site.sent("/lock"), "the agent reports the new file")
+
+    def test_a_hardware_key_signs(self):
+        variables = {"SB_SIGNING_KEY": f"{site.folder}/hardware", "SSH_SK_PROVIDER": SK_DUMMY}
+        self.check(site.attempt("approver", "key create --hardware", **variables), 0, "sk-ssh-ed25519@openssh.com ")
+        self.enrol("approver", variables)
+        request = site.request("patch file prod/hardware --generate A")
+        self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}", **variables), 0, "approved")
+        self.check(site.attempt("developer", f"request watch {request['id']}"), 0, CONFIRMED)
+
+    def test_a_passphrase_is_asked_for(self):
+        variables = {"SB_SIGNING_KEY": f"{site.folder}/guarded"}
+        self.check(site.at_terminal("developer", "key create", ("no passphrase):", "open sesame\n"), ("again:", "open sesame\n"), **variables),
+                   0, "ssh-ed25519 ")
+        self.enrol("developer", variables)
+        line = "request read file prod/db --justification look"
+        self.check(site.attempt("developer", line, **variables), 1, "Nothing was signed")
+        self.check(site.at_terminal("developer", line, ("passphrase", "open sesame\n"), **variables), 0, "Requested")
+
+    def test_a_signature_of_another_key_is_not_sent(self):
+        tools = f"{site.folder}/tools"
+        os.mkdir(tools)
+        with open(f"{tools}/ssh-keygen", "w", encoding="utf-8") as file:
+            file.write(f'#!/bin/sh\nexec {shutil.which("ssh-keygen")} -Y sign -n "$5" -f {site.own_file("approver", "keys/sbctl")} "$8"\n')
+        os.chmod(file.name, 0o700)
+        self.check(site.attempt("developer", "request read file prod/db --justification look", PATH=tools), 1, "does not match")
+        self.assertEqual(site.sent("/signed"), [])
+
+
+def without_order(request):
+    return {name: value for name, value in request.items() if name not in ("order", "signatures")}
+
+
+def moved_to(secret, request):
+    return request | {"target_secret_ref": secret, "location": request["location"] | {"effective_ref": secret}}
+
+
+class DishonestServer(LockedTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.done = site.execute("patch file prod/db --value-stdin A --generate B", "real")
+        cls.open = site.request("patch file prod/db --value-stdin A", "next")
+
+    def lie_about(self, request, lie):
+        site.proxy.lies[f"GET /requests/{request['id']}"] = lie
+
+    def test_it_says_not_locked(self):
+        site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
+        site.at_terminal("developer", "request patch file prod/new --key A --justification new", ("A:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"))
+        self.check_canary_is_unseen()
+        self.assertEqual(len(site.sent("/signed")), 1)
+
+    def test_it_hides_the_order_from_an_approver(self):
+        self.lie_about(self.open, without_order)
+        self.check(site.attempt("approver", f"request approve {self.open['id']}"), 1, "has no signed order")
+        self.lie_about(self.open, lambda request: moved_to("dev/db", without_order(request)))
+        self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "has no order")
+
+    def test_it_asks_for_a_plain_value(self):
+        site.proxy.lies["/wanted-values"] = lambda _: [{"request_id": self.open["id"], "key_name": "A", "requester_name": "Ana", "expires_at":
+                                                        self.open["expires_at"], "requester_email": "ana@example.org", **self.open["location"]}]
+        run = site.attempt("approver", f"value enter {self.open['id']} --stdin", CANARY)
+        self.check_canary_is_unseen()
+        self.check(run, 1, "not possible for locked secrets")
+
+    def test_another_order_after_it_was_shown(self):
+        other = site.request("patch file prod/other --generate A")
+        self.lie_about(self.open, lambda _: other)
+        self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "Nothing was signed")
+        self.assertEqual(site.sent("/approve"), [])
+
+    def test_another_order_during_the_question(self):
+        shown = site.request("patch file prod/shown --generate A")
+
+        def swap_and_agree():
+            self.lie_about(shown, lambda _: self.open)
+            return "y\n"
+        # The real server takes only a signature of the order that was shown.
+        self.check(site.at_terminal("approver", f"request approve {shown['id']}", ("Sign?", swap_and_agree)), 0, "Approved.")
+
+    def test_fields_differ_from_the_order(self):
+        self.lie_about(self.open, lambda request: moved_to("prod/harmless", request))
+        for step in ("approve", "emergency --reason down"):
+            self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1, "differs from its")
+        self.assertEqual(site.sent("/approve") + site.sent("/emergency"), [])
+        self.check(site.attempt("approver", f"request show {self.open['id']}"), 0, "Order, unchecked\n  Change A of file prod/db")
+
+    def test_a_changed_request_to_correct(self):
+        first = site.request("patch file prod/first --value-stdin A", "wrong")
+        self.lie_about(first, lambda request: moved_to("dev/db", without_order(request)) | {"target_keys": ["A", "B"], "removed_keys": ["B"]})
+        run = site.attempt("developer", f"request correct {first['id']} --value-stdin A", CANARY)
+        self.check_canary_is_unseen()
+        self.assertEqual(run.code, 0, run)
+        self.assertTrue(site.sent("/signed")[-1]["order"].endswith("secret: prod/first\nset: A\n"))
+
+    def test_a_request_to_correct_in_a_store_that_looks_like_the_locked_one(self):
+        other = site.request("patch file dev/other --generate A")
+        self.lie_about(other, lambda request: moved_to("prod/db", request) | {"cluster_name": "\u0435u"})
+        self.check(site.attempt("developer", f"request correct {other['id']} --value-stdin A", CANARY), 1, "A secret of this name is locked")
+        self.check_canary_is_unseen()
+
+    def test_an_executed_change_without_an_order(self):
+        other = site.request("patch file dev/done --generate A")
+        self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed"})
+        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no order")
+
+    def check_unconfirmed(self, name):
+        for line in (f"watch {name}", f"watch {name} -o json", f"show {name}", f"show {name} -o json"):
+            self.check(site.attempt("developer", f"request {line}"), 1, UNCONFIRMED)
+        run = site.at_terminal("developer", f"request watch {name}")
+        self.check(run, 1, UNCONFIRMED)
+        self.assertNotIn(CONFIRMED, run.out)
+
+    def test_no_receipt(self):
+        self.lie_about(self.open, lambda request: without_order(request) | {"status": "executed", "type": "read", "progress_text": CONFIRMED})
+        self.check_unconfirmed(self.open["id"])
+
+    def test_no_receipt_in_the_answer_to_a_submission(self):
+        site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
+        line = "request patch file prod/quick --generate A --justification quick"
+        for run in (site.attempt("developer", line), site.attempt("developer", f"{line} --also prod/b"), site.at_terminal("developer", line)):
+            self.check(run, 1, UNCONFIRMED)
+
+    def test_an_earlier_request_with_its_receipt(self):
+        self.lie_about(self.open, lambda _: self.done)
+        self.check_unconfirmed(self.open["id"])
+
+    def test_a_short_id_leads_to_another_request(self):
+        twin = without_order(self.done) | {"id": self.open["id"][:8] + str(uuid.uuid4())[8:]}
+        site.proxy.lies["GET /requests"] = lambda _: [twin]
+        self.lie_about(twin, lambda _: twin)
+        self.check(site.attempt("developer", f"request show {self.open['id'][:8]}"), 0, "pending")
+
+    def test_the_id_of_an_earlier_request(self):
+        for route, secret in (("/signed", "prod/again"), ("POST /requests", "dev/again")):
+            site.proxy.lies[route] = lambda _: self.done
+            self.check(site.attempt("developer", f"request patch file {secret} --generate A --justification again"), 1, "ID of an earlier one")
+
+    def check_not_revealed(self, request, text):
+        for line, code in ((f"reveal {request['id']} --key A", 1), (f"run --request {request['id']} --key A -- printenv A", 125)):
+            run = site.attempt("developer", line)
+            self.check(run, code, text)
+            self.assertEqual(run.out, "")
+
+    def offer(self, request, value):
+        """Lets the server offer `value` as that of the key A, as often as it is asked."""
+        wrap = {"id": str(uuid.uuid4()), "key_name": "A", "consumed": False, "expires_at": "2099-01-01T00:00:00Z"}
+        site.proxy.lies[f"/requests/{request['id']}/wraps"] = lambda _: [wrap]
+        site.proxy.lies["/consume"] = lambda _: {"wrap_id": wrap["id"], "key_name": "A", "value": base64.b64encode(b"false" * 9).decode()} | value
+
+    def test_a_plain_revealed_value(self):
+        request = site.execute("read file prod/db --key A")
+        self.lie_about(request, lambda told: moved_to("dev/db", without_order(told)))
+        self.offer(request, {})
+        self.check_not_revealed(request, "not sealed for this order and key")
+
+    def test_the_value_of_another_key(self):
+        request = site.execute("read file prod/db --key A --key B")
+        site.sbctl("developer", "reveal", request["id"], "--key", "B")
+        self.offer(request, next(json.loads(call.answer) for call in site.proxy.calls if call.name.endswith("/consume")))
+        self.check_not_revealed(request, "not sealed for this order and key")
+
+    def test_a_withheld_value(self):
+        request = site.execute("read file prod/db --key A --key B")
+        site.proxy.lies["/wraps"] = lambda wraps: [wrap for wrap in wraps if wrap["key_name"] == "A"]
+        self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "No value came for “B”")
+
+    def test_a_read_that_nobody_has_signed_here(self):
+        request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read"}
+        self.lie_about(request, lambda _: request)
+        self.offer(request, {})
+        self.check_not_revealed(request, "this machine has no order")
+
+    def undo(self, undone, more=""):
+        """Files have no versions, so the proxy plays a server that takes an undo."""
+        def made(_):
+            return without_order(self.open) | {"id": str(uuid.uuid4()), "undoes_id": undone["id"], "may_correct": True}
+        site.proxy.lies.update({"/undo": lambda _: {"warnings": []}, "/signed": made})
+        return site.attempt("developer", f"request undo {undone['id']} --justification rotation -o json {more}")
+
+    def test_an_undo_is_of_the_order_that_the_person_knows(self):
+        ending = f"secret: prod/db\nundo: {id_of(self.done['order'])}\n"
+        self.lie_about(self.done, lambda _: self.open)
+        undo = json.loads(self.undo(self.done).out)
+        self.assertTrue(site.sent("/signed")[-1]["order"].endswith(ending))
+        self.lie_about(undo, lambda _: undo | {"undoes_id": self.open["id"]})
+        self.check(site.attempt("developer", f"request correct {undo['id']}"), 1, "does not show the order that is to be undone")
+
+    def test_an_undo_from_another_machine_is_shown_first(self):
+        foreign = self.done | {"id": str(uuid.uuid4())}
+        self.lie_about(foreign, lambda _: foreign)
+        self.check(self.undo(foreign), 2, "Order to undo\n  Change A and B of file prod/db")
+        self.assertEqual(site.sent("/signed"), [])
+        self.assertEqual(self.undo(foreign, f"--order {id_of(foreign['order'])}").code, 0)
+
+    def test_an_approver_sees_the_undone_order(self):
+        undo = json.loads(self.undo(self.done).out)
+        sent = site.sent("/signed")[-1]
+        self.lie_about(undo, lambda _: undo | {"order": sent["order"], "signatures": [sent["signature"]]})
+        self.check(site.attempt("approver", f"request approve {undo['id']}"), 2, "Order to undo\n  Change A and B of file prod/db")
+        self.lie_about(self.done, lambda _: self.open)
+        self.check(site.attempt("approver", f"request approve {undo['id']}"), 1, "does not show the order that is to be undone")
+
+
+if __name__ == "__main__":
+    unittest.main()

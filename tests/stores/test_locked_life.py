@@ -1,0 +1,132 @@
+#!/usr/bin/env python3
+"""Types docs/locked.md, with a real OpenBao: makes keys, locks a place, changes, reads, undoes, and removes a leaver."""
+
+import os
+import pty
+import re
+import select
+import shlex
+import tempfile
+import time
+import unittest
+
+from broker import BIN, BUILD, Broker, until
+from openbao import OpenBao, program
+
+with open(f"{os.environ['SB_SOURCE_DIR']}/docs/locked.md", encoding="utf-8") as page:
+    PAGE = page.read()
+COMMANDS = re.findall(r"^    (\S.*)", PAGE, re.M)
+CARL, ANA = "developer", "approver"
+ANSWERS = {"passphrase": "", "[y/N]": "y", "Value of PASSWORD": "the-new-one", "Repeat": "the-new-one"}
+
+
+class LockedLife(unittest.TestCase):
+    def setUp(self):
+        place = tempfile.TemporaryDirectory(prefix="locked-")
+        self.addCleanup(place.cleanup)
+        self.folder, self.typed = place.name, set()
+        os.makedirs(f"{self.folder}/bao")
+        self.bao = OpenBao(program(f"{BUILD}/tests"), f"{self.folder}/bao")
+        self.addCleanup(self.bao.stop)
+        self.bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
+        until(lambda: self.bao.call("POST", "kv/data/prod/db", {"data": {"PASSWORD": "the-old-one"}})[0] == 200, "the mount works")
+        self.broker = Broker(self.folder, "vault")
+        self.addCleanup(self.broker.stop)
+        self.words = {"/var/lib/secret-broker-agent": self.folder, "/etc/secret-broker": self.folder,
+                      "carl@example.org": self.broker.users[CARL]["email"], "ana@example.org": self.broker.users[ANA]["email"]}
+
+    def here(self, text):
+        for word, own in self.words.items():
+            text = text.replace(word, own)
+        return text
+
+    def command(self, beginning):
+        line, = (line for line in COMMANDS if line.startswith(beginning))
+        self.typed.add(line)
+        return self.here(line)
+
+    def type(self, person, beginning, code=0):
+        """Runs the page's command at a terminal, answers its questions, and returns what it has shown."""
+        home = f"{self.folder}/{person}"
+        child, terminal = pty.fork()
+        line = self.command(beginning)
+        if child == 0:
+            os.chdir(self.folder)
+            os.execve("/bin/sh", ["sh", "-c", line], {"PATH": f"{BIN}:/usr/bin:/bin", "HOME": home, "XDG_RUNTIME_DIR": home,
+                                                      "SB_SERVER": self.broker.url, "LANG": "C.UTF-8", "NO_COLOR": "1"})
+        shown = ""
+        try:
+            while select.select([terminal], [], [], 60)[0]:
+                shown += os.read(terminal, 65536).decode(errors="replace")
+                last = shown.rsplit("\n", 1)[-1]
+                if last.endswith(" "):
+                    os.write(terminal, "".join([f"{answer}\n" for question, answer in ANSWERS.items() if question in last][:1]).encode())
+        except OSError:
+            pass  # The command has closed the terminal.
+        os.close(terminal)
+        print(f"{person}$ {line}\n{shown}")
+        self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), code)
+        return shown
+
+    def newest(self):
+        return self.broker.call(CARL, "GET /requests")[0]
+
+    def approve_and_watch(self, code=0):
+        self.words["d68d11b5"] = self.newest()["id"][:8]
+        self.type(ANA, "sbctl request approve")
+        return self.type(CARL, "sbctl request watch", code)
+
+    def stored(self):
+        return self.bao.must("GET", "kv/data/prod/db")["data"]["data"]["PASSWORD"]
+
+    def start_agent(self):
+        return self.broker.start("agent", shlex.split(self.command("sb-agent --lock")), {
+            "SB_CP_ENDPOINT": self.broker.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": f"{self.folder}/identity.json",
+            "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLUSTER_NAME": "eu", **self.bao.settings()})
+
+    def test_the_page(self):
+        carl, ana = (re.search(r"ssh-ed25519 \S+", self.type(person, "sbctl key create"))[0] for person in (CARL, ANA))
+        self.words["B6N8…HHw="] = self.type("admin", "sb-agent --print-key").strip()
+        self.words["ssh-ed25519 AAAA…"] = ana
+        lock = self.here(re.search("```yaml\n(.*?)```", PAGE, re.S)[1]).replace(ana, carl, 1)
+        with open(f"{self.folder}/lock.yaml", "w", encoding="utf-8") as file:
+            file.write(lock)
+        self.broker.sbctl("admin", "agent", "mint", "first", "--provider", "vault", "--identity-file", f"{self.folder}/identity.json")
+        agent = self.start_agent()
+        until(lambda: any("last_discovery_at" in store for store in self.broker.call("admin", "GET /stores")), "the store is discovered")
+        # An order has whole seconds, and must be younger than the journal.
+        time.sleep(1)
+        for person in (CARL, ANA):
+            self.type(person, "sbctl lock add")
+
+        self.type(CARL, "sbctl request patch")
+        change = self.newest()["id"][:8]
+        self.assertIn("Executed. The agent has confirmed it.", self.approve_and_watch())
+        self.assertEqual(self.stored(), "the-new-one")
+        self.type(CARL, "sbctl request read")
+        self.approve_and_watch()
+        self.words["5be0c2a7"] = self.newest()["id"][:8]
+        self.assertIn("PASSWORD=the-new-one", self.type(CARL, "sbctl reveal"))
+        self.words["d68d11b5"] = change
+        self.type(CARL, "sbctl request undo")
+        self.assertIn("Executed. The agent has confirmed it.", self.approve_and_watch())
+        self.assertEqual(self.stored(), "the-old-one")
+        for beginning in ("jq -sj 'map(select(.type == \"begun\"))[-1].order", "jq -sj 'map(select(.type == \"begun\"))[-1].sig", "echo"):
+            self.type("admin", beginning)
+        self.assertIn("Good", self.type("admin", "ssh-keygen -Y verify"))
+
+        # Ana leaves after she has signed, and before the agent gets to the order.
+        self.type(CARL, "sbctl request patch")
+        self.words["d68d11b5"] = self.newest()["id"][:8]
+        agent.terminate()
+        agent.wait()
+        self.type(ANA, "sbctl request approve")
+        with open(f"{self.folder}/lock.yaml", "w", encoding="utf-8") as file:
+            file.write(re.sub(r".*: \[" + re.escape(ana) + r"\]\n", "", lock).replace(self.words["ana@example.org"], self.words["carl@example.org"]))
+        self.start_agent()
+        self.assertIn("0 of 1 valid approvals", " ".join(self.type(CARL, "sbctl request watch", 1).split()))
+        self.assertEqual((self.stored(), self.typed), ("the-old-one", set(COMMANDS)))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
