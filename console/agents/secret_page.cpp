@@ -1,5 +1,6 @@
 // One secret: where it is, its keys, what is going on with it, and its history.
 #include "console/agents/secret_page_columns.h"
+#include "console/locks/known_locks.h"
 #include "console/pages/records.h"
 #include "console/requests/requests_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
@@ -76,6 +77,7 @@ std::vector<Fact> detailFacts(const SecretDetails &secret)
             {.name = tr("Due"),
              .value = api::withLocalTimes(secret.dueText),
              .isWarning = secret.dueAt && *secret.dueAt <= currentTime()},
+            lockFact(secret.location, secret.isLocked),
             {tr("Store"), storeText(place)},
             {tr("Environment"), secret.environment
                                     ? tr("%1 of %2").arg(*secret.environment, secret.projectName)

@@ -1,5 +1,6 @@
 #include "console/app/account_menu.h"
 
+#include "console/locks/locks_dialog.h"
 #include "console/login/second_factor_dialog.h"
 #include "console/pages/records.h"
 #include "console/style/icon.h"
@@ -12,7 +13,8 @@ AccountMenu::AccountMenu(Session &session, QWidget &window, QMenu &menu)
     : QObject(&menu), m_session(session), m_window(window),
       m_password(menu.addAction(icon(u"patch"_s), tr("Change &password…"))),
       m_secondFactor(menu.addAction(icon(u"secret"_s), tr("Second &factor…"))),
-      m_sessions(menu.addAction(icon(u"user"_s), tr("&My sessions…")))
+      m_sessions(menu.addAction(icon(u"user"_s), tr("&My sessions…"))),
+      m_locks(menu.addAction(icon(u"lock"_s), tr("Loc&ks…")))
 {
     connect(m_password, &QAction::triggered, this, &AccountMenu::passwordChangeWanted);
     connect(m_secondFactor, &QAction::triggered, this,
@@ -21,6 +23,7 @@ AccountMenu::AccountMenu(Session &session, QWidget &window, QMenu &menu)
         const api::SignedInUser &user = m_session.user();
         open(showSessions(m_session, user.id, user.email, &m_window));
     });
+    connect(m_locks, &QAction::triggered, this, [this] { open(new LocksDialog(&m_window)); });
     connect(&session, &Session::stateChanged, this, &AccountMenu::showState);
     showState();
 }

@@ -19,7 +19,7 @@ public:
 
     [[nodiscard]] QList<QAction *> items() const
     {
-        return {m_password, m_secondFactor, m_sessions};
+        return {m_password, m_secondFactor, m_sessions, m_locks};
     }
 
 Q_SIGNALS:
@@ -34,6 +34,7 @@ private:
     QAction *m_password;
     QAction *m_secondFactor;
     QAction *m_sessions;
+    QAction *m_locks;
 };
 
 } // namespace sb::console

@@ -1,5 +1,6 @@
 #include "console/app/notifier.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
@@ -66,8 +67,10 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
         request.status.isKnown() ? titles.constFind(request.status) : titles.constEnd();
     if (title == titles.constEnd())
         return {};
-    notice.title = *title;
+    notice.title = lacksReceipt(request) ? tr("Your request is not confirmed") : *title;
     notice.text = placeOf(request);
+    if (const auto checked = checkExecution(request))
+        notice.text += u'\n' + checked->text;
     return notice;
 }
 

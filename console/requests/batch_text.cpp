@@ -1,5 +1,6 @@
 #include "console/requests/batch_text.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
@@ -41,7 +42,9 @@ QString nextStepsText(const std::vector<AccessRequest> &requests)
         if (count > 0)
             sentences.append(counted(count, one, many));
     };
-    add(executed, tr("is executed."), tr("are executed."));
+    const int unconfirmed = howMany(requests, lacksReceipt);
+    add(executed - unconfirmed, tr("is executed."), tr("are executed."));
+    add(unconfirmed, tr("is not confirmed by the agent."), tr("are not confirmed by the agent."));
     add(howMany(requests, [](const auto &each) { return !each.note.isEmpty(); }),
         tr("has a note of the agent."), tr("have a note of the agent."));
     add(approved, tr("is ready for an agent."), tr("are ready for an agent."));

@@ -1,5 +1,6 @@
 #include "console/requests/decision_text.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/request_columns.h"
 #include "console/requests/timeline_text.h"
 #include "console/style/text_style.h"
@@ -13,6 +14,8 @@ using api::AccessRequest;
 
 QString progressOf(const AccessRequest &request)
 {
+    if (const auto checked = checkExecution(request))
+        return checked->text;
     return request.progressText.isEmpty()
                ? tr("Status: %1. %2")
                      .arg(wordOfRequestStatus(request.status),
@@ -66,6 +69,8 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
     if (isOutcomeUnknown(request))
         return {tr("It is unclear whether %1 was changed. Check the secret store.").arg(secret),
                 Tone::Bad};
+    if (const auto checked = checkExecution(request); checked && checked->tone != Tone::Good)
+        return {tr("Request for %1: %2").arg(secret, checked->text), checked->tone};
     if (isOwn && request.isReadyToReveal())
         return {tr("The values of %1 are ready to reveal.").arg(secret)};
     const QString progress = request.status == Status::Approved

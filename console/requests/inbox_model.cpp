@@ -56,6 +56,8 @@ void addTags(const AccessRequest &request, std::vector<InboxTag> &tags)
     };
     if (request.isProduction())
         add(tr("Production"), Tone::Production);
+    if (request.isSigned())
+        add(tr("Locked"), Tone::Info);
     for (const api::RequestTag &tag : summaryOf(request).tags)
         add(oneLine(tag.text), tag.level == "danger"_L1    ? Tone::Bad
                                : tag.level == "warning"_L1 ? Tone::Warning

@@ -1,5 +1,6 @@
 #include "console/requests/request_columns.h"
 
+#include "console/locks/known_locks.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -356,13 +357,17 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
         return {.text = tr("approved, %1").arg(relativeText(*time)),
                 .icon = u"clock"_s,
                 .tone = Tone::Info};
+    const auto checked =
+        request.isSigned() || hasKeptOrders() ? checkExecution(request) : std::nullopt;
+    if (checked && checked->tone == Tone::Bad)
+        return {.text = tr("not confirmed"), .icon = u"warning"_s, .tone = Tone::Bad};
     if (request.undo)
         return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
     if (request.isPending() && request.lacksValues())
         return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
     return {.text = word,
             .icon = iconOfRequestStatus(request.status),
-            .tone = toneOfRequestStatus(request.status)};
+            .tone = checked ? checked->tone : toneOfRequestStatus(request.status)};
 }
 
 } // namespace

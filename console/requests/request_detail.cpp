@@ -1,5 +1,6 @@
 #include "console/requests/request_detail.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/explanation_text.h"
@@ -59,6 +60,14 @@ public:
 bool isFinished(const api::AccessRequest &request)
 {
     return !request.isPending() && request.status != api::RequestStatus::Approved;
+}
+
+/// Notices at once a kept order that the server has left out.
+ShownStatus checkedStatusOf(const api::AccessRequest &request)
+{
+    if (!request.isSigned() && lacksReceipt(request))
+        return {.icon = u"warning"_s, .tone = Tone::Bad};
+    return statusOf(request);
 }
 
 QString rejectTip(bool isPending)
@@ -486,7 +495,7 @@ void RequestDetail::renderHead()
                            environmentOf(m_request, m_projectName))
                 : summaryOf(m_request).sentence;
     m_title->show(isShown ? oneLine(sentence.left(maxShown)) : QString());
-    const ShownStatus status = statusOf(m_request);
+    const ShownStatus status = checkedStatusOf(m_request);
     m_icon->showIcon(isShown ? status.icon : QString(), status.tone);
     m_production->setVisible(m_request.isProduction());
     m_deadline->setEnd(isShown && m_request.isPending() ? std::optional(m_request.expiresAt)
@@ -602,7 +611,7 @@ void RequestDetail::renderOutcome()
         outcome += u'\n' + tr("Request it again after the cause has been corrected.");
     if (outcome.isEmpty())
         return m_outcome->hide();
-    m_outcome->show(statusOf(m_request).tone, outcome);
+    m_outcome->show(checkedStatusOf(m_request).tone, outcome);
     Q_EMIT outcomeShown(m_request.id);
 }
 
@@ -612,7 +621,8 @@ void RequestDetail::renderAgain(bool mayRepeat)
     m_again->setVisible((mayCorrect || mayRepeat) &&
                         m_session.may(model::permissions::secretRequest));
     m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
-    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
+    const QString values = m_request.isSigned() ? QString() : tr(". Its values can stay");
+    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one") + values
                                    : tr("Opens a new request for the same secret"));
 }
 
@@ -627,7 +637,8 @@ void RequestDetail::renderFacts()
         return m_facts->show({});
     // Warnings come first, because the last lines are below the edge of a small window.
     std::vector<Fact> facts{warningsFact(m_request),
-                            {.name = tr("Thread"), .value = m_threadProblem, .isWarning = true}};
+                            {.name = tr("Thread"), .value = m_threadProblem, .isWarning = true},
+                            lockFact(shownLocationOf(m_request), m_request.isSigned())};
     std::ranges::move(changeFacts(m_request), std::back_inserter(facts));
     Fact secret{tr("Secret"), summaryOf(m_request).place, true};
     if (m_request.maySeeSecret.value_or(false))

@@ -1,6 +1,7 @@
 #include "console/requests/request_list_page.h"
 
 #include "console/forms/confirm_dialog.h"
+#include "console/locks/known_locks.h"
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
@@ -304,10 +305,13 @@ void RequestListPage::openUndo(UndoDialog *dialog)
 
 void RequestListPage::requestAgain(const api::AccessRequest &request)
 {
-    if (request.undoesId)
-        return openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromUndo, window()));
+    const auto earlier = asOrdered(request);
+    if (!earlier)
+        return tell({.text = earlier.error().message, .tone = Tone::Bad});
+    if (earlier->undoesId)
+        return openUndo(new UndoDialog(session(), *earlier, UndoDialog::Start::FromUndo, window()));
     auto *dialog = new SubmitRequestDialog(session(), store(), window());
-    dialog->startWith(request);
+    dialog->startWith(*earlier);
     openSubmit(dialog);
 }
 
@@ -389,8 +393,8 @@ void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QSt
     // It would seem to be about this request.
     notices().removeLatest();
     // Green only when nothing can fail any more.
-    tellAbout(request, {text, m_watch.isGoingOn(request) ? Tone::Info : Tone::Good},
-              Notice::Stay::UntilReplaced);
+    const bool isGood = !m_watch.isGoingOn(request) && !lacksReceipt(request);
+    tellAbout(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
 }
 
 void RequestListPage::tellAndFollow(const std::vector<api::AccessRequest> &requests,
@@ -410,6 +414,7 @@ void RequestListPage::tellAboutSeveral()
     for (const api::AccessRequest &request : m_several) {
         isGoingOn = isGoingOn || m_watch.isGoingOn(request);
         isGood = isGood && request.status == api::RequestStatus::Executed && request.note.isEmpty();
+        isGood = isGood && !lacksReceipt(request);
     }
     tell({.text = m_textOfSeveral(m_several),
           .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
@@ -468,6 +473,8 @@ void RequestListPage::revealAgain(const api::AccessRequest &request)
 {
     if (m_lookCall.isRunning())
         return;
+    if (const auto may = checkNotLocked(shownLocationOf(request), tr("A repeat reveal")); !may)
+        return tell({.text = may.error().message, .tone = Tone::Bad});
     QObject *context = m_lookCall.start();
     session().requests().revealAgain(
         request.id, {}, client::makeIdempotencyKey(), context,

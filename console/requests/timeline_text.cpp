@@ -1,5 +1,6 @@
 #include "console/requests/timeline_text.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_columns.h"
 #include "console/requests/rollout_columns.h"
@@ -209,7 +210,7 @@ TimelineEntry timelineEntry(const api::TimelineEvent &event, const api::AccessRe
     entry.at = event.at;
     if (request.isToReview() && event.type == "request.emergency"_L1)
         entry.tone = Tone::Bad;
-    else if (request.isToReview() && entry.tone == Tone::Good)
+    else if (entry.tone == Tone::Good && (request.isToReview() || lacksReceipt(request)))
         entry.tone = Tone::Muted;
     return entry;
 }

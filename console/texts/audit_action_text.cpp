@@ -22,6 +22,7 @@ constexpr NamedAction namedActions[] = {
     {"agent.auth", "Sign in as agent"},
     {"agent.enroll", "Enrol agent"},
     {"agent.mint", "Create agent"},
+    {"agent.lock.set", "Report lock file"},
     {"agent.public_key.set", "Set agent key"},
     {"agent.revoke", "Revoke agent"},
     {"agent.rotate", "Rotate agent secret"},

@@ -6,6 +6,7 @@ import {firstDraft} from './drafts.js';
 import {Slip, faultLine, field, form} from './forms.js';
 import {keyRows} from './key_rows.js';
 import {dueField, laterField} from './later_field.js';
+import {formLock, lockedSecretText} from './locked.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
 import {previewer} from './preview.js';
@@ -81,7 +82,11 @@ export function newPage() {
   const [write, read] = ['patch', 'read'].map((value) => h('input', {type: 'radio', name: 'type', value, checked: first.type === value}));
   const keys = keyRows(first.keys, () => preview.check());
   const isWhole = () => write.checked && whole.checked && !wholeField.hidden;
-  const preview = previewer(peek, showPreview);
+  const lock = formLock(() => peek().target, keys.element);
+  const preview = previewer(peek, (...answer) => {
+    lock.show(answer[0]);
+    showPreview(...answer);
+  });
   const demand = h('strong');
   const linkFault = faultLine();
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
@@ -121,6 +126,7 @@ export function newPage() {
     const ref = picker.input.value.trim();
     if (!ref) throw new Slip(picker.input, 'Enter the path of the secret.');
     if (!place.hasProvider()) await picker.chooseTyped();
+    if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked),
       isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
       accessSeconds: read.checked ? access.read() : undefined,
@@ -152,6 +158,7 @@ export function newPage() {
     h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Change values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),
+    lock.element,
     keys.element,
     wholeField,
     valueKeyNote,

@@ -9,6 +9,7 @@ import {button, fill, h, heading, say, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
 import {faultLine, messageOf, runner} from './forms.js';
 import {followInbox, onwardLink, showListOf, sizeOfSet} from './inbox.js';
+import {forBrowsers, lockRemark} from './locked.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {change, details} from './request_facts.js';
@@ -169,7 +170,7 @@ export function requestPage(id) {
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
       revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
       request.may_undo && button('Undo…', () => undo(request)),
-      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && button('Request again', again),
+      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && button('Request again', again),
       hasVoted && !request.may_decide && onwardLink());
   }
 
@@ -189,27 +190,27 @@ export function requestPage(id) {
       showMissing();
       return;
     }
-    const hasValues = isOwn(found) && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
+    const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
     const [project, approvers, events] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
       get(`requests/${id}/timeline`), hasValues && values.load()]);
     if (isClosed || load !== lastLoad) return;
     const isFirstLoad = !request;
-    request = found;
+    request = forBrowsers(found);
     seen(request);
     if (isFirstLoad) {
       body.append(links(() => request));
-      showListOf(request);
+      showListOf(found);
       followInbox(() => body.hidden || drawActions());
     }
     body.hidden = false;
     setTitle(secretText(request));
     update(title, sentence(request));
     if (request.key_changes?.is_refreshing) reloadSoon();
-    update(notes, ...linkOffers(request), ...remarks(request));
+    update(notes, lockRemark(found), ...linkOffers(request), ...remarks(request));
     update(changeList, ...change(request));
     update(thread, ...threadItems(request, events, approvers));
     update(detailList, ...details(request, project, events));
-    say(json, JSON.stringify(request, null, 2));
+    say(json, JSON.stringify(found, null, 2));
     drawReminders();
     drawState();
   }

@@ -1,6 +1,7 @@
 // What the pages say about a request. Its progress, warnings and the effect of an approval come from the server.
 import {accessLeft, accessTag} from './access.js';
 import {tag} from './dom.js';
+import {isUnchecked, lockedTag, uncheckedText} from './locked.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil} from './time.js';
 import {nameText, personText, visible, withoutDirections} from './words.js';
@@ -35,6 +36,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
 function toneOf(request) {
   if (request.outcome === 'unknown') return 'bad';
   if (request.undo) return 'muted';
+  if (isUnchecked(request)) return 'plain';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
 }
 
@@ -60,8 +62,8 @@ export function productionTag(request) {
 const levels = {warning: 'bad', danger: 'bad'};
 
 /** @param {AccessRequest} request What is unusual about it. */
-export function summaryTags({summary}) {
-  return summary.tags.map(({text, level}) => tag(text, text === 'Production' ? 'production' : levels[level] ?? 'plain'));
+export function summaryTags({summary, order}) {
+  return [...summary.tags.map(({text, level}) => tag(text, text === 'Production' ? 'production' : levels[level] ?? 'plain')), lockedTag(order)];
 }
 
 /** @param {AccessRequest} request Returns its time if that still lies ahead. */
@@ -87,7 +89,9 @@ export function withLocalTimes(text) {
 }
 
 /** @param {AccessRequest} request What has happened, and what is next. */
-export function progressText({status, progress_text: text}) {
+export function progressText(request) {
+  const {status, progress_text: text} = request;
+  if (isUnchecked(request)) return uncheckedText;
   if (!text) return `Status: ${status}.`;
   return (status === 'approved' ? 'Approved. ' : '') + withLocalTimes(text);
 }

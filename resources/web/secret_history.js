@@ -45,13 +45,14 @@ export function secretHistory(id) {
       entry.may_undo && button('Undo…', askForUndo, {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
   }
 
-  async function load() {
+  /** @param {boolean} isLocked The pages cannot sign an undo. */
+  async function load(isLocked) {
     const number = ++lastLoad;
     const type = filter.read();
     /** @type {HistoryEntry[]} */
     const entries = await get(`secrets/${id}/history`, {limit: String(limit), ...type !== 'all' && {type}});
     if (number !== lastLoad) return;
-    update(list, ...entries.map(item));
+    update(list, ...entries.map((entry) => item({...entry, may_undo: entry.may_undo && !isLocked})));
     update(below, entries.length === limit && limit < maxListSize && button('Show older entries', showOlder),
       h('p', {class: 'hint'}, entries.length === 0 && 'There are no entries. ',
         entries.length === maxListSize && `These are the newest ${maxListSize}. sbctl shows older ones. `,

@@ -1,6 +1,7 @@
 // One secret: where it is, its keys, who must approve, what is open, and its history. Never its values.
 import {get, isProblem, poster} from './api.js';
 import {button, fill, h, heading, say, tag, update} from './dom.js';
+import {lockedSecretText, lockedTag} from './locked.js';
 import {maxListSize, row, section} from './request_rows.js';
 import {fact} from './request_facts.js';
 import {withLocalTimes} from './request_text.js';
@@ -28,8 +29,9 @@ export async function findSecret(id, asksAgent = false) {
 }
 
 /** @param {SecretDetails} secret */
-function remarks({state, changed_outside_at: outside}) {
-  return [state === 'missing' && h('p', {class: 'remark bad'}, 'An agent has looked for this secret, and has not found it.'),
+function remarks({state, changed_outside_at: outside, is_locked: isLocked}) {
+  return [isLocked && h('p', {class: 'remark accent'}, lockedSecretText),
+    state === 'missing' && h('p', {class: 'remark bad'}, 'An agent has looked for this secret, and has not found it.'),
     state === 'unknown' && h('p', {class: 'remark accent'}, 'Only a request has named this secret. No agent has found it yet.'),
     outside && h('p', {class: 'remark bad'}, `A change outside Secret Broker was noticed on ${exact(outside)}.`)];
 }
@@ -96,7 +98,7 @@ export function secretPage(id) {
     body.hidden = false;
     setTitle(name);
     say(title, name);
-    fill(tags, secret.environment_type === 'prod' && tag('Production', 'production'), ...secretTags(secret, secret.state));
+    fill(tags, secret.environment_type === 'prod' && tag('Production', 'production'), lockedTag(secret.is_locked), ...secretTags(secret, secret.state));
     update(notes, ...remarks(secret));
     update(factList, ...facts(secret, (label, dialog) => secret.may_edit && button(label, () => dialog(secret).then(reloadPage), {class: 'quiet'})));
     drawKeys();
@@ -106,7 +108,7 @@ export function secretPage(id) {
       update(part.list, ...rows);
     }
     const form = addressOf(`new?secret=${secret.id}`);
-    update(actions, ...secret.may_request ? [h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
+    update(actions, ...secret.may_request && !secret.is_locked ? [h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
       button('Rotate…', () => rotate(secret)), h('a', {'class': 'button primary', 'href': form, 'data-key': 'change'}, 'Change')] : []);
   }
 
@@ -120,7 +122,8 @@ export function secretPage(id) {
     });
     await asking;
     const found = await findSecret(id);
-    const [requests] = found ? await Promise.all([get('requests', {secret_id: found.id, open: 'true', limit: String(maxListSize)}), past.load()]) : [];
+    const [requests] = found ? await Promise.all([get('requests', {secret_id: found.id, open: 'true', limit: String(maxListSize)}),
+      past.load(found.is_locked)]) : [];
     if (isClosed || load !== lastLoad) return;
     if (!found) {
       body.hidden = true;

@@ -147,6 +147,8 @@ interface AccessRequest {
   target_keys: string[];
   removed_keys?: string[];
   undoes_id?: string;
+  /** The signed text, for a locked secret. */
+  order?: string;
   undone?: {version_before: string};
   undo?: Undo;
   version_before?: string;
@@ -240,6 +242,7 @@ interface SecretDetails {
   read_approval_text: string;
   may_request: boolean;
   may_edit: boolean;
+  is_locked: boolean;
 }
 
 interface HistoryEntry {
@@ -261,6 +264,7 @@ interface RequestPreview {
   warning_texts: string[];
   approval_text?: string;
   is_production: boolean;
+  is_locked: boolean;
   max_access_seconds: number;
   justification_hint?: string;
 }

@@ -122,7 +122,7 @@ class Bundle(unittest.TestCase):
         self.assertEqual(run("grep", "--recursive", "--files-with-matches", "--fixed-strings", BUNDLE, self.unpacked, check=False), "")
 
     def test_libraries_come_with_licences_and_a_bill_of_materials(self):
-        special = {"agent": {"libcurl", "yaml-cpp"}, "cli": {"qrencode", "yaml-cpp"}, "console": {"qtkeychain", "libsecret"}}
+        special = {"agent": {"libcurl", "yaml-cpp"}, "cli": {"qrencode", "yaml-cpp"}, "console": {"qtkeychain", "libsecret", "yaml-cpp"}}
         for name in PROGRAMS:
             with open(f"{self.unpacked}/share/doc/secret-broker-{name}/sbom.spdx.json", encoding="utf-8") as bill:
                 named = {package["name"] for package in json.load(bill)["packages"][1:]}

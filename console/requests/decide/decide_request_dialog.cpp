@@ -77,6 +77,8 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     m_effect->setObjectName(u"effect"_s);
     column().insertWidget(1, m_facts, 1);
     column().insertWidget(2, m_effect);
+    column().insertWidget(1, m_order);
+    connect(m_order, &OrderView::grown, this, &DecideRequestDialog::settle);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     if (decision == Decision::Approve)
@@ -103,6 +105,8 @@ void DecideRequestDialog::showFacts()
 {
     m_facts->facts().show(factsToDecide(m_request, m_projectName));
     const bool isApproval = m_decision == Decision::Approve;
+    if (isApproval)
+        m_order->follow(m_request);
     const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
     if (m_request.isProduction())
         m_effect->show(Tone::Production, tr("Production. %1").arg(effect));
@@ -192,9 +196,12 @@ void DecideRequestDialog::send()
             look();
     });
     if (m_decision == Decision::Approve)
-        m_session.requests().approve(m_request.id,
-                                     {.comment = text, .seenApprovals = m_request.approveCount},
-                                     key().text(), context, std::move(done));
+        m_order->sign(context, done, [this, text, context, done](const QString &signature) {
+            m_session.requests().approve(
+                m_request.id,
+                {.comment = text, .seenApprovals = m_request.approveCount, .signature = signature},
+                key().text(), context, done);
+        });
     else
         m_session.requests().reject(m_request.id, text, key().text(), context, std::move(done));
 }

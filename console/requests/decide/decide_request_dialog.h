@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/forms/form_dialog.h"
+#include "console/locks/order_view.h"
 #include "console/session/session.h"
 #include "console/texts/scope_text.h"
 #include "console/widgets/fact_area.h"
@@ -62,6 +63,8 @@ private:
     /// Server's reason for rejecting the call.
     QString m_refusal;
     bool m_isOver = false;
+    OrderToApprove *m_order =
+        new OrderToApprove(m_session, lock::Role::Approve, sendButton(), this);
 };
 
 } // namespace sb::console

@@ -24,6 +24,7 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_effect->setObjectName(u"effect"_s);
     column().insertWidget(1, m_facts, 1);
     column().insertWidget(2, m_effect);
+    column().insertWidget(1, m_order);
     m_text->setObjectName(u"text"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -44,6 +45,8 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
     if (request.emergency)
         facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
     m_facts->facts().show(facts);
+    if (!m_isReview)
+        m_order->follow(request);
     if (m_isReview)
         m_effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
     else if (request.isProduction())
@@ -75,9 +78,16 @@ void EmergencyDialog::send()
         return showFault(m_pointer, m_isReview ? tr("Enter what you have found.")
                                                : tr("Enter why this cannot wait."));
     QObject *context = call().start();
-    const client::RequestApi &requests = m_session.requests();
-    (m_isReview ? requests.closeReview : requests.approveInEmergency)(
-        m_requestId, text, key().text(), context, closing<api::AccessRequest>());
+    const auto done = closing<api::AccessRequest>();
+    if (m_isReview)
+        return m_session.requests().closeReview(m_requestId, text, key().text(), context, done);
+    m_order->sign(context, done, [this, text, context, done](const QString &signature) {
+        const client::RequestApi &requests = m_session.requests();
+        if (signature.isEmpty())
+            requests.approveInEmergency(m_requestId, text, key().text(), context, done);
+        else
+            requests.signInEmergency(m_requestId, text, signature, key().text(), context, done);
+    });
 }
 
 } // namespace sb::console

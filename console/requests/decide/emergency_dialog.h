@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/forms/form_dialog.h"
+#include "console/locks/order_view.h"
 #include "console/requests/request_columns.h"
 #include "console/session/session.h"
 #include "console/widgets/fact_area.h"
@@ -39,6 +40,8 @@ private:
     CallSlot m_look{this};
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;
+    OrderToApprove *m_order =
+        new OrderToApprove(m_session, lock::Role::Emergency, sendButton(), this);
 };
 
 } // namespace sb::console

@@ -9,6 +9,7 @@
 #include "console/widgets/reading_area.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/access_text.h"
+#include "shared/lock/lock_file.h"
 
 #include <algorithm>
 
@@ -35,7 +36,9 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     auto *heading = new TextBlock(tr("Secret"), this);
     heading->setFont(fontOf(TextRole::Heading));
     heading->setIsName(true);
-    heading->show(locationText(request));
+    heading->show(m_order && *m_order
+                      ? tr("%1 (Locked)").arg(lock::placeText((*m_order)->order.secret))
+                      : locationText(request));
     column->addWidget(heading);
     QLabel *hint = makeLabel(TextRole::Muted,
                              tr("You can reveal each value once. The server deletes it then. "
@@ -123,6 +126,8 @@ QString RevealDialog::problem() const
 
 void RevealDialog::list()
 {
+    if (!m_order)
+        return m_problem->show(Tone::Bad, m_order.error().message);
     QObject *context = m_listCall.start();
     m_session.requests().wraps(m_request.id, context,
                                m_listCall.ending<client::Page<api::WrapInfo>>(
@@ -170,11 +175,23 @@ void RevealDialog::revealNext()
                       std::count_if(m_values.begin(), m_values.end(), isLeft) > 1);
     if (m_isRevealingAll)
         (*next)->reveal();
+    forgetKeyIfDone();
+}
+
+void RevealDialog::forgetKeyIfDone()
+{
+    const auto isToCome = [](const RevealedValue *each) {
+        return each->isAvailable() || each->isLoading();
+    };
+    if (m_values.empty() || std::ranges::any_of(m_values, isToCome))
+        return;
+    if (const auto forgotten = forgetKeyOfValues(m_request.id, *m_order); !forgotten)
+        m_problem->show(Tone::Bad, forgotten.error().message);
 }
 
 void RevealDialog::add(const api::WrapInfo &wrap)
 {
-    auto *value = new RevealedValue(m_session, m_request.id, wrap, this);
+    auto *value = new RevealedValue(m_session, m_request.id, wrap, *m_order, this);
     // Above the stretch.
     m_list->insertWidget(m_list->count() - 1, value);
     m_values.push_back(value);

@@ -43,9 +43,11 @@ private:
     void revealNext();
     /// Returns true and shows the question when closing now would lose a value.
     [[nodiscard]] bool asksFirst();
+    void forgetKeyIfDone();
 
     Session &m_session;
     api::AccessRequest m_request;
+    core::Result<OrderOfValues> m_order = orderToReveal(m_request);
     CallSlot m_listCall{this};
     Banner *m_problem;
     QLabel *m_empty;

@@ -13,9 +13,9 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api::WrapInfo &wrap,
-                             QWidget *parent)
+                             OrderOfValues order, QWidget *parent)
     : QWidget(parent), m_session(session), m_requestId(requestId), m_wrap(wrap),
-      m_name(wrap.keyName.isEmpty() ? tr("Value") : wrap.keyName),
+      m_order(std::move(order)), m_name(wrap.keyName.isEmpty() ? tr("Value") : wrap.keyName),
       m_state(makeLabel(TextRole::Muted, {}, this)),
       m_left(new CountdownLabel(tr("Wiped in %1"), tr("Wiped"), this)),
       m_reveal(new QPushButton(icon(u"reveal"_s), tr("Reveal"), this)),
@@ -80,14 +80,15 @@ void RevealedValue::reveal()
         return;
     Q_EMIT revealStarted();
     QObject *context = m_call.start();
-    m_session.people().reveal(m_requestId, m_wrap.id, context,
-                              m_call.ending<client::RevealedValue>(
-                                  [this](client::ApiResult<client::RevealedValue> answer) {
-                                      if (answer)
-                                          open(std::move(answer->value));
-                                      else
-                                          Q_EMIT failed(problemText(answer.error()));
-                                  }));
+    const auto done = m_call.ending<client::RevealedValue>(
+        [this](client::ApiResult<client::RevealedValue> answer) {
+            if (answer)
+                open(std::move(answer->value));
+            else
+                Q_EMIT failed(problemText(answer.error()));
+        });
+    m_session.people().reveal(m_requestId, m_wrap.id, context, opening(m_order, m_name, done),
+                              m_order != nullptr);
 }
 
 void RevealedValue::open(core::SecretBytes value)

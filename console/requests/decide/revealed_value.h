@@ -1,6 +1,7 @@
 // One value in the reveal dialog. It can be revealed once, and stays open until it is wiped.
 #pragma once
 
+#include "console/locks/sealed_values.h"
 #include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/widgets/countdown_label.h"
@@ -15,7 +16,7 @@ class RevealedValue final : public QWidget
 public:
     /// `session` must outlive the widget.
     RevealedValue(Session &session, const QUuid &requestId, const api::WrapInfo &wrap,
-                  QWidget *parent = nullptr);
+                  OrderOfValues order, QWidget *parent = nullptr);
 
     [[nodiscard]] const QUuid &id() const { return m_wrap.id; }
 
@@ -56,6 +57,7 @@ private:
     Session &m_session;
     QUuid m_requestId;
     api::WrapInfo m_wrap;
+    OrderOfValues m_order;
     QString m_name;
     CallSlot m_call{this};
     QLabel *m_state;

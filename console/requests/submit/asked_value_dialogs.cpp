@@ -1,5 +1,6 @@
 #include "console/requests/submit/asked_value_dialogs.h"
 
+#include "console/locks/known_locks.h"
 #include "console/requests/submit/value_file.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
@@ -13,6 +14,19 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+core::Result<void> checkMayEnter(const api::WantedValue &wanted)
+{
+    return checkNotLocked({.providerType = wanted.providerType,
+                           .clusterName = wanted.clusterName,
+                           .kvMount = wanted.kvMount,
+                           .effectiveRef = wanted.effectiveRef},
+                          tr("Entering a value for somebody else"));
+}
+
+} // namespace
 
 ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const QStringList &keys,
                                  QWidget *parent)
@@ -141,6 +155,9 @@ void EnterValueDialog::showChosen()
                                        ? model::warningText(u"requester_has_access"_s)
                                        : QString()},
                    {tr("Expires"), exactText(wanted.expiresAt)}});
+    clearProblem();
+    if (const auto may = checkMayEnter(wanted); !may)
+        showProblem(may.error().message);
 }
 
 void EnterValueDialog::showHints()
@@ -189,6 +206,8 @@ void EnterValueDialog::forget()
 
 void EnterValueDialog::send()
 {
+    if (const auto may = checkMayEnter(chosen()); !may)
+        return showProblem(may.error().message);
     const core::SecretBytes entered = value();
     if (entered.isEmpty())
         return showFault(u"/value"_s, tr("Enter the value, or load it from a file."));

@@ -37,8 +37,8 @@ void ScheduleField::setTime(const std::optional<core::Timestamp> &time)
 void ScheduleField::read()
 {
     const QString text = m_input->text().trimmed();
-    const auto time =
-        api::laterFromText(text, QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
+    // Not currentTime(): the server sets that, and could put off a signed order for years.
+    const auto time = api::laterFromText(text, QDateTime::currentDateTime());
     if (text.isEmpty()) {
         m_time = std::optional<core::Timestamp>();
         m_meaning->setText(tr("Optional. Leave empty to write after approval."));

@@ -91,6 +91,15 @@ void SecretList::removeRow(QWidget *row)
     Q_EMIT changed();
 }
 
+std::vector<RequestDraft> SecretList::secrets() const
+{
+    std::vector<RequestDraft> all;
+    all.reserve(m_entries.size());
+    for (const Entry &entry : m_entries)
+        all.push_back(entry.secret);
+    return all;
+}
+
 void SecretList::clear()
 {
     for (const Entry &entry : std::exchange(m_entries, {}))

@@ -31,6 +31,8 @@ public:
 
     [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }
 
+    /// Also returns those that have their request.
+    [[nodiscard]] std::vector<client::RequestDraft> secrets() const;
     void clear();
 
     /// Returns the secrets that have no request yet, for a draft.

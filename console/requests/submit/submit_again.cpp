@@ -65,7 +65,9 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
 {
     m_corrected = earlier.id;
     m_later->setTime(earlier.notBefore);
-    m_values->keepValues();
+    // Sealed values open only with their own order.
+    if (!earlier.isSigned())
+        m_values->keepValues();
     setHeading(tr("Correct request"));
     sendButton().setText(tr("&Correct request"));
     findChild<QPushButton *>(u"anotherSecret"_s)->hide();

@@ -40,7 +40,7 @@ bool SubmitRequestDialog::listSecret()
 {
     if (m_secret->text().trimmed().isEmpty())
         return true;
-    if (!m_several->add(draft(), placeParts().join(u" · "_s))) {
+    if (!m_several->add(draft(), listedPlaceText())) {
         showFault(u"/target_secret_ref"_s,
                   tr("You can request at most %1 secrets at once.").arg(api::maxAtOnce));
         return false;
@@ -63,20 +63,20 @@ void SubmitRequestDialog::submitSeveral(std::vector<client::PatchValue> values)
 {
     if (!listSecret())
         return;
+    if (leaksLockedValue(values))
+        return showProblem(tr("Only some of these secrets are locked, so the server would see the "
+                              "values. Request the others by themselves, with other values."));
     // All get the form as it is now, even if the user goes on typing.
     const auto kept = std::make_shared<std::vector<client::PatchValue>>(std::move(values));
-    m_several->submitEach(
-        draft(),
-        [this, kept, isPatch = m_patch->isChecked(), keys = keysToRead(),
-         isWhole = isWholeValue()](client::RequestDraft each, const QString &key, QObject *context,
-                                   client::PeopleCallback<api::AccessRequest> done) {
-            if (isWhole)
-                each.targetProviderConfig.insert(api::wholeValueOption, true);
-            if (isPatch)
-                m_session.requests().submitPatch(each, *kept, key, context, std::move(done));
-            else
-                m_session.requests().submitRead(each, keys, key, context, std::move(done));
-        });
+    m_several->submitEach(draft(), [this, kept, isPatch = m_patch->isChecked(), keys = keysToRead(),
+                                    isWhole = isWholeValue()](
+                                       client::RequestDraft each, const QString &key,
+                                       QObject *context,
+                                       const client::PeopleCallback<api::AccessRequest> &done) {
+        if (isWhole)
+            each.targetProviderConfig.insert(api::wholeValueOption, true);
+        m_sender.send(each, {.values = isPatch ? kept : nullptr, .keys = keys}, key, context, done);
+    });
 }
 
 void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &created)
@@ -92,8 +92,8 @@ void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &crea
 
 void SubmitRequestDialog::reject()
 {
-    // Otherwise nobody would learn which requests exist.
-    if (m_several->isEmpty() || !asksToWait())
+    // Otherwise nobody would learn which requests exist, and an order would not be kept.
+    if ((m_several->isEmpty() && !m_sender.hasSigned()) || !asksToWait())
         FormDialog::reject();
 }
 

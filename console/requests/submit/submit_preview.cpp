@@ -161,6 +161,13 @@ void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
     m_chooseKeys->setVisible(!m_secretKeys.isEmpty());
     const QString states = statesText(preview.keyChanges, m_previewed.targetProviderType);
     m_keyStates->show(states);
+    if (preview.isLocked) {
+        m_sender.noteLockedOnServer({.targetProviderType = m_previewed.targetProviderType,
+                                     .targetProviderConfig = m_previewed.targetProviderConfig,
+                                     .targetSecretRef = m_previewed.targetSecretRef,
+                                     .clusterName = m_previewed.clusterName});
+        showLock();
+    }
     form().setRowVisible(m_keyStates->parentWidget(), !states.isEmpty());
     const QStringList warnings =
         api::warningLines({.warnings = preview.warnings, .warningTexts = preview.warningTexts}) +

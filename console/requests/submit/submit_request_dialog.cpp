@@ -177,6 +177,7 @@ void SubmitRequestDialog::makeFields()
     m_hint->setWordWrap(true);
     form().addRow(QString(), m_hint);
     makeKeys();
+    makeLockBanner();
     makePreview();
     addField(u"/not_before"_s, tr("Not &before"), m_later);
     m_due->setObjectName(u"due"_s);
@@ -383,6 +384,8 @@ void SubmitRequestDialog::search(const QString &words)
                     [&path](const api::DiscoveredSecret &each) { return each.secretRef == path; });
                 m_unknownPath = isKnown ? QString() : path;
                 m_isOffering = !answer->items.empty();
+                // Only the user may choose such a place. The field would do it by itself.
+                const QSignalBlocker quiet(leadsAwayFromLock(answer->items) ? m_secret : nullptr);
                 m_secret->suggest(std::move(answer->items), std::cref(m_directory));
                 explainPlace();
             }));
@@ -611,7 +614,9 @@ void SubmitRequestDialog::submitPatch(const RequestDraft &asked)
     if (isWholeValue())
         sent.targetProviderConfig.insert(api::wholeValueOption, true);
     QObject *context = call().start();
-    m_session.requests().submitPatch(sent, *values, key().text(), context, answered());
+    m_sender.send(sent,
+                  {.values = std::make_shared<std::vector<client::PatchValue>>(std::move(*values))},
+                  key().text(), context, answered());
 }
 
 void SubmitRequestDialog::sendRead(const RequestDraft &asked)
@@ -619,7 +624,7 @@ void SubmitRequestDialog::sendRead(const RequestDraft &asked)
     if (!m_several->isEmpty())
         return submitSeveral({});
     QObject *context = call().start();
-    m_session.requests().submitRead(asked, keysToRead(), key().text(), context, answered());
+    m_sender.send(asked, {.keys = keysToRead()}, key().text(), context, answered());
 }
 
 } // namespace sb::console

@@ -4,6 +4,7 @@
 
 #include "console/forms/date_field.h"
 #include "console/forms/form_dialog.h"
+#include "console/locks/request_sender.h"
 #include "console/requests/submit/access_field.h"
 #include "console/requests/submit/key_value_editor.h"
 #include "console/requests/submit/schedule_field.h"
@@ -45,7 +46,7 @@ public:
 
     [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
 
-    /// Does nothing while several requests are on their way.
+    /// Does nothing while several requests, or a signed one, are on their way.
     void reject() override;
 
 Q_SIGNALS:
@@ -128,6 +129,13 @@ private:
     void showWorkflow(const api::RequestPreview &preview);
     void chooseKeys();
     void clearFields();
+    void makeLockBanner();
+    void showLock();
+    /// True if the typed path is locked, and the server has it in a place that is not.
+    [[nodiscard]] bool leadsAwayFromLock(const std::vector<api::DiscoveredSecret> &found) const;
+    [[nodiscard]] QString listedPlaceText() const;
+    /// True if a value for a listed secret that is locked would also go to one that is not.
+    [[nodiscard]] bool leaksLockedValue(const std::vector<client::PatchValue> &values) const;
     void keepDraft();
     void restoreDraft();
 
@@ -182,6 +190,8 @@ private:
     /// Opened for a secret. An unused form must not replace the draft.
     bool m_isGiven = false;
     bool m_isSent = false;
+    RequestSender m_sender{m_session};
+    Banner *m_lock = new Banner(this);
 };
 
 } // namespace sb::console

@@ -4,6 +4,7 @@
 #include "console/style/text_style.h"
 #include "console/widgets/fact_area.h"
 #include "shared/api/change_text.h"
+#include "shared/lock/order_request.h"
 #include "shared/model/request_warning.h"
 
 namespace sb::console {
@@ -39,6 +40,11 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     m_warnings->setObjectName(u"warnings"_s);
     m_warnings->hide();
     column().insertWidget(2, m_warnings);
+    column().insertWidget(1, m_order);
+    if (isAgain)
+        m_order->showChangeOf(request);
+    else
+        m_order->showChange(request);
     m_justification->setObjectName(u"justification"_s);
     m_justification->setTabChangesFocus(true);
     m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -76,19 +82,28 @@ void UndoDialog::send()
         return fetchWarnings();
     if (!m_later->time())
         return showFault(u"/not_before"_s, m_later->time().error().message);
+    if (const auto shown = m_order->checkShown(); !shown)
+        return showProblem(shown.error().message);
+    const client::UndoDraft draft{.justification = m_justification->toPlainText().trimmed(),
+                                  .notBefore = *m_later->time(),
+                                  .correctsId = m_correctedId};
     QObject *context = call().start();
-    m_session.requests().undo(m_undoneId,
-                              {.justification = m_justification->toPlainText().trimmed(),
-                               .notBefore = *m_later->time(),
-                               .correctsId = m_correctedId},
-                              key().text(), context,
-                              call().ending<api::AccessRequest>(
-                                  [this](const client::ApiResult<api::AccessRequest> &answer) {
-                                      if (!answer)
-                                          return fail(answer.error());
-                                      accept();
-                                      Q_EMIT submitted(*answer);
-                                  }));
+    const auto done = call().ending<api::AccessRequest>(
+        [this](const client::ApiResult<api::AccessRequest> &answer) {
+            if (!answer)
+                return fail(answer.error());
+            accept();
+            Q_EMIT submitted(*answer);
+        });
+    const std::optional<lock::Order> &undone = m_order->undone();
+    if (!undone)
+        return m_session.requests().undo(m_undoneId, draft, key().text(), context, done);
+    client::RequestDraft wanted{lock::requestOf({.secret = undone->secret})};
+    wanted.justification = draft.justification;
+    wanted.notBefore = draft.notBefore;
+    wanted.correctsId = draft.correctsId;
+    wanted.undoesId = m_undoneId;
+    m_sender.send(wanted, {.undo = lock::idOf(*undone)}, key().text(), context, done);
 }
 
 } // namespace sb::console

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "console/forms/form_dialog.h"
+#include "console/locks/order_view.h"
+#include "console/locks/request_sender.h"
 #include "console/requests/submit/schedule_field.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
@@ -18,7 +20,7 @@ public:
     enum class Start {
         /// The request is the change to undo.
         FromChange,
-        /// The request is an undo. The new one replaces it if it is still open.
+        /// The request is an undo from asOrdered(). The new one replaces it if it is still open.
         FromUndo,
     };
 
@@ -44,6 +46,8 @@ private:
     Banner *m_warnings;
     QPlainTextEdit *m_justification;
     ScheduleField *m_later;
+    OrderToUndo *m_order = new OrderToUndo(m_session, sendButton(), this);
+    RequestSender m_sender{m_session};
 };
 
 } // namespace sb::console

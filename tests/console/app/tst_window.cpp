@@ -97,7 +97,7 @@ private Q_SLOTS:
         for (const QAction *item : name->menu()->actions())
             items.append(item->text().remove(u'&'));
         QCOMPARE(items.join(u'|'),
-                 u"Change password…|Second factor…|My sessions…||Lock|Sign out"_s);
+                 u"Change password…|Second factor…|My sessions…|Locks…||Lock|Sign out"_s);
         name->menu()->actions().back()->trigger();
         QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.session().isSignedIn(); }));
     }

@@ -241,6 +241,9 @@ private Q_SLOTS:
         inbox->panel().view().setFocus();
         for (const QString &name : {u"approve"_s, u"reject"_s}) {
             QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
+            // The request itself takes the focus if it has to scroll.
+            if (fixture.window().focusWidget()->property("role") == u"reading"_s)
+                QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
             QCOMPARE(fixture.window().focusWidget()->objectName(), name);
         }
     }

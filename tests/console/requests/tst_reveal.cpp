@@ -230,7 +230,7 @@ private Q_SLOTS:
                            .keyName = u"A"_s,
                            .consumed = true,
                            .expiresAt = console::currentTime().plusSeconds(600)};
-        console::RevealedValue value(fixture.session(), QUuid::createUuid(), wrap);
+        console::RevealedValue value(fixture.session(), QUuid::createUuid(), wrap, nullptr);
         wrap.consumed = false;
         value.update(wrap);
         QVERIFY(!value.isAvailable());

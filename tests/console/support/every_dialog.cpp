@@ -9,6 +9,7 @@
 #include "console/identity/known_values.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
+#include "console/locks/locks_dialog.h"
 #include "console/login/change_password_dialog.h"
 #include "console/login/reauthentication_dialog.h"
 #include "console/login/second_factor_dialog.h"
@@ -79,6 +80,7 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     dialogs.back()->setAttribute(Qt::WA_DeleteOnClose, false);
     add<console::RevealDialog>(dialogs, session, request);
     add<console::TrustCertificateDialog>(dialogs, console::ConnectionProfile(), QSslCertificate());
+    add<console::LocksDialog>(dialogs);
     add<console::SettingsDialog>(dialogs, fixture.store(), true);
 }
 

@@ -1,0 +1,155 @@
+#include "console/locks/known_locks.h"
+
+#include "console/style/tr.h"
+#include "shared/lock/kept_orders.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+#include "shared/lock/order_text.h"
+
+#include <QDeadlineTimer>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using core::failure;
+using core::Result;
+
+FoundLock ownLockOf(const AccessRequest &wanted)
+{
+    const auto locks = lock::readOwnLocks();
+    if (!locks)
+        return failure(locks);
+    return lock::findLock(*locks, wanted);
+}
+
+FoundLock ownLockAt(const api::Location &secret)
+{
+    return ownLockOf(lock::requestOf({.secret = secret}));
+}
+
+api::Location shownLocationOf(const AccessRequest &request)
+{
+    return {.providerType = request.targetProviderType,
+            .clusterName = request.clusterName,
+            .kvMount = request.kvMount,
+            .effectiveRef = request.effectiveRef};
+}
+
+Result<void> checkNotLocked(const api::Location &secret, const QString &what)
+{
+    const auto locked = ownLockAt(secret);
+    if (!locked)
+        return failure(locked);
+    if (*locked)
+        return failure(core::ErrorCode::SignatureRequired, lock::notPossibleText.arg(what));
+    return {};
+}
+
+Result<std::optional<lock::Order>> trustedOrderOf(const AccessRequest &request)
+{
+    const auto kept = lock::findKeptOrder(request.id);
+    if (!kept)
+        return failure(kept);
+    if (const auto &own = *kept)
+        return std::optional(own->order);
+    const auto locks = lock::readOwnLocks();
+    if (!locks)
+        return failure(locks);
+    const auto known = lock::knownOrderOf(*locks, request);
+    if (!known)
+        return failure(known);
+    const auto &signedByOthers = *known;
+    return signedByOthers ? std::optional(signedByOthers->order) : std::nullopt;
+}
+
+Result<AccessRequest> asOrdered(const AccessRequest &request)
+{
+    const auto trusted = trustedOrderOf(request);
+    if (!trusted)
+        return failure(trusted);
+    const std::optional<lock::Order> &order = *trusted;
+    if (!order)
+        return request;
+    AccessRequest ordered = lock::requestOf(*order);
+    ordered.effectiveRef = order->secret.effectiveRef;
+    ordered.kvMount = order->secret.kvMount;
+    // No order says these.
+    ordered.id = request.id;
+    ordered.status = request.status;
+    ordered.mayCorrect = request.mayCorrect;
+    ordered.projectId = request.projectId;
+    ordered.environment = request.environment;
+    ordered.dueAt = request.dueAt;
+    if (!order->undo.isEmpty()) {
+        ordered.undoesId = request.undoesId.value_or(QUuid());
+        ordered.undone = request.undone;
+    }
+    return ordered;
+}
+
+std::optional<CheckedExecution> checkExecution(const AccessRequest &request)
+{
+    if (request.status != api::RequestStatus::Executed)
+        return {};
+    const auto kept = lock::findKeptOrder(request.id);
+    if (!kept)
+        return CheckedExecution{u"%1 %2"_s.arg(lock::unconfirmedText, kept.error().message),
+                                Tone::Bad};
+    const std::optional<lock::KeptOrder> &own = *kept;
+    if (!own && request.isSigned() && request.isPatch())
+        return CheckedExecution{lock::uncheckedText.toString(), Tone::Info};
+    if (!own && request.isPatch()) {
+        if (const FoundLock locked = ownLockOf(request); !locked || *locked)
+            return CheckedExecution{lock::withoutOrderText.toString(), Tone::Warning};
+    }
+    if (!own || (own->order.isRead() && !request.isPatch()))
+        return {};
+    // The receipt confirms the order. It must not stand below another change.
+    AccessRequest shown = request;
+    // Its justification may have been removed since.
+    shown.justification = lock::requestOf(own->order).justification;
+    if (lock::checkSaysSame(shown, own->order) &&
+        lock::isReceipt(own->down, QByteArray::fromBase64(request.receipt.toLatin1())))
+        return CheckedExecution{lock::confirmedText.toString(), Tone::Good};
+    return CheckedExecution{lock::unconfirmedText.toString(), Tone::Bad};
+}
+
+bool lacksReceipt(const AccessRequest &request)
+{
+    const auto checked = checkExecution(request);
+    return checked && checked->tone != Tone::Good;
+}
+
+bool hasKeptOrders()
+{
+    static bool hasAny = false;
+    static QDeadlineTimer nextLook;
+    if (!hasAny && nextLook.hasExpired()) {
+        hasAny = !lock::keptRequestIds().isEmpty();
+        nextLook.setRemainingTime(std::chrono::seconds(1));
+    }
+    return hasAny;
+}
+
+Fact lockFact(const api::Location &secret, bool isLockedOnServer)
+{
+    const auto locked = ownLockAt(secret);
+    Fact fact{.name = tr("Protection")};
+    if (locked && *locked)
+        fact.value = tr("Locked. The agent acts only on signed orders.");
+    else if (isLockedOnServer)
+        fact.value = locked ? tr("Locked. To sign, add its lock file under “Session”, “Locks…”.")
+                            : tr("Locked. %1").arg(locked.error().message);
+    return fact;
+}
+
+tl::unexpected<client::ApiError> notSent(const core::Error &why)
+{
+    // Other codes have a text of their own in problemText().
+    return client::apiFailure(
+        {.kind = client::ApiError::Kind::Refused,
+         .error = {.code = core::ErrorCode::NotInLock, .message = why.message}});
+}
+
+} // namespace sb::console

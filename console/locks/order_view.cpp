@@ -1,0 +1,175 @@
+#include "console/locks/order_view.h"
+
+#include "console/locks/known_locks.h"
+#include "console/locks/signing_key.h"
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/widgets/text_block.h"
+#include "shared/core/clock.h"
+#include "shared/lock/order_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using core::failure;
+using core::Result;
+
+OrderView::OrderView(Session &session, QPushButton &button, QWidget *parent)
+    : QWidget(parent), m_session(session), m_button(button)
+{
+    m_refusal->setObjectName(u"orderRefusal"_s);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::one);
+    column->addWidget(m_refusal);
+    column->addLayout(m_orders);
+    column->addSpacing(spacing::one);
+    column->addWidget(makeLabel(TextRole::Section, tr("What the server says, unsigned"), this));
+    hide();
+}
+
+Result<void> OrderView::checkShown() const
+{
+    if (hasRefused())
+        return lock::notInLock(m_refusal->text());
+    if (m_fetch.isRunning())
+        return lock::notInLock(tr("The change to undo has not arrived yet. Read it first."));
+    return {};
+}
+
+void OrderView::showOrder(const QString &name, const QString &title, const lock::Order &order)
+{
+    auto *card = new QFrame(this);
+    card->setProperty("role", u"card"_s);
+    auto *lines = new TextBlock(title, card);
+    lines->setObjectName(name);
+    lines->setIsName(true);
+    lines->show(lock::linesOf(order).join(u'\n'));
+    auto *inside = new QVBoxLayout(card);
+    inside->setContentsMargins(spacing::two, spacing::one, spacing::two, spacing::one);
+    inside->setSpacing(spacing::half);
+    inside->addWidget(makeLabel(TextRole::Section, title, card));
+    inside->addWidget(lines);
+    m_orders->addWidget(card);
+    m_isLocked = true;
+    show();
+    Q_EMIT grown();
+}
+
+void OrderView::showUndone(const lock::Order &order)
+{
+    m_undone = order;
+    showOrder(u"undoneOrder"_s, tr("The signed change to undo"), order);
+}
+
+void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
+{
+    m_isLocked = true;
+    const auto take = [this, undo](const client::ApiResult<AccessRequest> &answer) {
+        if (!answer)
+            return refuse(
+                tr("The change to undo cannot be shown. %1").arg(problemText(answer.error())));
+        const auto order = lock::undoneOrderOf(undo, *answer);
+        if (!order)
+            return refuse(order.error().message);
+        showUndone(*order);
+    };
+    QObject *context = m_fetch.start();
+    m_session.requests().get(id, context, m_fetch.ending<AccessRequest>(take));
+}
+
+void OrderView::refuse(const QString &why)
+{
+    m_isLocked = true;
+    m_refusal->show(Tone::Bad, why);
+    m_button.hide();
+    show();
+}
+
+OrderToApprove::OrderToApprove(Session &session, lock::Role role, QPushButton &button,
+                               QWidget *parent)
+    : OrderView(session, button, parent), m_role(role)
+{}
+
+Result<void> OrderToApprove::checkMayApprove(const lock::KnownOrder &known) const
+{
+    return ownKey().andThen([&](const lock::SshKey &key) {
+        // The server sets currentTime().
+        return lock::checkMaySign(known, key, m_role, core::SystemClock().now());
+    });
+}
+
+void OrderToApprove::follow(const AccessRequest &request)
+{
+    if (hasRefused())
+        return;
+    if (m_firstText.value_or(request.order) != request.order)
+        return refuse(tr("The order has changed while this window was open, so it cannot be "
+                         "signed. Tell your security team."));
+    m_firstText = request.order;
+    const auto found = lock::readOwnLocks().andThen(
+        [&](const lock::OwnLocks &locks) { return lock::knownOrderOf(locks, request); });
+    if (!found)
+        return refuse(found.error().message);
+    const std::optional<lock::KnownOrder> &known = *found;
+    if (!known)
+        return;
+    if (!m_shown) {
+        m_shown = known;
+        button().setText(tr("Sign and &approve"));
+        showOrder(u"order"_s, tr("Locked. You sign this order"), known->order);
+        if (!known->order.undo.isEmpty())
+            fetchUndone(known->order, request.undoesId.value_or(QUuid()));
+    }
+    if (const auto may = checkMayApprove(*known); !may)
+        refuse(may.error().message);
+}
+
+void OrderToApprove::sign(QObject *context, const client::PeopleCallback<AccessRequest> &failed,
+                          const std::function<void(const QString &)> &send)
+{
+    if (const auto shown = checkShown(); !shown)
+        return failed(notSent(shown.error()));
+    if (!m_shown)
+        return send({});
+    readSigningKey(context, [this, known = *m_shown, failed,
+                             send](const Result<core::SecretBytes> &key) {
+        if (!key)
+            return failed(notSent(key.error()));
+        // The keychain may have waited for the user.
+        if (const auto may = hasRefused() ? checkShown() : checkMayApprove(known); !may)
+            return failed(notSent(may.error()));
+        send(lock::makeSshSignature(*key, lock::nameSpaceOf(m_role), lock::toText(known.order)));
+    });
+}
+
+OrderToUndo::OrderToUndo(Session &session, QPushButton &button, QWidget *parent)
+    : OrderView(session, button, parent)
+{
+    connect(this, &OrderView::grown, &button,
+            [&button] { button.setText(tr("Sign and &request undo")); });
+}
+
+void OrderToUndo::showChange(const AccessRequest &change)
+{
+    const auto trusted = trustedOrderOf(change);
+    if (!trusted)
+        return refuse(trusted.error().message);
+    if (const auto &order = *trusted)
+        showUndone(*order);
+}
+
+void OrderToUndo::showChangeOf(const AccessRequest &undo)
+{
+    if (!undo.isSigned())
+        return;
+    const auto order = lock::orderFrom(undo.order.toUtf8());
+    if (!order)
+        return refuse(order.error().message);
+    fetchUndone(*order, undo.undoesId.value_or(QUuid()));
+}
+
+} // namespace sb::console
+
+#include "moc_order_view.cpp"

@@ -1,0 +1,112 @@
+#include "console/locks/signing_key.h"
+
+#include "console/session/credential_store.h"
+#include "console/style/tr.h"
+#include "shared/core/private_file.h"
+#include "shared/crypto/random_source.h"
+#include "shared/lock/own_locks.h"
+
+#include <QDir>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+const QString publicKeyFolder = u"console"_s;
+
+/// A locked keychain can answer as if it had no entry. So this file tells whether there is a key.
+QString publicKeyPath()
+{
+    return u"%1/%2/key.pub"_s.arg(lock::ownFolder(), publicKeyFolder);
+}
+
+/// Each key has an entry of its own, so that none can overwrite another.
+QString entryOf(const lock::SshKey &key)
+{
+    return u"signing-key-"_s + QString::fromLatin1(key.point.toHex());
+}
+
+core::Failure keychainFailure(const KeychainResponse &answer)
+{
+    const QString text =
+        answer.state == KeychainState::Missing
+            ? tr("The console keeps its signing key only in a keychain, and none is running. Start "
+                 "one, such as GNOME Keyring or KWallet, or use sbctl.")
+            : tr("The console cannot use the keychain for its signing key. Start or unlock the "
+                 "keychain, or use sbctl. %1")
+                  .arg(answer.problem);
+    return failure(ErrorCode::Unavailable, text.trimmed());
+}
+
+} // namespace
+
+Result<std::optional<lock::SshKey>> findOwnKey()
+{
+    const auto line = core::readPrivateFile(publicKeyPath());
+    if (!line && line.error().code == ErrorCode::NotFound)
+        return std::optional<lock::SshKey>();
+    if (!line)
+        return failure(line);
+    const auto key = lock::sshKeyFrom(core::toText(*line).trimmed());
+    if (!key)
+        return failure(ErrorCode::InvalidValue,
+                       tr("The key in %1 is damaged.").arg(publicKeyPath()));
+    return std::optional(*key);
+}
+
+Result<lock::SshKey> ownKey()
+{
+    const auto found = findOwnKey();
+    if (!found)
+        return failure(found);
+    if (const auto &key = *found)
+        return *key;
+    return failure(ErrorCode::NotInLock,
+                   tr("This console has no signing key yet. Choose “Copy my key” under “Session”, "
+                      "“Locks…”, and send it to the operator of the lock file."));
+}
+
+void readSigningKey(QObject *context, const SigningKeyCallback &done)
+{
+    const auto key = ownKey();
+    if (!key)
+        return done(failure(key));
+    CredentialStore().read(entryOf(*key), context, [key = *key, done](KeychainResponse answer) {
+        if (answer.state != KeychainState::Available)
+            return done(keychainFailure(answer));
+        if (answer.secret && answer.secret->size() == lock::signingKeyBytes &&
+            lock::publicKeyOf(*answer.secret) == key)
+            return done(std::move(*answer.secret));
+        done(failure(ErrorCode::Unavailable,
+                     tr("The keychain has not returned your signing key. Unlock the keychain. If "
+                        "the key is lost, remove %1, and “Copy my key” makes a new one.")
+                         .arg(QDir::toNativeSeparators(publicKeyPath()))));
+    });
+}
+
+void readOrMakeSigningKey(QObject *context, const SigningKeyCallback &done)
+{
+    if (const auto known = findOwnKey(); !known || *known)
+        return readSigningKey(context, done);
+    if (const auto folder = lock::makeOwnFolder(publicKeyFolder); !folder)
+        return done(failure(folder));
+    const core::SecretBytes made = crypto::SystemRandom().bytes(lock::signingKeyBytes);
+    const lock::SshKey key = lock::publicKeyOf(made);
+    CredentialStore().write(
+        entryOf(key), made, context, [key, context, done](const KeychainResponse &answer) {
+            if (answer.state != KeychainState::Available)
+                return done(keychainFailure(answer));
+            const QByteArray line = lock::toText(key).toLatin1() + '\n';
+            if (const auto noted = core::writePrivateFile(publicKeyPath(), line); !noted)
+                return done(failure(noted));
+            // Nobody passes on a key that the keychain does not return.
+            readSigningKey(context, done);
+        });
+}
+
+} // namespace sb::console

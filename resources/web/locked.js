@@ -1,0 +1,54 @@
+// Locked secrets. The pages come from the server, so they must neither sign nor see a value.
+import {h, say, tag} from './dom.js';
+
+const programs = 'sbctl or the console';
+
+/** From shared/lock/order_text.h. */
+export const uncheckedText = 'The server says executed. Only the requester\'s machine can check that.';
+export const lockedSecretText = `This secret is locked. Use ${programs} to read or change it, or to undo a change. Enter no value here.`;
+
+/** @param {unknown} isLocked */
+export const lockedTag = (isLocked) => Boolean(isLocked) && tag('Locked', 'accent');
+
+/** @param {AccessRequest} request */
+export const isUnchecked = (request) => Boolean(request.order) && request.type === 'patch' && request.status === 'executed';
+
+/**
+ * Returns the request without the steps that need a signature.
+ * @param {AccessRequest} request
+ */
+export function forBrowsers(request) {
+  return request.order ? {...request, may_decide: false, may_use_emergency: false, may_correct: false, may_undo: false} : request;
+}
+
+/** @param {AccessRequest} request As the server has sent it. */
+export function lockRemark(request) {
+  const steps = [request.may_decide ? 'approve it' : request.may_use_emergency && 'approve it in an emergency',
+    request.may_correct && 'correct it', request.may_undo && 'undo it'].filter(Boolean);
+  return Boolean(request.order) && h('p', {class: 'remark accent'}, 'This secret is locked. ',
+    steps.length > 0 ? `The request needs a signature: use ${programs} to ${steps.join(' or ')}.`
+      : request.values_expire_at ? `The requester reveals the values with ${programs}, on the machine that has signed the request.`
+        : `Requests for it are signed with ${programs}.`);
+}
+
+/**
+ * Says in the form that its secret is locked, and hides the fields for values.
+ * @param {() => object | undefined} target
+ * @param {HTMLElement} values
+ */
+export function formLock(target, values) {
+  const element = h('p', {class: 'note bad', role: 'status'});
+  /** @type {Set<string>} A later preview that fails unlocks nothing. */
+  const locked = new Set();
+  const isLocked = () => locked.has(JSON.stringify(target()));
+  return {
+    element,
+    isLocked,
+    /** @param {RequestPreview} [preview] */
+    show(preview) {
+      if (preview?.is_locked) locked.add(JSON.stringify(target()));
+      say(element, isLocked() ? lockedSecretText : '');
+      values.hidden = isLocked();
+    },
+  };
+}

@@ -1,0 +1,648 @@
+// Locked secrets in the real window, with a real agent and a real gnome-keyring in a private
+// desktop session. The server is honest at first, and then lies. SB_TEST_PICTURES names a folder
+// for pictures.
+#include "console/app/notifier.h"
+#include "console/forms/confirm_dialog.h"
+#include "console/locks/known_locks.h"
+#include "console/locks/locks_dialog.h"
+#include "console/locks/signing_key.h"
+#include "console/requests/batch_text.h"
+#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decision_text.h"
+#include "console/requests/submit/asked_value_dialogs.h"
+#include "console/style/time_text.h"
+#include "console/texts/secret_text.h"
+#include "shared/core/clock.h"
+#include "shared/lock/kept_orders.h"
+#include "shared/lock/order_text.h"
+#include "tests/console/locks/locked_fixture.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/cut_texts.h"
+#include "tests/console/support/settle.h"
+
+#include <QClipboard>
+#include <QDBusInterface>
+#include <QDBusReply>
+#include <QJsonDocument>
+#include <QProcess>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::Banner;
+using console::DecideRequestDialog;
+using console::RevealDialog;
+using console::SubmitRequestDialog;
+using console::Tone;
+using console::UndoDialog;
+using test::LockedFixture;
+
+/// Waits for it, and tells the text otherwise.
+#define SB_SAYS(text, part)                                                                        \
+    QTRY_VERIFY2_WITH_TIMEOUT((text).contains(part), qPrintable(text), 15'000)
+
+namespace {
+
+const QByteArray signedCall = "POST /api/v1/requests/signed";
+const QByteArray plainCall = "POST /api/v1/requests\n";
+const QByteArray noOrder = "order_text = '', signatures = '[]'";
+
+QString bannerIn(QWidget *parent, const QString &name)
+{
+    const auto *banner = LockedFixture::child<Banner>(parent, name);
+    return banner->isVisible() ? banner->text() : QString();
+}
+
+QString orderIn(QWidget *dialog, const QString &name = u"order"_s)
+{
+    const auto *lines = dialog->findChild<console::TextBlock *>(name);
+    return lines && lines->isVisible() ? lines->toPlainText() : QString();
+}
+
+QPushButton &buttonOf(QWidget *dialog)
+{
+    return *LockedFixture::child<QPushButton>(dialog, u"send"_s);
+}
+
+QByteArray revealedIn(QWidget *dialog, const QString &key)
+{
+    auto *shown = LockedFixture::child<console::SecretReveal>(dialog, u"secret-"_s + key);
+    return viewOf(shown->lines().value()).toByteArray();
+}
+
+QByteArray copyOf(const QByteArray &columns, const QString &id)
+{
+    return '(' + columns + ") = (SELECT " + columns + " FROM access_requests WHERE id = '" +
+           id.toUtf8() + "')";
+}
+
+bool hasKeyOfValues(const QString &id)
+{
+    return !lock::findKeptOrder(QUuid(id)).value().value().down.isEmpty();
+}
+
+void look(QWidget *widget, const QString &name)
+{
+    test::settle();
+    if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty()) {
+        QTest::qWait(700);
+        QVERIFY(widget->grab().save(u"%1/%2.png"_s.arg(folder, name)));
+    }
+    QCOMPARE(test::cutTextsIn(*widget).join(u'\n'), QString());
+}
+
+/// Returns 0 if “Copy my key” names the keychain, and makes no key.
+int copyKeyWithoutKeychain()
+{
+    console::LocksDialog dialog;
+    dialog.show();
+    test::clickOn(&dialog, u"copyKey"_s);
+    LockedFixture::waitFor([&] { return !bannerIn(&dialog, u"result"_s).isEmpty(); });
+    qInfo("%s", qPrintable(bannerIn(&dialog, u"result"_s)));
+    const bool isTold = bannerIn(&dialog, u"result"_s).contains("or use sbctl"_L1);
+    return isTold && !console::findOwnKey().value() ? 0 : 1;
+}
+
+/// Runs this program again, with a home of its own and no screen for the keychain's dialogs.
+int runInOwnSession(const QStringList &arguments, bool hasKeychain)
+{
+    const QTemporaryDir home;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &name : {u"HOME"_s, u"XDG_DATA_HOME"_s, u"XDG_RUNTIME_DIR"_s,
+                                u"XDG_CONFIG_HOME"_s, u"XDG_CACHE_HOME"_s})
+        environment.insert(name, home.path());
+    for (const QString &name : {u"DISPLAY"_s, u"WAYLAND_DISPLAY"_s})
+        environment.remove(name);
+    environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, u"unix:path="_s + home.filePath(u"none"_s));
+    environment.insert(u"SB_TEST_SESSION"_s, hasKeychain ? u"keychain"_s : u"bare"_s);
+    QProcess session;
+    session.setProcessEnvironment(environment);
+    session.setProcessChannelMode(QProcess::ForwardedChannels);
+    const QString self = QCoreApplication::applicationFilePath();
+    const QString script =
+        u"printf pass | gnome-keyring-daemon --unlock --components=secrets >/dev/null && \"$@\""_s;
+    if (hasKeychain)
+        session.start(u"dbus-run-session"_s,
+                      QStringList{u"--"_s, u"sh"_s, u"-c"_s, script, u"sh"_s, self} + arguments);
+    else
+        session.start(self, arguments);
+    const bool hasEnded =
+        session.waitForFinished(-1) && session.exitStatus() == QProcess::NormalExit;
+    return hasEnded ? session.exitCode() : 1;
+}
+
+} // namespace
+
+class TestLockedSecrets : public QObject
+{
+    Q_OBJECT
+
+    LockedFixture &fixture() { return *m_fixture; }
+
+    /// Returns a secret that no other test uses.
+    QString newRef() { return u"prod/db%1"_s.arg(++m_secrets); }
+
+    template <typename Dialog> Dialog *openBy(const QString &id, const QString &button)
+    {
+        fixture().press(id, button);
+        return fixture().dialog<Dialog>();
+    }
+
+    /// Returns the request of Carl, which Dora has approved.
+    QString changeByCarl(const QString &ref)
+    {
+        QString id = fixture().submitAsCarl(ref);
+        fixture().send(openBy<DecideRequestDialog>(id, u"approve"_s));
+        fixture().waitUntilExecuted(id);
+        return id;
+    }
+
+    QString wrapOf(const QString &id, const QByteArray &key)
+    {
+        return u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
+            id, fixture().broker.value("SELECT id FROM secret_wraps WHERE key_name = '" + key +
+                                       "' AND request_id = '" + id.toUtf8() + "'"));
+    }
+
+    std::unique_ptr<LockedFixture> m_fixture;
+    int m_secrets = 0;
+
+private Q_SLOTS:
+
+    void initTestCase() { m_fixture = std::make_unique<LockedFixture>(); }
+
+    void init() { fixture().reset(); }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void keyIsMadeOnceAndLossesAreAskedFor()
+    {
+        QDialog *locks = fixture().openLocks();
+        QGuiApplication::clipboard()->clear();
+        test::clickOn(locks, u"copyKey"_s);
+        SB_SAYS(QGuiApplication::clipboard()->text(), fixture().doraKey);
+        console::TableView &list = locks->findChild<console::TablePanel *>()->view();
+        SB_SAYS(list.table()->table().searchText(0), u"vault eu kv/prod/"_s);
+        SB_SAYS(list.table()->table().searchText(0), u"dora@example.org"_s);
+        look(locks, u"locks"_s);
+
+        const auto prefix = [] {
+            return lock::readOwnLocks().value().at(0).places.at(0).where.effectiveRef;
+        };
+        LockedFixture::addLockFile(locks, fixture().writeLockFile(u"next.yaml"_s, u"live/"_s));
+        QCOMPARE(prefix(), u"prod/"_s);
+        auto *question = fixture().dialog<console::ConfirmDialog>();
+        look(question, u"locks-replace"_s);
+        fixture().send(question);
+        QCOMPARE(prefix(), u"live/"_s);
+
+        LockedFixture::addLockFile(locks, fixture().writeLockFile(u"bad.yaml"_s, u"a*"_s));
+        SB_SAYS(bannerIn(locks, u"result"_s), u"secret_ref_prefix"_s);
+        list.selectSourceRow(0);
+        test::clickOn(locks, u"removeLock"_s);
+        QCOMPARE(prefix(), u"live/"_s);
+        fixture().send(fixture().dialog<console::ConfirmDialog>());
+        QVERIFY(lock::readOwnLocks().value().empty());
+        look(locks, u"locks-empty"_s);
+    }
+
+    void changeIsSealedConfirmedAndUndone()
+    {
+        const QString ref = newRef();
+        SubmitRequestDialog *form = fixture().openForm(ref);
+        SB_SAYS(bannerIn(form, u"lock"_s),
+                u"Locked. You sign this request for vault eu kv/"_s + ref);
+        LockedFixture::enterValue(form, "new-canary-0815");
+        look(form, u"form"_s);
+        const QString id = fixture().send(form);
+        fixture().execute(id);
+        QCOMPARE(fixture().valueInVault(ref), u"new-canary-0815"_s);
+        QVERIFY(!fixture().hasReachedServer("new-canary-0815"));
+        console::RequestDetail &detail = fixture().open(id);
+        SB_SAYS(detail.outcome(), lock::confirmedText);
+        QCOMPARE(LockedFixture::child<Banner>(&detail, u"outcome"_s)->property("tone"), u"good"_s);
+        SB_SAYS(test::factIn(&detail, u"Protection"_s), u"Locked."_s);
+        look(&fixture().window(), u"confirmed"_s);
+
+        auto *undo = openBy<UndoDialog>(id, u"undo"_s);
+        SB_SAYS(orderIn(undo, u"undoneOrder"_s), u"Change PASSWORD of vault eu kv/"_s + ref);
+        LockedFixture::child<QPlainTextEdit>(undo, u"justification"_s)->setPlainText(u"Outage"_s);
+        look(undo, u"undo"_s);
+        const QString first = fixture().send(undo);
+        undo = openBy<UndoDialog>(first, u"again"_s);
+        SB_SAYS(orderIn(undo, u"undoneOrder"_s), u"Change PASSWORD of vault eu kv/"_s + ref);
+        fixture().execute(fixture().send(undo));
+        QCOMPARE(fixture().statusOf(first), u"cancelled"_s);
+        QCOMPARE(fixture().valueInVault(ref), u"old-canary-4711"_s);
+
+        fixture().window().showPage(
+            u"secret"_s, console::secretArgument(fixture().request(id).secretId.value(), ref));
+        SB_SAYS(test::factIn(fixture().window().currentPage(), u"Protection"_s), u"Locked."_s);
+        look(&fixture().window(), u"secret"_s);
+    }
+
+    void readIsOpenedAndItsKeyGoesAfterTheLastValue()
+    {
+        const QString id = fixture().readOf(newRef());
+        auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
+        test::clickOn(dialog, u"reveal-PASSWORD"_s);
+        QTRY_COMPARE(revealedIn(dialog, u"PASSWORD"_s), "old-canary-4711"_ba);
+        QVERIFY(hasKeyOfValues(id));
+        look(dialog, u"reveal"_s);
+        test::clickOn(dialog, u"reveal-USER"_s);
+        QTRY_COMPARE(revealedIn(dialog, u"USER"_s), "shop"_ba);
+        QVERIFY(!hasKeyOfValues(id));
+        QVERIFY(!fixture().hasReachedServer("old-canary-4711"));
+    }
+
+    void approverSignsWhatTheOrderSays()
+    {
+        const QString ref = newRef();
+        const QString id = fixture().submitAsCarl(ref);
+        // This dialog begins with a row of the list.
+        auto *inbox = fixture().page<console::TablePage>(u"inbox"_s);
+        inbox->refresh();
+        test::chooseRow(inbox, ref);
+        look(inbox->findChild<console::RequestDetail *>(), u"pending"_s);
+        auto *dialog =
+            new DecideRequestDialog(fixture().session(), fixture().listed(id),
+                                    DecideRequestDialog::Decision::Approve, &fixture().window());
+        dialog->open();
+        const lock::Order order = lock::orderFrom(fixture().request(id).order.toUtf8()).value();
+        QCOMPARE(orderIn(dialog), lock::linesOf(order).join(u'\n'));
+        QCOMPARE(buttonOf(dialog).text(), u"Sign and &approve"_s);
+        look(dialog, u"approve"_s);
+        fixture().send(dialog);
+        fixture().waitUntilExecuted(id);
+        QCOMPARE(fixture().valueInVault(ref), u"of Carl"_s);
+        SB_SAYS(fixture().open(id).outcome(), lock::uncheckedText);
+        QCOMPARE(console::statusOf(fixture().listed(id)).tone, Tone::Info);
+
+        const QString undo = fixture().submitAsCarl(ref, id);
+        auto *emergency = openBy<console::EmergencyDialog>(undo, u"emergency"_s);
+        SB_SAYS(orderIn(emergency), u"Undo a change of"_s);
+        QCOMPARE(orderIn(emergency, u"undoneOrder"_s), lock::linesOf(order).join(u'\n'));
+        LockedFixture::child<QPlainTextEdit>(emergency, u"text"_s)->setPlainText(u"Outage"_s);
+        look(emergency, u"emergency"_s);
+        fixture().send(emergency);
+        fixture().waitUntilExecuted(undo);
+        QCOMPARE(fixture().valueInVault(ref), u"old"_s);
+    }
+
+    void repeatedAttemptSendsTheSameOrder()
+    {
+        const QString ref = newRef();
+        SubmitRequestDialog *form = fixture().openForm(ref);
+        fixture().proxy.spoil(signedCall, {.status = 500});
+        const auto attempt = [&](const QByteArray &value) {
+            LockedFixture::enterValue(form, value);
+            LockedFixture::pressSend(form);
+            LockedFixture::waitFor([&] { return !form->problem().isEmpty(); });
+            return fixture().proxy.requests(signedCall).back().body;
+        };
+        const QByteArray first = attempt("first");
+        QCOMPARE(attempt("first"), first);
+        // The earlier order must not pass for one with the new value.
+        fixture().proxy.spoilNothing();
+        QVERIFY(attempt("second") != first);
+        SB_SAYS(form->problem(), u"An earlier attempt has arrived with other content"_s);
+        fixture().execute(fixture().send(form));
+        QCOMPARE(fixture().valueInVault(ref), u"second"_s);
+    }
+
+    void oneValueDoesNotGoToALockedAndAnOpenSecret()
+    {
+        const QString ref = newRef();
+        SubmitRequestDialog *form = fixture().openForm(ref);
+        test::clickOn(form, u"anotherSecret"_s);
+        test::typeInto(form, u"secret"_s, u"dev/db"_s);
+        LockedFixture::enterValue(form, "both-canary");
+        LockedFixture::pressSend(form);
+        SB_SAYS(form->problem(), u"Only some of these secrets are locked"_s);
+        look(form, u"several"_s);
+        LockedFixture::child<QToolButton>(form, u"remove-dev/db"_s)->click();
+        test::typeInto(form, u"secret"_s, newRef());
+        fixture().send(form);
+        QCOMPARE(fixture().calls(signedCall), 2U);
+        QVERIFY(!fixture().hasReachedServer("both-canary"));
+    }
+
+    void ownLockFileCountsIfTheServerSaysNotLocked()
+    {
+        fixture().broker.sql("CREATE TABLE true_locks AS SELECT * FROM agent_locks");
+        fixture().broker.sql("DELETE FROM agent_locks");
+        const auto restore = qScopeGuard([this] {
+            fixture().broker.sql("INSERT INTO agent_locks SELECT * FROM true_locks ON CONFLICT DO "
+                                 "NOTHING; DROP TABLE true_locks");
+        });
+        SubmitRequestDialog *form = fixture().openForm(newRef());
+        LockedFixture::enterValue(form, "not-locked-canary");
+        const QPointer<SubmitRequestDialog> open = form;
+        LockedFixture::pressSend(form);
+        QTRY_VERIFY(!open || !open->problem().isEmpty());
+        QVERIFY(!fixture().hasReachedServer("not-locked-canary"));
+        QCOMPARE(fixture().calls(signedCall), 1U);
+    }
+
+    void suggestionDoesNotLeadAwayFromTheLock()
+    {
+        const test::Reply reported = fixture().broker.asAgent(
+            fixture().broker.mintAgent(), "POST", u"/secrets/bulk"_s,
+            R"({"cluster_name":"eu2","provider_type":"vault","provider_config":{"kvMount":"kv"},
+                "items":[{"secret_ref":"prod/namesake"}]})");
+        QCOMPARE(reported.status / 100, 2);
+        SubmitRequestDialog *form = fixture().openForm(newRef());
+        auto *path = LockedFixture::child<QLineEdit>(form, u"secret"_s);
+        path->clear();
+        QTest::keyClicks(path, u"prod/namesake"_s);
+        QTRY_VERIFY(fixture().calls("GET /api/v1/secrets?") > 0);
+        test::settle(fixture().session());
+        SB_SAYS(bannerIn(form, u"lock"_s), u"Locked. You sign this request for vault eu kv/"_s);
+        test::typeInto(form, u"cluster"_s, u"eu2"_s);
+        SB_SAYS(bannerIn(form, u"lock"_s), u"Not locked: the server will see the values."_s);
+        look(form, u"form-namesake"_s);
+    }
+
+    void noValueIsSentIfOnlyTheServerSaysLocked()
+    {
+        QVERIFY(lock::removeOwnLock(lock::readOwnLocks().value().at(0)));
+        SubmitRequestDialog *form = fixture().openForm(newRef());
+        SB_SAYS(bannerIn(form, u"lock"_s), u"You need the lock file"_s);
+        look(form, u"form-without-file"_s);
+        // A later preview that fails changes nothing.
+        fixture().proxy.spoil("POST /api/v1/requests/preview", {.status = 403});
+        LockedFixture::enterValue(form, "no-file-canary");
+        LockedFixture::pressSend(form);
+        SB_SAYS(form->problem(), u"You need the lock file"_s);
+        QVERIFY(!fixture().hasReachedServer("no-file-canary"));
+    }
+
+    void nothingIsSentAfterAnErrorOfTheLockFiles_data()
+    {
+        QTest::addColumn<QString>("ref");
+        QTest::addColumn<QString>("problem");
+        QTest::newRow("damaged") << u"dev/db"_s << u"damaged.json"_s;
+        QTest::newRow("misspelt") << u"Prod/db"_s << u"close to the locked place"_s;
+    }
+
+    void nothingIsSentAfterAnErrorOfTheLockFiles()
+    {
+        QFETCH(QString, ref);
+        QFETCH(QString, problem);
+        QFile file(lock::ownFolder() + u"/locks/"_s + problem);
+        if (problem.endsWith(".json"_L1))
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{") == 1 && file.flush());
+        const QPointer<SubmitRequestDialog> form = fixture().openForm(ref);
+        LockedFixture::enterValue(form, "value");
+        LockedFixture::pressSend(form);
+        test::settle(fixture().session());
+        QCOMPARE(fixture().calls(plainCall) + fixture().calls(signedCall), 0U);
+        SB_SAYS(form->problem(), problem);
+    }
+
+    void serversClockDoesNotLengthenAnOrder()
+    {
+        SubmitRequestDialog *form = fixture().openForm(newRef());
+        LockedFixture::enterValue(form, "value");
+        const core::Timestamp now = core::SystemClock().now();
+        // No answer sets the time back before the order is made.
+        const QSignalBlocker quiet(fixture().session());
+        console::setServerTime(now.plusSeconds(86'400));
+        const auto restore = qScopeGuard([] { console::setServerTime(core::SystemClock().now()); });
+        LockedFixture::pressSend(form);
+        QTRY_COMPARE(fixture().calls(signedCall), 1U);
+        const auto sent = QJsonDocument::fromJson(fixture().proxy.requests(signedCall).back().body);
+        const lock::Order order = lock::orderFrom(sent[u"order"].toString().toUtf8()).value();
+        QVERIFY(order.made <= core::SystemClock().now());
+    }
+
+    void orderThatChangesWhileItIsShownIsNotSigned()
+    {
+        const QString shown = fixture().submitAsCarl(newRef());
+        const QString other = fixture().submitAsCarl(newRef());
+        auto *dialog = openBy<DecideRequestDialog>(shown, u"approve"_s);
+        fixture().falsify(
+            shown, copyOf("order_text, signatures, target_secret_ref, effective_ref", other));
+        Q_EMIT fixture().session().refreshDue();
+        SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), u"The order has changed"_s);
+        look(dialog, u"approve-changed"_s);
+        QVERIFY(!buttonOf(dialog).isVisible());
+        Q_EMIT buttonOf(dialog).clicked();
+        SB_SAYS(dialog->problem(), u"The order has changed"_s);
+        QCOMPARE(fixture().calls("POST /api/v1/requests/"), 0U);
+    }
+
+    void falseRequestIsNotSigned_data()
+    {
+        QTest::addColumn<QByteArray>("lie");
+        QTest::addColumn<QString>("refusal");
+        QTest::newRow("other keys") << R"(target_keys = '["NOTE"]')"_ba << u"in its keys"_s;
+        QTest::newRow("no order") << noOrder << u"has no signed order"_s;
+        QTest::newRow("other order")
+            << "order_text = replace(order_text, 'OPS-7', 'OPS-8')"_ba << u"signature"_s;
+    }
+
+    void falseRequestIsNotSigned()
+    {
+        QFETCH(QByteArray, lie);
+        QFETCH(QString, refusal);
+        const QString id = fixture().submitAsCarl(newRef());
+        fixture().falsify(id, lie);
+        for (const QString &button : {u"approve"_s, u"emergency"_s}) {
+            auto *dialog = openBy<console::FormDialog>(id, button);
+            SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), refusal);
+            QVERIFY(!buttonOf(dialog).isVisible());
+            delete dialog;
+        }
+    }
+
+    void ownOrderIsNotApproved()
+    {
+        api::AccessRequest own = fixture().request(fixture().requestChange(newRef()));
+        DecideRequestDialog dialog(fixture().session(), own,
+                                   DecideRequestDialog::Decision::Approve);
+        dialog.show();
+        SB_SAYS(bannerIn(&dialog, u"orderRefusal"_s), u"Nobody can approve their own order"_s);
+    }
+
+    void undoOfAnotherOrderIsNotSigned()
+    {
+        const QString ref = newRef();
+        const QString change = changeByCarl(ref);
+        const QString undo = fixture().submitAsCarl(ref, change);
+        fixture().falsify(change, "order_text = replace(order_text, 'PASSWORD', 'NOTE')");
+        auto *dialog = openBy<DecideRequestDialog>(undo, u"approve"_s);
+        SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), u"order that is to be undone"_s);
+        QVERIFY(!buttonOf(dialog).isVisible());
+    }
+
+    void undoGoesByTheKeptOrder()
+    {
+        const QString ref = newRef();
+        const QString id = fixture().requestChange(ref);
+        fixture().execute(id);
+        fixture().falsify(id, copyOf("order_text, signatures", fixture().submitAsCarl(newRef())));
+        auto *undo = openBy<UndoDialog>(id, u"undo"_s);
+        SB_SAYS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
+    }
+
+    void correctionGoesByTheKeptOrder()
+    {
+        const QString ref = newRef();
+        const QString id = fixture().requestChange(ref);
+        fixture().falsify(id, noOrder + R"(, target_secret_ref = 'dev/db', effective_ref = 'dev/db',
+                                         target_keys = '["NOTE"]')");
+        auto *form = openBy<SubmitRequestDialog>(id, u"again"_s);
+        QCOMPARE(LockedFixture::child<QLineEdit>(form, u"secret"_s)->text(), ref);
+        QCOMPARE(form->keys().keysWithoutValue(), QStringList{u"PASSWORD"_s});
+        look(form, u"correct"_s);
+        LockedFixture::enterValue(form, "corrected-canary");
+        fixture().execute(fixture().send(form));
+        QCOMPARE(fixture().statusOf(id), u"cancelled"_s);
+        QCOMPARE(fixture().valueInVault(ref), u"corrected-canary"_s);
+        QVERIFY(!fixture().hasReachedServer("corrected-canary"));
+    }
+
+    void changeWithoutItsReceiptIsNotGreen_data()
+    {
+        QTest::addColumn<QByteArray>("lie");
+        QTest::newRow("none") << "receipt = ''"_ba;
+        QTest::newRow("an earlier one") << QByteArray();
+        QTest::newRow("no order either") << QByteArray(noOrder + ", receipt = ''");
+        QTest::newRow("below another change") << R"(target_keys = '["NOTE"]')"_ba;
+    }
+
+    void changeWithoutItsReceiptIsNotGreen()
+    {
+        QFETCH(QByteArray, lie);
+        const QString ref = newRef();
+        if (lie.isEmpty()) {
+            const QString earlier = fixture().requestChange(ref);
+            fixture().execute(earlier);
+            lie = copyOf("receipt", earlier);
+        }
+        const QString id = fixture().requestChange(ref);
+        fixture().execute(id);
+        QCOMPARE(console::statusOf(fixture().listed(id)).tone, Tone::Good);
+        fixture().falsify(id, lie);
+        console::RequestDetail &detail = fixture().open(id);
+        SB_SAYS(detail.outcome(), lock::unconfirmedText);
+        QCOMPARE(LockedFixture::child<Banner>(&detail, u"outcome"_s)->property("tone"), u"bad"_s);
+        look(&fixture().window(), u"unconfirmed"_s);
+        const api::AccessRequest request = fixture().request(id);
+        QCOMPARE(console::progressText(request, true).tone, Tone::Bad);
+        SB_SAYS(console::noticeOf(request, request.requesterId).value().text,
+                lock::unconfirmedText);
+        QTRY_COMPARE(console::statusOf(fixture().listed(id)).text, u"not confirmed"_s);
+        SB_SAYS(console::noticeOfSubmissions({request}), u"not confirmed"_s);
+    }
+
+    void changeWithoutAnOrderIsNotGreen()
+    {
+        api::AccessRequest invented{.id = QUuid::createUuid(),
+                                    .status = api::RequestStatus::Executed,
+                                    .targetProviderType = u"vault"_s,
+                                    .targetSecretRef = newRef()};
+        QCOMPARE(console::checkExecution(invented).value().text, lock::withoutOrderText);
+        invented.targetSecretRef = u"dev/db"_s;
+        QVERIFY(!console::checkExecution(invented));
+    }
+
+    void falseValueIsNotShown_data()
+    {
+        QTest::addColumn<bool>("isPlain");
+        QTest::newRow("plain, and without an order") << true;
+        QTest::newRow("that of another key") << false;
+    }
+
+    void falseValueIsNotShown()
+    {
+        QFETCH(bool, isPlain);
+        const QString id = fixture().readOf(newRef());
+        QJsonObject answer =
+            fixture().broker.post(wrapOf(id, "USER") + u"?sealed=true"_s, u"dora"_s, {}).object();
+        if (isPlain) {
+            answer.insert(u"key_name"_s, u"PASSWORD"_s);
+            answer.insert(u"value"_s, QString::fromLatin1("chosen by the server"_ba.toBase64()));
+            fixture().falsify(id, noOrder + ", effective_ref = 'dev/db'");
+        }
+        fixture().proxy.spoil("POST " + wrapOf(id, "PASSWORD").toUtf8(),
+                              {.body = QJsonDocument(answer).toJson()});
+        auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
+        test::clickOn(dialog, u"reveal-PASSWORD"_s);
+        SB_SAYS(dialog->problem(), u"not sealed for this order and key"_s);
+        QCOMPARE(revealedIn(dialog, u"PASSWORD"_s), QByteArray());
+    }
+
+    void readWithoutAKeptOrderIsNotRevealed_data()
+    {
+        QTest::addColumn<QByteArray>("lie");
+        QTest::newRow("an order") << "effective_ref = 'dev/db'"_ba;
+        QTest::newRow("a locked place") << noOrder;
+    }
+
+    void readWithoutAKeptOrderIsNotRevealed()
+    {
+        QFETCH(QByteArray, lie);
+        const QString id = fixture().readOf(newRef());
+        QVERIFY(QFile::remove(lock::ownFolder() + u"/orders/"_s + id));
+        fixture().falsify(id, lie);
+        auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
+        QVERIFY(!dialog->findChild<QPushButton *>(u"reveal-PASSWORD"_s));
+        SB_SAYS(dialog->problem(), u"Only the machine that has signed"_s);
+        look(dialog, u"reveal-elsewhere"_s);
+    }
+
+    void repeatRevealIsRefused()
+    {
+        const QString id = fixture().readOf(newRef());
+        Q_EMIT fixture().open(id).revealAgainWanted(fixture().request(id));
+        SB_SAYS(fixture().requests().notice(), u"A repeat reveal is not possible"_s);
+    }
+
+    void askedValueIsNotEntered()
+    {
+        console::EnterValueDialog dialog(fixture().session(), {{.keyName = u"PASSWORD"_s,
+                                                                .requestId = QUuid::createUuid(),
+                                                                .providerType = u"vault"_s,
+                                                                .effectiveRef = newRef()}});
+        dialog.show();
+        test::typeInto(&dialog, u"value"_s, u"asked-canary"_s);
+        const QString told = dialog.problem();
+        LockedFixture::pressSend(&dialog);
+        test::settle(fixture().session());
+        QVERIFY(!fixture().hasReachedServer("asked-canary"));
+        SB_SAYS(told, u"not possible for locked secrets"_s);
+    }
+
+    void noKeyIsMadeWithoutAKeychain() { QCOMPARE(runInOwnSession({}, false), 0); }
+
+    // The last one, because nobody can unlock the keychain.
+    void lockedKeychainDoesNotReplaceTheKey()
+    {
+        QDBusInterface service(u"org.freedesktop.secrets"_s, u"/org/freedesktop/secrets"_s,
+                               u"org.freedesktop.Secret.Service"_s);
+        const QDBusReply<QDBusObjectPath> ring = service.call(u"ReadAlias"_s, u"default"_s);
+        const QList<QDBusObjectPath> rings{ring.value()};
+        QCOMPARE(service.call(u"Lock"_s, QVariant::fromValue(rings)).type(),
+                 QDBusMessage::ReplyMessage);
+        QDialog *locks = fixture().openLocks();
+        test::clickOn(locks, u"copyKey"_s);
+        SB_SAYS(bannerIn(locks, u"result"_s), u"nlock the keychain"_s);
+        QCOMPARE(lock::toText(console::ownKey().value()), fixture().doraKey);
+    }
+};
+
+int main(int argc, char *argv[])
+{
+    const QApplication application(argc, argv);
+    const QString session = qEnvironmentVariable("SB_TEST_SESSION");
+    if (session.isEmpty())
+        return runInOwnSession(QApplication::arguments().mid(1), true);
+    if (session == "bare"_L1)
+        return copyKeyWithoutKeychain();
+    TestLockedSecrets test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_locked_secrets.moc"
