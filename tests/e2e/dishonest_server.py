@@ -186,7 +186,8 @@ class Server(Service):
         once, nonce = X25519PrivateKey.generate(), os.urandom(12)
         sealed = AESGCM(derive(once, raw(once) + AGENT_KEY, b"secrets-bridge.wrap.v1", 32)).encrypt(nonce, value, None)
         return {"wrap_id": wrap_id, "key_name": key, "content_hash": hashlib.sha256(value).hexdigest(),
-                "sealed": {"algorithm": "x25519-hkdf-aes-gcm", "ciphertext": b64(sealed), "nonce": b64(nonce), "ephemeral_public_key": b64(raw(once))}}
+                "sealed": {"algorithm": "x25519-hkdf-aes-gcm", "ciphertext": b64(sealed), "nonce": b64(nonce),
+                           "ephemeral_public_key": b64(raw(once))}}
 
     def answer(self, method, path, body):
         word = path.rsplit("/", 1)[1]

@@ -189,7 +189,8 @@ class Places(AgentTest):
         cases = [("prod/db", {}, "is locked"), ("db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvMount": "kv/data/prod"}}, "No place"), ("prod/db", {"cluster_name": "us"}, "is locked"),
-                 ("Prod/db", {}, "No place"), ("DEV/db", {}, "No place"), ("dev/../prod/db", {}, "must not have"), ("dev/db", {"kind": "read"}, "No place"),
+                 ("Prod/db", {}, "No place"), ("DEV/db", {}, "No place"), ("dev/../prod/db", {}, "must not have"),
+                 ("dev/db", {"kind": "read"}, "No place"),
                  ("dev/db", {"kind": "discover", "secret_ref": "prod/db"}, "look at the keys")]
         for name, more, cause in cases:
             with self.subTest(name=name, **more):
