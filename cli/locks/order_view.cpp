@@ -2,7 +2,7 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/lock/order_keys.h"
+#include "shared/lock/execution_check.h"
 #include "shared/lock/order_request.h"
 #include "shared/lock/order_text.h"
 
@@ -46,22 +46,13 @@ QStringList orderLines(const QString &heading, const lock::Order &order)
 
 std::optional<OrderExecution> executionOf(const AccessRequest &request)
 {
-    if (request.status != api::RequestStatus::Executed)
+    const auto check = lock::checkExecution(request);
+    if (!check)
         return std::nullopt;
-    const auto kept = keptOrderOf(request.id);
-    if (!kept && request.isSigned() && request.isPatch())
-        return OrderExecution{.text = lock::uncheckedText.toString()};
-    if (!kept && request.isPatch()) {
-        if (const auto locked = lock::findLock(ownLocks(), request); !locked || *locked)
-            return OrderExecution{.text = lock::withoutOrderText.toString(),
-                                  .exitCode = exit_codes::refused};
-    }
-    if (!kept || kept->order.isRead())
-        return std::nullopt;
-    if (lock::isReceipt(kept->down, QByteArray::fromBase64(request.receipt.toLatin1())))
-        return OrderExecution{.text = lock::confirmedText.toString()};
-    return OrderExecution{.text = lock::unconfirmedText.toString(),
-                          .exitCode = exit_codes::refused};
+    const bool isFine =
+        check->result == lock::Execution::Confirmed || check->result == lock::Execution::Unchecked;
+    return OrderExecution{.text = check->text,
+                          .exitCode = isFine ? exit_codes::done : exit_codes::refused};
 }
 
 void showOrder(const Session &session, const AccessRequest &request)

@@ -1,10 +1,9 @@
 #include "console/locks/known_locks.h"
 
 #include "console/style/tr.h"
+#include "shared/lock/execution_check.h"
 #include "shared/lock/kept_orders.h"
-#include "shared/lock/order_keys.h"
 #include "shared/lock/order_request.h"
-#include "shared/lock/order_text.h"
 
 #include <QDeadlineTimer>
 
@@ -90,29 +89,13 @@ Result<AccessRequest> asOrdered(const AccessRequest &request)
 
 std::optional<CheckedExecution> checkExecution(const AccessRequest &request)
 {
-    if (request.status != api::RequestStatus::Executed)
+    static const QMap<lock::Execution, Tone> tones{{lock::Execution::Confirmed, Tone::Good},
+                                                   {lock::Execution::Unchecked, Tone::Info},
+                                                   {lock::Execution::WithoutOrder, Tone::Warning}};
+    const auto check = lock::checkExecution(request);
+    if (!check)
         return {};
-    const auto kept = lock::findKeptOrder(request.id);
-    if (!kept)
-        return CheckedExecution{u"%1 %2"_s.arg(lock::unconfirmedText, kept.error().message),
-                                Tone::Bad};
-    const std::optional<lock::KeptOrder> &own = *kept;
-    if (!own && request.isSigned() && request.isPatch())
-        return CheckedExecution{lock::uncheckedText.toString(), Tone::Info};
-    if (!own && request.isPatch()) {
-        if (const FoundLock locked = ownLockOf(request); !locked || *locked)
-            return CheckedExecution{lock::withoutOrderText.toString(), Tone::Warning};
-    }
-    if (!own || (own->order.isRead() && !request.isPatch()))
-        return {};
-    // The receipt confirms the order. It must not stand below another change.
-    AccessRequest shown = request;
-    // Its justification may have been removed since.
-    shown.justification = lock::requestOf(own->order).justification;
-    if (lock::checkSaysSame(shown, own->order) &&
-        lock::isReceipt(own->down, QByteArray::fromBase64(request.receipt.toLatin1())))
-        return CheckedExecution{lock::confirmedText.toString(), Tone::Good};
-    return CheckedExecution{lock::unconfirmedText.toString(), Tone::Bad};
+    return CheckedExecution{check->text, tones.value(check->result, Tone::Bad)};
 }
 
 bool lacksReceipt(const AccessRequest &request)

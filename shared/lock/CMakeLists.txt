@@ -13,6 +13,7 @@ if(TARGET yaml-cpp)
     sb_add_library(sb_lock_yaml SOURCES lock_yaml.cpp PUBLIC sb_lock PRIVATE sb_codec yaml-cpp)
     sb_add_library(sb_lock_client
         SOURCES
+            execution_check.cpp
             kept_orders.cpp
             new_order.cpp
             order_text.cpp

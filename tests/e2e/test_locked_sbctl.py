@@ -301,6 +301,10 @@ class DishonestServer(LockedTest):
         self.lie_about(self.open, lambda _: self.done)
         self.check_unconfirmed(self.open["id"])
 
+    def test_a_true_receipt_below_another_change(self):
+        self.lie_about(self.done, lambda request: moved_to("prod/other", request))
+        self.check_unconfirmed(self.done["id"])
+
     def test_a_short_id_leads_to_another_request(self):
         twin = without_order(self.done) | {"id": self.open["id"][:8] + str(uuid.uuid4())[8:]}
         site.proxy.lies["GET /requests"] = lambda _: [twin]

@@ -13,6 +13,7 @@
 #include "console/style/time_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/clock.h"
+#include "shared/lock/execution_check.h"
 #include "shared/lock/kept_orders.h"
 #include "shared/lock/order_text.h"
 #include "tests/console/locks/locked_fixture.h"

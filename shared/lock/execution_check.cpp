@@ -1,0 +1,55 @@
+#include "shared/lock/execution_check.h"
+
+#include "shared/lock/kept_orders.h"
+#include "shared/lock/order_keys.h"
+#include "shared/lock/order_request.h"
+#include "shared/lock/own_locks.h"
+
+namespace sb::lock {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool mayBeLocked(const api::AccessRequest &request)
+{
+    const auto locks = readOwnLocks();
+    if (!locks)
+        return true;
+    const auto locked = findLock(*locks, request);
+    return !locked || *locked;
+}
+
+/// The receipt confirms the order. It must not stand below another change.
+bool isConfirmed(api::AccessRequest request, const KeptOrder &kept)
+{
+    // Its justification may have been removed since.
+    request.justification = requestOf(kept.order).justification;
+    return checkSaysSame(request, kept.order) &&
+           isReceipt(kept.down, QByteArray::fromBase64(request.receipt.toLatin1()));
+}
+
+} // namespace
+
+std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request)
+{
+    using enum Execution;
+    if (request.status != api::RequestStatus::Executed)
+        return {};
+    const auto kept = findKeptOrder(request.id);
+    if (!kept)
+        return ExecutionCheck{Unconfirmed, u"%1 %2"_s.arg(unconfirmedText, kept.error().message)};
+    const std::optional<KeptOrder> &own = *kept;
+    if (!request.isPatch() && (!own || own->order.isRead()))
+        return {};
+    if (own)
+        return isConfirmed(request, *own) ? ExecutionCheck{Confirmed, confirmedText.toString()}
+                                          : ExecutionCheck{Unconfirmed, unconfirmedText.toString()};
+    if (request.isSigned())
+        return ExecutionCheck{Unchecked, uncheckedText.toString()};
+    if (mayBeLocked(request))
+        return ExecutionCheck{WithoutOrder, withoutOrderText.toString()};
+    return {};
+}
+
+} // namespace sb::lock

@@ -1,0 +1,31 @@
+// What a person's machine can say about a change of a locked secret that the server calls executed.
+#pragma once
+
+#include "shared/api/access_request.h"
+
+#include <optional>
+
+namespace sb::lock {
+
+inline constexpr QStringView confirmedText = u"Executed. The agent has confirmed it.";
+inline constexpr QStringView unconfirmedText =
+    u"The server says executed, but the agent has not confirmed it. Check the secret.";
+inline constexpr QStringView withoutOrderText =
+    u"The server says executed, but this locked secret had no order for it. Unless the request is "
+    u"older than the lock, check the secret.";
+/// For a machine that has not made the order.
+inline constexpr QStringView uncheckedText =
+    u"The server says executed. Only the requester's machine can check that.";
+
+enum class Execution { Confirmed, Unchecked, WithoutOrder, Unconfirmed };
+
+struct ExecutionCheck
+{
+    Execution result = Execution::Unconfirmed;
+    QString text = {};
+};
+
+/// Returns nullopt for any other request. Its `id` must be the one that the person means.
+[[nodiscard]] std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request);
+
+} // namespace sb::lock
