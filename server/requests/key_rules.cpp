@@ -74,29 +74,9 @@ core::Result<void> checkTargetKeys(const QStringList &names, const QString &poin
 core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &wanted,
                                                  const QString &pointer)
 {
-    constexpr int shortest = 8;
-    constexpr int longest = 1024;
-    constexpr qsizetype minCharacters = 10;
-    const auto refuseMember = [&](const QString &member, const QString &why) {
-        return refuse(why, pointer + u"/generate/"_s + member);
-    };
-    if (wanted.length < shortest || wanted.length > longest)
-        return refuseMember(u"length"_s, u"must be from 8 to 1,024"_s);
-    api::GeneratedValue checked = wanted;
-    if (checked.alphabet.isEmpty())
-        checked.alphabet = u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
-    const QString &alphabet = checked.alphabet;
-    if (std::any_of(alphabet.begin(), alphabet.end(),
-                    [](QChar character) { return character <= u' ' || character > u'~'; }))
-        return refuseMember(
-            u"alphabet"_s,
-            u"must have only ASCII characters, and no spaces or control characters"_s);
-    // A character that is listed twice would appear twice as often.
-    const QSet<QChar> different(alphabet.begin(), alphabet.end());
-    if (different.size() != alphabet.size())
-        return refuseMember(u"alphabet"_s, u"must not have the same character twice"_s);
-    if (alphabet.size() < minCharacters)
-        return refuseMember(u"alphabet"_s, u"must have at least 10 characters"_s);
+    api::GeneratedValue checked{.length = wanted.length, .alphabet = wanted.alphabetOrDefault()};
+    if (const auto fault = api::validateGenerated(checked.length, checked.alphabet))
+        return refuse(fault->rule, pointer + u"/generate/"_s + fault->member);
     return checked;
 }
 

@@ -7,6 +7,7 @@ sb_add_library(sb_api
         gitops.cpp
         change_text.cpp
         generated_text.cpp
+        generated_value.cpp
         grant_end.cpp
         later_text.cpp
         object_json.cpp

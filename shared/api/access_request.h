@@ -3,6 +3,7 @@
 
 #include "shared/api/asked_value.h"
 #include "shared/api/emergency.h"
+#include "shared/api/generated_value.h"
 #include "shared/api/key_changes.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
@@ -100,16 +101,6 @@ struct Comment
             field("created_at", &Comment::createdAt).readable(),
             field("nobody_is_told", &Comment::nobodyIsTold).readableIfSet().computed()};
     }
-};
-
-/// A random value that the agent makes. Nobody else sees it.
-struct GeneratedValue
-{
-    int length = 32;
-    /// The characters that it may have. Empty: letters and digits.
-    QString alphabet = {};
-
-    bool operator==(const GeneratedValue &) const = default;
 };
 
 /// What came before a request. shared/api/request_text.h has the words for it.

@@ -43,8 +43,6 @@ bool showsAnyValue(const QString &justification, const std::vector<client::Patch
 
 Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &values)
 {
-    const QString usualAlphabet =
-        u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
     for (const client::PatchValue &each : values) {
         if (each.ask)
             return notPossible(u"Asking somebody for a value"_s);
@@ -57,9 +55,7 @@ Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &val
         if (each.generate)
             order.generate.push_back({.key = each.keyName,
                                       .length = each.generate->length,
-                                      .alphabet = each.generate->alphabet.isEmpty()
-                                                      ? usualAlphabet
-                                                      : each.generate->alphabet});
+                                      .alphabet = each.generate->alphabetOrDefault()});
         else
             (each.isRemoved ? order.remove : order.set).append(each.keyName);
     }

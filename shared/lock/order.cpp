@@ -1,5 +1,6 @@
 #include "shared/lock/order.h"
 
+#include "shared/api/generated_value.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/invisible_text.h"
@@ -61,18 +62,10 @@ Order orderIn(const OrderLines &lines)
     return order;
 }
 
-/// The limits are those of other requests. Nobody may approve a weak password by mistake.
 QString validateGenerated(const GeneratedKey &wanted)
 {
-    constexpr int minLength = 8;
-    constexpr int maxLength = 1024;
-    static const QRegularExpression printable(u"\\A[!-~]{10,}\\z"_s);
-    const QSet<QChar> different(wanted.alphabet.begin(), wanted.alphabet.end());
-    if (wanted.length < minLength || wanted.length > maxLength)
-        return u"A random value must have 8 to 1,024 characters."_s;
-    if (!printable.match(wanted.alphabet).hasMatch() || different.size() != wanted.alphabet.size())
-        return u"An alphabet must have at least 10 characters of ASCII, each once, and no space."_s;
-    return {};
+    const auto fault = api::validateGenerated(wanted.length, wanted.alphabet);
+    return fault ? u"The %1 of a random value %2."_s.arg(fault->member, fault->rule) : QString();
 }
 
 QString validateKeys(const Order &order)

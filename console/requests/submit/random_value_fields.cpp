@@ -13,7 +13,7 @@ RandomValueFields::RandomValueFields(QWidget *parent)
     : QWidget(parent), m_length(new QSpinBox(this)), m_alphabet(new QLineEdit(this))
 {
     m_length->setObjectName(u"randomLength"_s);
-    m_length->setRange(8, 1024);
+    m_length->setRange(api::minGeneratedLength, api::maxGeneratedLength);
     m_length->setSuffix(u' ' + tr("characters"));
     m_length->setAccessibleName(tr("Length of the random value"));
     m_length->setToolTip(tr("From 8 to 1,024 characters"));
