@@ -36,8 +36,14 @@ Result<void> prepareToKeep(core::Timestamp now)
     for (const QUuid &id : keptRequestIds()) {
         // A file that cannot be read stays. Its own request tells the error.
         const auto kept = findKeptOrder(id);
-        if (kept && *kept && (*kept)->order.until.plusSeconds(keptSeconds) < now)
-            QFile::remove(pathOfOrder(id));
+        if (!kept || !*kept || (*kept)->order.until.plusSeconds(keptSeconds) >= now)
+            continue;
+        // Another program of the user may delete it at the same time.
+        if (QFile file(pathOfOrder(id)); !file.remove() && file.exists())
+            return failure(
+                ErrorCode::InvalidValue,
+                u"The old order %1 cannot be deleted: %2. Delete it, because it may hold a key."_s
+                    .arg(file.fileName(), file.errorString()));
     }
     return core::probePrivateFile(pathOfOrder(QUuid()), maxOrderBytes);
 }

@@ -4,6 +4,7 @@
 import base64
 import json
 import os
+import re
 import shutil
 import subprocess
 import unittest
@@ -150,6 +151,16 @@ class Keys(LockedTest):
         self.addCleanup(os.remove, file.name)
         self.check(site.attempt("developer", "request patch file dev/db --value-stdin A --justification no", CANARY), 1, "damaged.json")
         self.check_canary_is_unseen()
+
+    def test_an_old_order_is_deleted(self):
+        old, young = (site.own_file("developer", "orders/" + site.request("read file prod/db")["id"]) for _ in range(2))
+        with open(old, "r+", encoding="utf-8") as file:
+            # Four years keep a leap day.
+            text = re.sub(r"(?<=: )\d{4}(?=-)", lambda year: str(int(year[0]) - 4), file.read())
+            file.seek(0)
+            file.write(text)
+        site.request("read file prod/db")
+        self.assertEqual((os.path.exists(old), os.path.exists(young)), (False, True))
 
     def test_a_key_is_never_replaced(self):
         self.check(site.attempt("developer", "key create"), 1, "You have a key already")
