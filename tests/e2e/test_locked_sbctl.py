@@ -128,6 +128,12 @@ class Life(LockedTest):
         self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value of"))
         self.check_canary_is_unseen()
 
+    def test_the_form_asks_before_a_namesake_gets_a_value(self):
+        run = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("Secret:", "prod/twin"), ("Another secret: prod/twin", "\n"),
+                               ("Type of the secret store:", "fil\n"), ("Name of the store", "elsewhere\n"), ("Go on without a lock?", "\n"))
+        self.check(run, 1, "Nothing was requested")
+        self.assertNotIn("Key:", run.out)
+
 
 class Keys(LockedTest):
     def test_what_is_not_possible_is_refused_before_a_value(self):

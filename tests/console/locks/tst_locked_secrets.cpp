@@ -410,11 +410,13 @@ private Q_SLOTS:
         const QSignalBlocker quiet(fixture().session());
         console::setServerTime(now.plusSeconds(86'400));
         const auto restore = qScopeGuard([] { console::setServerTime(core::SystemClock().now()); });
+        LockedFixture::child<QLineEdit>(form, u"notBefore"_s)->setText(u"in 2h"_s);
         LockedFixture::pressSend(form);
         QTRY_COMPARE(fixture().calls(signedCall), 1U);
         const auto sent = QJsonDocument::fromJson(fixture().proxy.requests(signedCall).back().body);
         const lock::Order order = lock::orderFrom(sent[u"order"].toString().toUtf8()).value();
         QVERIFY(order.made <= core::SystemClock().now());
+        QVERIFY(order.from > now.plusSeconds(3600) && order.from < now.plusSeconds(3 * 3600));
     }
 
     void orderThatChangesWhileItIsShownIsNotSigned()
