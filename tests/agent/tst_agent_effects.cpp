@@ -9,8 +9,13 @@
 #include "tests/support/fakes/kv2_server.h"
 #include "tests/support/long_run.h"
 
+#include <array>
 #include <csignal>
 #include <random>
+#include <sys/file.h>
+#include <sys/inotify.h>
+#include <thread>
+#include <unistd.h>
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -321,14 +326,81 @@ private:
     GoogleSecretsServer m_google;
 };
 
+/// Another program holds the lock of the directory most of the time, so that kills meet running
+/// jobs. Files keep no history. It is made from their renames, so each job needs its own secret.
+class BusyFiles final : public FaultyStore
+{
+public:
+    BusyFiles(unsigned seed, const QStringList &refs) : FaultyStore(seed)
+    {
+        // The kernel joins equal events. The two names of a rename keep them apart.
+        if (::inotify_add_watch(m_events, qPrintable(m_root.path()), IN_MOVE) < 0)
+            qFatal("cannot watch the directory");
+        for (const QString &ref : refs)
+            BusyFiles::put(ref, {{othersKey, u"0"_s}});
+        m_other = std::jthread([this](const std::stop_token &stop) {
+            while (!stop.stop_requested())
+                holdLock();
+        });
+    }
+
+    ~BusyFiles() override { ::close(m_events); }
+
+    [[nodiscard]] std::map<QString, QString> settings() const override
+    {
+        return {{u"SB_FILE_ROOT"_s, m_root.path()}};
+    }
+
+    void put(const QString &ref, const QJsonObject &secret) override
+    {
+        QFile file(m_root.filePath(ref + u".json"_s));
+        if (!file.open(QIODevice::WriteOnly) || file.write(QJsonDocument(secret).toJson()) < 0)
+            qFatal("cannot write the secret");
+        m_history[ref].push_back(secret);
+    }
+
+    [[nodiscard]] std::vector<QJsonObject> history(const QString &ref) const override
+    {
+        alignas(inotify_event) std::array<char, 65'536> buffer{};
+        const ssize_t size = ::read(m_events, buffer.data(), buffer.size());
+        for (ssize_t at = 0; at < size;) {
+            const auto *event = reinterpret_cast<const inotify_event *>(buffer.data() + at);
+            at += static_cast<ssize_t>(sizeof(inotify_event) + event->len);
+            const QString name = QFile::decodeName(event->name);
+            QFile file(m_root.filePath(name));
+            if ((event->mask & IN_MOVED_TO) != 0 && file.open(QIODevice::ReadOnly))
+                m_history[name.section(u'.', 0, 0)].push_back(
+                    QJsonDocument::fromJson(file.readAll()).object());
+        }
+        return m_history.value(ref);
+    }
+
+private:
+    void holdLock()
+    {
+        QFile lock(m_root.filePath(u".lock"_s));
+        if (!lock.open(QIODevice::ReadWrite) || ::flock(lock.handle(), LOCK_EX) != 0)
+            qFatal("cannot lock the directory");
+        std::this_thread::sleep_for(std::chrono::milliseconds(m_random() % 150));
+        lock.close();
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+
+    QTemporaryDir m_root;
+    int m_events = ::inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+    mutable QMap<QString, std::vector<QJsonObject>> m_history;
+    std::jthread m_other;
+};
+
 /// The scripted server hands out all jobs at once. Without a conditional write, each needs its own
 /// secret, as the real server lets only one run for a secret.
 QStringList refsFor(const QString &provider, int secrets, int jobs)
 {
-    const bool isUnbound = provider == "azure-kv"_L1 || provider == "gcp-sm"_L1;
+    const bool hasOneJobEach =
+        provider == "azure-kv"_L1 || provider == "gcp-sm"_L1 || provider == "file"_L1;
     QStringList refs;
-    for (int number = 0; number < (isUnbound ? jobs : secrets); ++number)
-        refs.append((isUnbound ? u"shop-s%1"_s : u"shop/s%1"_s).arg(number));
+    for (int number = 0; number < (hasOneJobEach ? jobs : secrets); ++number)
+        refs.append((hasOneJobEach ? u"shop-s%1"_s : u"shop/s%1"_s).arg(number));
     return refs;
 }
 
@@ -365,6 +437,8 @@ std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
         return std::make_unique<FaultyAzure>(seed, refs);
     if (provider == "gcp-sm"_L1)
         return std::make_unique<FaultyGoogle>(seed, refs);
+    if (provider == "file"_L1)
+        return std::make_unique<BusyFiles>(seed, refs);
     return std::make_unique<FaultyAws>(seed, refs);
 }
 
@@ -383,7 +457,7 @@ private:
         const unsigned first = given == 0 ? 1 : given;
         const unsigned seeds = isLongRun() ? 20 : 1;
         for (const QString &provider :
-             {u"aws-sm"_s, u"azure-kv"_s, u"gcp-sm"_s, u"kubernetes"_s, u"vault"_s}) {
+             {u"aws-sm"_s, u"azure-kv"_s, u"file"_s, u"gcp-sm"_s, u"kubernetes"_s, u"vault"_s}) {
             for (unsigned seed = first; seed < first + seeds; ++seed)
                 QTest::addRow("%s, SB_TEST_SEED=%u", qPrintable(provider), seed)
                     << provider << seed;
