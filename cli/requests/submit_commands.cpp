@@ -467,6 +467,12 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     const RequestDraft draft = correctionOf(session, given, earlier);
     if (earlier.undoesId)
         return submitUndo(session, given, *earlier.undoesId, draft);
+    // Keys, time and justification would be the server's words, and nobody would see them before
+    // signing.
+    if (!keptOrderOf(earlier.id) && lockOf(draft))
+        stop(
+            u"This secret is locked, and the request to correct has no order. Withdraw it, and make a new one."_s,
+            exit_codes::refused);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
     return showSubmitted(session, made);

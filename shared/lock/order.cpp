@@ -13,7 +13,6 @@
 
 #include <QHash>
 #include <QRegularExpression>
-#include <QSet>
 
 namespace sb::lock {
 

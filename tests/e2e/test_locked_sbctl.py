@@ -292,6 +292,12 @@ class DishonestServer(LockedTest):
         self.check(site.attempt("developer", f"request correct {other['id']} --value-stdin A", CANARY), 1, "A secret of this name is locked")
         self.check_canary_is_unseen()
 
+    def test_a_request_to_correct_that_moves_into_a_locked_place(self):
+        other = site.request("patch file dev/moved --generate A")
+        self.lie_about(other, lambda request: request | {"target_keys": ["A", "B"], "removed_keys": ["B"]})
+        self.check(site.attempt("developer", f"request correct {other['id']} --secret prod/db"), 1, "has no order")
+        self.assertEqual(site.sent("/signed"), [])
+
     def test_an_executed_change_without_an_order(self):
         other = site.request("patch file dev/done --generate A")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed"})
