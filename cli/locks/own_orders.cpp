@@ -71,7 +71,7 @@ client::ApiResult<AccessRequest> fetchRequest(const Session &session, const QUui
 
 void refuseOrderOfOthers(const AccessRequest &request, const QString &verb)
 {
-    if (request.isSigned() || lockOf(request))
+    if (request.isSigned() || lock::mayBeLocked(ownLocks(), request))
         stop(
             u"This secret is locked, and this machine has no order for the request. %1 it where you have made it, or make a new one."_s
                 .arg(verb),

@@ -169,8 +169,9 @@ void confirmOpenPlace(const RequestDraft &draft)
         u"A secret of this name is locked, but not %1. The server would see its values."_s.arg(
             lock::placeText(place))));
     if (!canAsk() || !askYesNo(u"Go on without a lock?"_s, Usual::No))
-        stop(u"Nothing was requested. If you mean this place, name it in a new request."_s,
-             exit_codes::refused);
+        stop(
+            u"Nothing was done. If you mean this place, confirm it at a terminal, or name it in a new request."_s,
+            exit_codes::refused);
 }
 
 ApiResult<AccessRequest> sendRequest(Session &session, const RequestDraft &draft,

@@ -18,7 +18,7 @@ void announceLocks(client::RequestDraft draft, const QStringList &secrets,
 /// plain, and then refuse it.
 void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft &draft);
 
-/// For a patch whose place the server has named. Asks before a value goes in plain to a secret that
+/// For a place that the server has named. Asks before a value travels in plain for a secret that
 /// has the name of a locked one.
 void confirmOpenPlace(const client::RequestDraft &draft);
 

@@ -2,6 +2,7 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/locks/value_opener.h"
 #include "cli/requests/repeat_reveal.h"
 #include "cli/requests/request_view.h"
@@ -16,6 +17,7 @@
 #include "shared/core/clock.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
 #include "shared/process/terminal.h"
 
 #include <algorithm>
@@ -203,6 +205,11 @@ QString proposeRequest(Session &session)
             keys.join(u", "_s), request.effectiveRef,
             ReadableText(session, ReadableText::Place::Table)
                 .of(u"created_at"_s, request.source[u"created_at"]))));
+        // The server can describe the request in other words when ValueOpener asks.
+        if (!keptOrderOf(request.id)) {
+            refuseOrderOfOthers(request, u"Reveal"_s);
+            confirmOpenPlace({requestNaming(lock::shownLocationOf(request))});
+        }
         if (askYesNo(u"Reveal the values now? Each can be revealed only once."_s, Usual::No))
             return id;
         throw Stop{exit_codes::refused};

@@ -27,14 +27,6 @@ FoundLock ownLockAt(const api::Location &secret)
     return ownLockOf(lock::requestOf({.secret = secret}));
 }
 
-api::Location shownLocationOf(const AccessRequest &request)
-{
-    return {.providerType = request.targetProviderType,
-            .clusterName = request.clusterName,
-            .kvMount = request.kvMount,
-            .effectiveRef = request.effectiveRef};
-}
-
 Result<void> checkNotLocked(const api::Location &secret, const QString &what)
 {
     const auto locked = ownLockAt(secret);

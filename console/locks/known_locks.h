@@ -14,7 +14,6 @@ using FoundLock = core::Result<std::optional<lock::LockedSecret>>;
 [[nodiscard]] FoundLock ownLockOf(const api::AccessRequest &wanted);
 [[nodiscard]] FoundLock ownLockAt(const api::Location &secret);
 /// Returns the secret that the console shows for a request of the server.
-[[nodiscard]] api::Location shownLocationOf(const api::AccessRequest &request);
 /// Fails for a locked secret. `what` begins a sentence, and names what is not possible then.
 [[nodiscard]] core::Result<void> checkNotLocked(const api::Location &secret, const QString &what);
 

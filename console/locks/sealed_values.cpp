@@ -2,6 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/style/tr.h"
+#include "shared/lock/order_request.h"
 
 namespace sb::console {
 
@@ -16,7 +17,7 @@ Result<OrderOfValues> orderToReveal(const api::AccessRequest &request)
         return failure(kept);
     if (std::optional<lock::KeptOrder> &own = *kept)
         return OrderOfValues(std::make_shared<lock::KeptOrder>(std::move(*own)));
-    const auto locked = ownLockAt(shownLocationOf(request));
+    const auto locked = ownLockAt(lock::shownLocationOf(request));
     if (!locked)
         return failure(locked);
     if (*locked || request.isSigned())

@@ -17,6 +17,7 @@
 #include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -638,7 +639,7 @@ void RequestDetail::renderFacts()
     // Warnings come first, because the last lines are below the edge of a small window.
     std::vector<Fact> facts{warningsFact(m_request),
                             {.name = tr("Thread"), .value = m_threadProblem, .isWarning = true},
-                            lockFact(shownLocationOf(m_request), m_request.isSigned())};
+                            lockFact(lock::shownLocationOf(m_request), m_request.isSigned())};
     std::ranges::move(changeFacts(m_request), std::back_inserter(facts));
     Fact secret{tr("Secret"), summaryOf(m_request).place, true};
     if (m_request.maySeeSecret.value_or(false))

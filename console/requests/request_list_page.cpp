@@ -14,6 +14,7 @@
 #include "console/texts/link_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
@@ -473,7 +474,8 @@ void RequestListPage::revealAgain(const api::AccessRequest &request)
 {
     if (m_lookCall.isRunning())
         return;
-    if (const auto may = checkNotLocked(shownLocationOf(request), tr("A repeat reveal")); !may)
+    if (const auto may = checkNotLocked(lock::shownLocationOf(request), tr("A repeat reveal"));
+        !may)
         return tell({.text = may.error().message, .tone = Tone::Bad});
     QObject *context = m_lookCall.start();
     session().requests().revealAgain(

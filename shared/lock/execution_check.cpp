@@ -11,15 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool mayBeLocked(const api::AccessRequest &request)
-{
-    const auto locks = readOwnLocks();
-    if (!locks)
-        return true;
-    const auto locked = findLock(*locks, request);
-    return !locked || *locked;
-}
-
 /// The receipt confirms the order. It must not stand below another change.
 bool isConfirmed(api::AccessRequest request, const KeptOrder &kept)
 {
@@ -47,7 +38,7 @@ std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request)
                                           : ExecutionCheck{Unconfirmed, unconfirmedText.toString()};
     if (request.isSigned())
         return ExecutionCheck{Unchecked, uncheckedText.toString()};
-    if (mayBeLocked(request))
+    if (const auto locks = readOwnLocks(); !locks || mayBeLocked(*locks, request))
         return ExecutionCheck{WithoutOrder, withoutOrderText.toString()};
     return {};
 }

@@ -28,6 +28,14 @@ api::AccessRequest requestOf(const Order &order)
     return request;
 }
 
+api::Location shownLocationOf(const api::AccessRequest &request)
+{
+    return {.providerType = request.targetProviderType,
+            .clusterName = request.clusterName,
+            .kvMount = request.kvMount,
+            .effectiveRef = request.effectiveRef};
+}
+
 core::Result<void> checkSaysSame(const api::AccessRequest &request, const Order &order)
 {
     const api::AccessRequest wanted = requestOf(order);

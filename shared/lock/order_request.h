@@ -12,6 +12,9 @@ inline constexpr QStringView notPossibleText = u"%1 is not possible for locked s
 /// order.
 [[nodiscard]] api::AccessRequest requestOf(const Order &order);
 
+/// Returns the place that people see for a request.
+[[nodiscard]] api::Location shownLocationOf(const api::AccessRequest &request);
+
 /// Returns InvalidValue with the first field in which the request differs from the order.
 [[nodiscard]] core::Result<void> checkSaysSame(const api::AccessRequest &request,
                                                const Order &order);

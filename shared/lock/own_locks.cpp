@@ -215,6 +215,13 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
                   core::alternatives(names)));
 }
 
+bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &told)
+{
+    const auto target = findLock(locks, told);
+    const auto shown = findLock(locks, requestOf({.secret = shownLocationOf(told)}));
+    return !target || *target || !shown || *shown;
+}
+
 bool isNameLocked(const OwnLocks &locks, const QString &name)
 {
     return std::ranges::any_of(api::providerTypeNames(), [&](const QString &type) {
@@ -227,8 +234,7 @@ Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
                                                const api::AccessRequest &request)
 {
     if (request.order.isEmpty()) {
-        const auto locked = findLock(locks, request);
-        if (!locked || *locked)
+        if (mayBeLocked(locks, request))
             return failure(
                 ErrorCode::SignatureRequired,
                 u"This secret is locked, but the request has no signed order. It must be made again with sbctl or the console."_s);

@@ -41,6 +41,10 @@ struct LockedSecret
 [[nodiscard]] core::Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
                                                                  const api::AccessRequest &wanted);
 
+/// For a request that comes from the server. People see its location, and the server can make that
+/// differ from its target. So either counts.
+[[nodiscard]] bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &told);
+
 /// True if a secret of this name is locked in some store or mount. A server that names another
 /// place for it would get its value in plain.
 [[nodiscard]] bool isNameLocked(const OwnLocks &locks, const QString &name);

@@ -131,7 +131,7 @@ class Life(LockedTest):
     def test_the_form_asks_before_a_namesake_gets_a_value(self):
         run = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("Secret:", "prod/twin"), ("Another secret: prod/twin", "\n"),
                                ("Type of the secret store:", "fil\n"), ("Name of the store", "elsewhere\n"), ("Go on without a lock?", "\n"))
-        self.check(run, 1, "Nothing was requested")
+        self.check(run, 1, "Nothing was done")
         self.assertNotIn("Key:", run.out)
 
 
@@ -302,6 +302,8 @@ class DishonestServer(LockedTest):
         other = site.request("patch file dev/done --generate A")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed"})
         self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no order")
+        self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed", "target_secret_ref": "dev/done"})
+        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no order")
 
     def check_unconfirmed(self, name):
         for line in (f"watch {name}", f"watch {name} -o json", f"show {name}", f"show {name} -o json"):
@@ -373,6 +375,18 @@ class DishonestServer(LockedTest):
         self.lie_about(request, lambda _: request)
         self.offer(request, {})
         self.check_not_revealed(request, "this machine has no order")
+
+    def test_a_read_that_only_shows_the_locked_name(self):
+        request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read", "target_secret_ref": "dev/db"}
+        self.lie_about(request, lambda _: request)
+        self.offer(request, {})
+        self.check_not_revealed(request, "this machine has no order")
+        # Only the list, from which sbctl proposes a request, has that name.
+        self.lie_about(request, lambda _: moved_to("dev/db", request))
+        site.proxy.lies["GET /requests"] = lambda _: [request]
+        self.check(site.at_terminal("developer", "reveal"), 1, "this machine has no order")
+        site.proxy.lies["GET /requests"] = lambda _: [request | {"cluster_name": "other"}]
+        self.check(site.at_terminal("developer", "reveal", ("Go on without a lock?", "\n")), 1, "A secret of this name is locked")
 
     def undo(self, undone, more=""):
         """Files have no versions, so the proxy plays a server that takes an undo."""

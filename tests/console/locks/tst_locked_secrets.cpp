@@ -549,6 +549,8 @@ private Q_SLOTS:
         QCOMPARE(console::checkExecution(invented).value().text, lock::withoutOrderText);
         invented.targetSecretRef = u"dev/db"_s;
         QVERIFY(!console::checkExecution(invented));
+        invented.effectiveRef = newRef();
+        QCOMPARE(console::checkExecution(invented).value().text, lock::withoutOrderText);
     }
 
     void falseValueIsNotShown_data()
