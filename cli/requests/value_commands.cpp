@@ -3,6 +3,7 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/report.h"
 #include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
@@ -62,11 +63,12 @@ int enterValue(Session &session, const Invocation &given)
         stop(u"Use either %1 or %2."_s.arg(enteredFileOption, enteredStdinOption));
     session.requireLogin();
     const api::WantedValue wanted = chosenWanted(session, given);
-    refuseIfLocked(requestNaming({.providerType = wanted.providerType,
-                                  .clusterName = wanted.clusterName,
-                                  .kvMount = wanted.kvMount,
-                                  .effectiveRef = wanted.effectiveRef}),
-                   u"Entering a value for somebody else"_s);
+    const api::AccessRequest place = requestNaming({.providerType = wanted.providerType,
+                                                    .clusterName = wanted.clusterName,
+                                                    .kvMount = wanted.kvMount,
+                                                    .effectiveRef = wanted.effectiveRef});
+    refuseIfLocked(place, u"Entering a value for somebody else"_s);
+    confirmOpenPlace({place});
     printError(harmless(u"%1 asks for %2 of %3."_s.arg(
         core::personText(wanted.requesterName, wanted.requesterEmail), core::quoted(wanted.keyName),
         api::destinationOf(wanted))));

@@ -27,6 +27,18 @@ FoundLock ownLockAt(const api::Location &secret)
     return ownLockOf(lock::requestOf({.secret = secret}));
 }
 
+bool isNameLocked(const QString &path)
+{
+    const auto locks = lock::readOwnLocks();
+    return !locks || lock::isNameLocked(*locks, path);
+}
+
+QString namesakeWarning()
+{
+    return tr("Not locked: the server will see the values. This name is locked in another place, "
+              "so check provider, store and mount.");
+}
+
 Result<void> checkNotLocked(const api::Location &secret, const QString &what)
 {
     const auto locked = ownLockAt(secret);

@@ -13,7 +13,10 @@ using FoundLock = core::Result<std::optional<lock::LockedSecret>>;
 /// After an error of these two, no value may be sent or shown.
 [[nodiscard]] FoundLock ownLockOf(const api::AccessRequest &wanted);
 [[nodiscard]] FoundLock ownLockAt(const api::Location &secret);
-/// Returns the secret that the console shows for a request of the server.
+/// True if some store has a locked secret of this name, or may have.
+[[nodiscard]] bool isNameLocked(const QString &path);
+/// For an open secret with such a name.
+[[nodiscard]] QString namesakeWarning();
 /// Fails for a locked secret. `what` begins a sentence, and names what is not possible then.
 [[nodiscard]] core::Result<void> checkNotLocked(const api::Location &secret, const QString &what);
 

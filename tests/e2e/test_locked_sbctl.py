@@ -250,11 +250,14 @@ class DishonestServer(LockedTest):
         self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "has no order")
 
     def test_it_asks_for_a_plain_value(self):
-        site.proxy.lies["/wanted-values"] = lambda _: [{"request_id": self.open["id"], "key_name": "A", "requester_name": "Ana", "expires_at":
-                                                        self.open["expires_at"], "requester_email": "ana@example.org", **self.open["location"]}]
-        run = site.attempt("approver", f"value enter {self.open['id']} --stdin", CANARY)
+        wanted = {"request_id": self.open["id"], "key_name": "A", "requester_name": "Ana", "expires_at": self.open["expires_at"],
+                  "requester_email": "ana@example.org", **self.open["location"]}
+        site.proxy.lies["/wanted-values"] = lambda _: [wanted]
+        line = f"value enter {self.open['id']} --stdin"
+        self.check(site.attempt("approver", line, CANARY), 1, "not possible for locked secrets")
+        wanted["cluster_name"] = "other"
+        self.check(site.attempt("approver", line, CANARY), 1, "A secret of this name is locked")
         self.check_canary_is_unseen()
-        self.check(run, 1, "not possible for locked secrets")
 
     def test_another_order_after_it_was_shown(self):
         other = site.request("patch file prod/other --generate A")

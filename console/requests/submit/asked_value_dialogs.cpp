@@ -158,6 +158,8 @@ void EnterValueDialog::showChosen()
     clearProblem();
     if (const auto may = checkMayEnter(wanted); !may)
         showProblem(may.error().message);
+    else if (isNameLocked(wanted.effectiveRef))
+        showProblem(namesakeWarning());
 }
 
 void EnterValueDialog::showHints()

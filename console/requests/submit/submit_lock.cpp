@@ -8,17 +8,6 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// True if some store has a locked secret of this name, or may have.
-bool isNameLocked(const QString &path)
-{
-    const auto locks = lock::readOwnLocks();
-    return !locks || lock::isNameLocked(*locks, path);
-}
-
-} // namespace
-
 void SubmitRequestDialog::makeLockBanner()
 {
     m_lock->setObjectName(u"lock"_s);
@@ -43,9 +32,7 @@ void SubmitRequestDialog::showLock()
         return m_lock->show(Tone::Bad, found.error().message);
     const std::optional<lock::LockedSecret> &locked = *found;
     if (!locked && isNameLocked(m_secret->text().trimmed()))
-        return m_lock->show(Tone::Warning,
-                            tr("Not locked: the server will see the values. This name is locked in "
-                               "another place, so check provider, store and mount."));
+        return m_lock->show(Tone::Warning, namesakeWarning());
     if (!locked)
         return m_lock->hide();
     const QString text = tr("Locked. You sign this request for %1, and the server cannot read its "

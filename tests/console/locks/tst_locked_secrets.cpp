@@ -620,6 +620,15 @@ private Q_SLOTS:
         SB_SAYS(told, u"not possible for locked secrets"_s);
     }
 
+    void askedValueForANamesakeIsWarnedOf()
+    {
+        api::WantedValue wanted{.providerType = u"vault"_s, .effectiveRef = newRef()};
+        wanted.clusterName = u"us"_s;
+        console::EnterValueDialog dialog(fixture().session(), {wanted});
+        dialog.show();
+        SB_SAYS(dialog.problem(), u"This name is locked in another place"_s);
+    }
+
     void noKeyIsMadeWithoutAKeychain() { QCOMPARE(runInOwnSession({}, false), 0); }
 
     // The last one, because nobody can unlock the keychain.
