@@ -6,6 +6,8 @@
 #include "console/style/text_style.h"
 #include "console/widgets/text_block.h"
 #include "shared/core/clock.h"
+#include "shared/lock/kept_orders.h"
+#include "shared/lock/order_request.h"
 #include "shared/lock/order_text.h"
 
 namespace sb::console {
@@ -153,6 +155,15 @@ OrderToUndo::OrderToUndo(Session &session, QPushButton &button, QWidget *parent)
 
 void OrderToUndo::showChange(const AccessRequest &change)
 {
+    // Its requester may have left the lock file. The agent undoes only what its journal has.
+    if (const auto kept = lock::findKeptOrder(change.id); kept && !*kept && change.isSigned()) {
+        const auto order = lock::orderFrom(change.order.toUtf8());
+        if (!order)
+            return refuse(order.error().message);
+        if (const auto same = lock::checkSaysSame(change, *order); !same)
+            return refuse(same.error().message);
+        return showUndone(*order);
+    }
     const auto trusted = trustedOrderOf(change);
     if (!trusted)
         return refuse(trusted.error().message);

@@ -57,6 +57,13 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     fetchWarnings();
 }
 
+void UndoDialog::reject()
+{
+    // Otherwise the order would not be kept, and nobody could check its receipt.
+    if (!m_sender.hasSigned() || !asksToWait())
+        FormDialog::reject();
+}
+
 void UndoDialog::fetchWarnings()
 {
     QObject *context = m_preview.start();

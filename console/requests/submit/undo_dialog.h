@@ -28,6 +28,8 @@ public:
     UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                QWidget *parent = nullptr);
 
+    void reject() override;
+
 Q_SIGNALS:
     void submitted(const sb::api::AccessRequest &request);
 

@@ -20,6 +20,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/settle.h"
+#include "tests/support/signed_orders.h"
 
 #include <QClipboard>
 #include <QDBusInterface>
@@ -487,6 +488,28 @@ private Q_SLOTS:
         fixture().falsify(id, copyOf("order_text, signatures", fixture().submitAsCarl(newRef())));
         auto *undo = openBy<UndoDialog>(id, u"undo"_s);
         SB_SAYS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
+    }
+
+    void changeOfAFormerKeyIsUndoneAndItsOrderKept()
+    {
+        const QString ref = newRef();
+        const QString change = changeByCarl(ref);
+        QJsonObject file = lock::readOwnLocks().value().front().source;
+        QJsonObject people = file[u"people"].toObject();
+        people[u"carl@example.org"] = lock::toText(lock::publicKeyOf(test::signingKeyOf(u"new"_s)));
+        file[u"people"] = people;
+        QVERIFY(lock::addOwnLock(lock::lockFileFrom(file).value()));
+        const QPointer undo = openBy<UndoDialog>(change, u"undo"_s);
+        SB_SAYS(orderIn(undo, u"undoneOrder"_s), ref + u" for carl"_s);
+        LockedFixture::child<QPlainTextEdit>(undo, u"justification"_s)->setPlainText(u"Outage"_s);
+        test::settle(fixture().session());
+        const qsizetype kept = lock::keptRequestIds().size();
+        fixture().proxy.delay(signedCall, std::chrono::seconds(2));
+        LockedFixture::pressSend(undo);
+        QTRY_COMPARE(fixture().calls(signedCall), 1U);
+        if (undo)
+            undo->reject();
+        QVERIFY(LockedFixture::waitFor([&] { return lock::keptRequestIds().size() == kept + 1; }));
     }
 
     void correctionGoesByTheKeptOrder()
