@@ -16,6 +16,15 @@ std::vector<lock::LockFile> locksFrom(const Row &row)
     return files;
 }
 
+lock::LockFile locks::findForUpdate(Transaction &tx, const QUuid &agentId)
+{
+    static const QString findLock =
+        u"SELECT content FROM agent_locks WHERE agent_id = ? FOR UPDATE"_s;
+
+    const auto row = tx.queryRow(findLock, {agentId});
+    return row ? lock::lockFileFrom(row->jsonObject("content"_L1)).value() : lock::LockFile();
+}
+
 bool locks::store(Transaction &tx, const QUuid &agentId, const lock::LockFile &file)
 {
     static const QString storeLock = uR"(

@@ -23,6 +23,8 @@ inline constexpr QStringView locksColumn =
 
 namespace locks {
 
+/// Returns an empty file if the agent has reported none.
+[[nodiscard]] lock::LockFile findForUpdate(Transaction &tx, const QUuid &agentId);
 /// Returns false if the agent had reported the same file before.
 [[nodiscard]] bool store(Transaction &tx, const QUuid &agentId, const lock::LockFile &file);
 [[nodiscard]] std::vector<lock::LockFile> list(Transaction &tx);

@@ -16,6 +16,18 @@ bool isLocked(const std::vector<lock::LockFile> &files, const api::Location &sec
     });
 }
 
+QStringList peopleWithOtherKeys(const lock::LockFile &file, const lock::LockFile &other)
+{
+    QStringList names = file.people.keys();
+    names.removeIf([&](const QString &name) {
+        const std::vector<lock::SshKey> known = other.people.value(name);
+        return std::ranges::all_of(file.people.value(name), [&](const lock::SshKey &key) {
+            return std::ranges::find(known, key) != known.end();
+        });
+    });
+    return names;
+}
+
 core::Error signatureRequired(bool hasValues)
 {
     QString message =

@@ -11,6 +11,10 @@ inline constexpr QStringView removedOrder = u"removed";
 
 [[nodiscard]] bool isLocked(const std::vector<lock::LockFile> &files, const api::Location &secret);
 
+/// Returns the people who have a key in `file` that they lack in `other`.
+[[nodiscard]] QStringList peopleWithOtherKeys(const lock::LockFile &file,
+                                              const lock::LockFile &other);
+
 /// The error for a call without a signature. `hasValues`: the call had values in plain.
 [[nodiscard]] core::Error signatureRequired(bool hasValues = false);
 

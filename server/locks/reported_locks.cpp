@@ -1,6 +1,7 @@
 #include "server/locks/reported_locks.h"
 
 #include "server/locks/lock_repository.h"
+#include "server/locks/lock_rules.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/sha256.h"
@@ -24,7 +25,7 @@ Result<void> reportLock(const UnitOfWork &unitOfWork, const domain::CallContext 
     if (!file)
         return failure(file);
     const QByteArray text = QJsonDocument(content).toJson(QJsonDocument::Compact);
-    const AuditEvent event{
+    AuditEvent event{
         .action = u"agent.lock.set"_s,
         .resource = u"agent:"_s + core::toText(call.actor.id),
         .metadata = {{u"lock_sha256"_s, QString::fromLatin1(crypto::sha256(text).toHex())},
@@ -32,8 +33,14 @@ Result<void> reportLock(const UnitOfWork &unitOfWork, const domain::CallContext 
                      {u"locked_places"_s, static_cast<qint64>(std::ranges::count_if(
                                               file->places, &lock::Place::isLocked))}}};
     const auto stored = unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const lock::LockFile before = storage::locks::findForUpdate(tx, call.actor.id);
         if (!storage::locks::store(tx, call.actor.id, *file))
             return MaybeAudited<bool>{};
+        event.metadata.insert(u"keys_added_for"_s, QJsonArray::fromStringList(
+                                                       domain::peopleWithOtherKeys(*file, before)));
+        event.metadata.insert(
+            u"keys_removed_for"_s,
+            QJsonArray::fromStringList(domain::peopleWithOtherKeys(before, *file)));
         return MaybeAudited<bool>{.value = true, .events = {event}};
     });
     return stored ? Result<void>() : Result<void>(failure(stored));

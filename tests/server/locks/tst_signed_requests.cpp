@@ -218,6 +218,11 @@ private Q_SLOTS:
         QCOMPARE(broker.report(test::lockFor({carl, ana})).status, 204);
         QCOMPARE(broker.report(test::lockFor({carl}, 2)).error(), u"invalid_value"_s);
         QCOMPARE(broker.count("audit_events WHERE action = 'agent.lock.set'"), 2);
+        QCOMPARE(broker.report(test::lockFor({carl, u"zoe"_s})).status, 204);
+        QCOMPARE(
+            broker.count(R"(audit_events WHERE metadata -> 'keys_added_for' = '["zoe@example.org"]'
+                                 AND metadata -> 'keys_removed_for' = '["ana@example.org"]')"),
+            1);
     }
 
     void aVoteNeedsASignatureThatTheAgentCounts()
