@@ -4,7 +4,6 @@
 #include "server/platform/common/sentence_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
-#include "shared/core/wording.h"
 
 namespace sb::domain {
 
@@ -70,14 +69,9 @@ std::int64_t listingLagSeconds(const QString &providerType)
 
 QString notListedText(const QStringList &notListed)
 {
-    constexpr qsizetype maxNamed = 3;
-    QStringList parts;
-    for (const QString &place : notListed.mid(0, maxNamed))
-        parts.append(core::quoted(place));
-    if (notListed.size() > maxNamed)
-        parts.append(countText(notListed.size() - maxNamed, u"more place"_s));
-    return parts.isEmpty() ? QString()
-                           : u"The agent may not list %1."_s.arg(core::enumeration(parts));
+    return notListed.isEmpty()
+               ? QString()
+               : u"The agent may not list %1."_s.arg(countText(notListed.size(), u"place"_s));
 }
 
 } // namespace sb::domain

@@ -72,7 +72,8 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const QJsonObject &payload,
 /// Returns for how long a listing can still show the state before a change.
 std::int64_t listingLagSeconds(const QString &providerType);
 
-/// Returns `The agent may not list “hr/” and 2 more places.`, or nothing for an empty list.
+/// Returns `The agent may not list 2 places.`, or nothing for an empty list. It names none, because
+/// its readers may lack `secret.list`.
 QString notListedText(const QStringList &notListed);
 
 } // namespace sb::domain

@@ -228,7 +228,7 @@ void TestStoreRoutes::whatAnAgentMayNotListIsANote()
     agent.discover({{u"app/db"_s, 1}, {u"ops/ca"_s, 1}}, {{u"not_listed"_s, QJsonArray{u"hr/"_s}}});
     QCOMPARE(fixture.listed(u"status=missing"_s), QStringList());
     QCOMPARE(firstStore(fixture).value("discovery_note"_L1).toString(),
-             u"The agent may not list “hr/”."_s);
+             u"The agent may not list 1 place."_s);
     const QJsonObject request = fixture.submit(SecretFixture::patchOf(u"hr/other"_s, {u"K"_s}));
     QVERIFY(!test::textsOf(request["warnings"_L1]).contains(u"unseen_secret"_s));
 }
