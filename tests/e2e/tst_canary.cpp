@@ -425,9 +425,10 @@ void TestCanary::answersAndMetrics()
     const Reply metrics = m_fixture->call("GET", u"/metrics"_s, {});
     QVERIFY(metrics.body.contains("http"));
     QCOMPARE(m_search.in(u"metrics"_s, metrics.body), QStringList());
-    for (const QString &path : {u"/api/v1/audit-events?limit=1000"_s, u"/api/v1/jobs?limit=1000"_s,
-                                u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s,
-                                u"/api/v1/secrets?limit=1000"_s, u"/api/v1/stores"_s}) {
+    for (const QString &path :
+         {u"/api/v1/audit-events?limit=1000"_s, u"/api/v1/jobs?limit=1000"_s,
+          u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s, u"/api/v1/secrets?limit=1000"_s,
+          u"/api/v1/stores"_s, u"/api/v1/reports/requests"_s, u"/api/v1/reports/access"_s}) {
         const Reply reply = m_fixture->call("GET", path, u"admin"_s);
         QCOMPARE(reply.status, 200);
         QVERIFY(reply.body.size() > 200);

@@ -92,6 +92,11 @@ void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
     QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains(u"“kv” and “secret”"_s));
     QCOMPARE(mountOfNewRequest(fixture), QString());
 
+    // No request may name this mount.
+    older.serve(servedVault(u"eu"_s, u"team/data"_s));
+    QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains("no default mount"_L1));
+    QCOMPARE(mountOfNewRequest(fixture), QString());
+
     older.serve(servedVault(u"eu"_s, u"secret"_s));
     QVERIFY(!firstStore(fixture).contains("mount_note"_L1));
     QCOMPARE(mountOfNewRequest(fixture), u"secret"_s);
