@@ -678,7 +678,7 @@ void RequestDetail::renderDetails()
          {tr("Not before"), api::notBeforeText(m_request, currentTime())},
          {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
          {tr("Environment"), m_request.environment.value_or(QString())},
-         {tr("Provider"), storeText(m_request)},
+         {tr("Store"), storeText(m_request)},
          // After the end of a request, its agents no longer matter.
          {tr("Agents"), m_explanation && !isFinished(m_request) ? agentsText(m_explanation->agents)
                                                                 : QString()}});

@@ -57,7 +57,7 @@ std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf 
                                   : projectName    ? projectName(project)
                                                    : core::toText(project)},
                   {tr("Environment"), request.environment.value_or(QString())},
-                  {tr("Provider"), storeText(request)},
+                  {tr("Store"), storeText(request)},
                   {tr("Requester"), requesterText(request)},
                   {tr("Pipeline"), request.pipelineText},
                   {tr("Ticket"), request.ticket},
