@@ -7,6 +7,7 @@
 #include "console/style/time_text.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/cut_texts.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/scripted_broker.h"
@@ -310,6 +311,9 @@ private Q_SLOTS:
         clickOnView(inbox, u"Emergency"_s);
         QVERIFY(comesToList(inbox, {u"service-1"_s, u"service-2"_s}));
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(inbox, u"emergency"_s)->isVisible());
+        fixture.window().resize(1280, 740);
+        test::settle();
+        QCOMPARE(test::cutTextsIn(*inbox).join(u'\n'), QString());
         inbox->takeFocus();
         pressInList(inbox, Qt::Key_E);
         fixture.dialog<QDialog>(u"emergencyDialog"_s)->reject();
