@@ -25,6 +25,7 @@ bool isForbidden(core::ErrorCode code)
     case core::ErrorCode::SecondFactorSetupRequired:
     case core::ErrorCode::SelfApproval:
     case core::ErrorCode::NotEligible:
+    case core::ErrorCode::NotInLock:
     case core::ErrorCode::Forbidden:
         return true;
     default:
