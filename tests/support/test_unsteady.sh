@@ -9,6 +9,8 @@ trap 'rm -rf "$directory"' EXIT
 cd "$directory"
 export CI='' GIT_CONFIG_GLOBAL=/dev/null
 
+mkdir scripts
+ln -s /bin/true scripts/unpack-sk-dummy
 install() { :; }
 lint() { :; }
 build() { :; }

@@ -94,7 +94,7 @@ private Q_SLOTS:
         person.see(u"Comment on this request"_s);
         person.type(u"Comment"_s, u"Why now?"_s);
         person.press(u"Add comment"_s);
-        person.see(u"Marta Lindqvist commented"_s);
+        person.see(u"Marta Lindqvist (approver@example.org) commented"_s);
         person.press(u"Reject…"_s);
         person.type(u"Reason"_s, u"Not today"_s);
         person.press(u"Reject"_s);

@@ -403,7 +403,7 @@ private Q_SLOTS:
     void aTokenMayComeThroughAPipe()
     {
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedResponse{.body = "[]"}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.body = "{}\n"}; });
         const Run done =
             run(server, {u"audit"_s, u"export"_s}, u"SB_TOKEN_FILE=<(sleep 0.1; echo sbt_piped)"_s);
         QVERIFY2(done.exitCode == 0, done.error.constData());

@@ -191,7 +191,9 @@ private Q_SLOTS:
         const QString id = patch();
         const auto nextIs = [&](const QByteArray &type) {
             auto event = reader.next(30'000);
-            while (event && event->data[u"request_id"] == id && event->type != type)
+            // While another database has an open transaction, the stream begins earlier, with
+            // Olli's own login.
+            while (event && event->data[u"request_id"].toString(id) == id && event->type != type)
                 event = reader.next(30'000);
             return event && event->data[u"request_id"] == id;
         };

@@ -240,7 +240,7 @@ private Q_SLOTS:
         QCOMPARE(enter(ignored), u"not_found"_s);
         QCOMPARE(m_fixture->expiry.expireOverdue(JobFixture::asSystem(), 9), 1);
         const QString expired = mail();
-        QVERIFY2(expired.contains(u"Value: K: not entered by Ann"_s), qPrintable(expired));
+        QVERIFY2(expired.contains(u"Value: K: not entered by "_s + m_email), qPrintable(expired));
     }
 
     void noValueIsTakenForARequesterWithoutTheRight()
