@@ -221,7 +221,7 @@ private Q_SLOTS:
         QCOMPARE(broker.report(test::lockFor({carl, u"zoe"_s})).status, 204);
         QCOMPARE(
             broker.count(R"(audit_events WHERE metadata -> 'keys_added_for' = '["zoe@example.org"]'
-                                 AND metadata -> 'keys_removed_for' = '["ana@example.org"]')"),
+                                 AND metadata -> 'keys_removed_for' = '["approver@example.org"]')"),
             1);
     }
 
