@@ -143,7 +143,8 @@ ScriptedResponse AzureVaultServer::answer(const ScriptedRequest &request)
     if (fault && fault->kind == AzureFault::Kind::CutBefore)
         return {.cut = true};
     ScriptedResponse done = operation == "token" ? logIn(request) : perform(request, operation);
-    done.cut = fault.has_value();
+    // A call with a rejected token is not done, so that would be a cut before its effect.
+    done.cut = fault.has_value() && done.status != 401;
     return done;
 }
 

@@ -307,7 +307,9 @@ ScriptedResponse GoogleSecretsServer::answer(const ScriptedRequest &request)
         return fault->name.isEmpty()
                    ? googlePage(fault->status)
                    : googleRefusal(fault->status, fault->name, u"A fault."_s, fault->reason);
-    done.cut = fault->kind == Kind::CutBefore || fault->kind == Kind::CutAfter;
+    // A call with a rejected token is not done, so that would be a cut before its effect.
+    done.cut =
+        fault->kind == Kind::CutBefore || (fault->kind == Kind::CutAfter && done.status != 401);
     if (fault->kind == Kind::Half)
         done.body.chop(done.body.size() / 2);
     return done;
