@@ -95,8 +95,13 @@ void InboxPage::followView()
 
 void InboxPage::offerEmergencies(bool areThere)
 {
-    m_views->setTabVisible(static_cast<int>(View::Emergency),
-                           areThere || view() == View::Emergency);
+    const auto tab = static_cast<int>(View::Emergency);
+    const bool isOffered = areThere || view() == View::Emergency;
+    if (m_views->isTabVisible(tab) == isOffered)
+        return;
+    m_views->setTabVisible(tab, isOffered);
+    // Qt does not tell the layout that the tabs need another width.
+    m_views->updateGeometry();
 }
 
 void InboxPage::addSetActions(QMenu &menu)
