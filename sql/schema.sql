@@ -879,7 +879,7 @@ CREATE FUNCTION sb_touch_updated_at() RETURNS trigger
 
 CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    AS $$ SELECT 'epoch'::timestamptz + us * interval '1 microsecond' $$;
+    AS $$ SELECT ('epoch'::timestamp + us * interval '1 microsecond') AT TIME ZONE interval '0' $$;
 
 CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
     LANGUAGE plpgsql STABLE

@@ -78,6 +78,9 @@ const QString seenStates = uR"(
     jsonb_to_recordset(:states::jsonb)
     AS seen (seen_id uuid, is_there boolean, version text, updated bigint, form text, key_names text, key_count integer) )"_s;
 
+/// Without the limit, the planner expects a hundred states, and reads whole tables for them.
+const QString seenState = u"(SELECT * FROM %1 LIMIT 1) AS seen "_s.arg(seenStates);
+
 /// Columns of a row `s` for `earlierFrom`.
 const QString earlierColumns = uR"(
     s.id, s.status = 'present' AS was_present, s.version AS earlier_version,
@@ -237,7 +240,7 @@ EarlierState secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
         WITH seen AS (
             SELECT seen.*, r.due_at, r.undoes_id IS NULL AND NOT r.removed_keys @> r.target_keys
                                      AND (r.version_before = r.version_after) IS NOT TRUE AS is_renewed, )"_s +
-                                       earlierColumns + u"FROM "_s + seenStates + uR"(
+                                       earlierColumns + u"FROM "_s + seenState + uR"(
             JOIN access_requests r ON r.id = seen.seen_id JOIN secrets s ON s.id = sb_secret_id(r.secret_id)
             FOR NO KEY UPDATE OF s)
         UPDATE secrets s
@@ -256,7 +259,7 @@ EarlierState secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
 EarlierState secret_states::takeLoss(Transaction &tx, const QUuid &secretId)
 {
     static const QString takeLost = u"WITH seen AS (SELECT seen.*, "_s + earlierColumns +
-                                    u"FROM "_s + seenStates + uR"(
+                                    u"FROM "_s + seenState + uR"(
             JOIN secrets s ON s.id = sb_secret_id(seen.seen_id) FOR NO KEY UPDATE OF s)
         UPDATE secrets s SET known_since = now(), )"_s +
                                     setState + uR"(

@@ -123,11 +123,12 @@ QStringList voters::emergencyApprovers(Transaction &tx, const domain::AccessRequ
 domain::ReminderFacts voters::reminderFacts(Transaction &tx, const QUuid &requestId,
                                             bool hasMailServer)
 {
+    // The subquery hides :mails from the planner, which would otherwise plan each call anew.
     static const QString findFacts = uR"(
         SELECT to_jsonb(ARRAY(
                    SELECT channel FROM (
                        SELECT (SELECT 'email:' || email FROM users WHERE id = voter) FROM sb_some_approvers(r, 50) AS voter
-                       WHERE voter <> r.requester_id AND sb_waits_for(r, voter)
+                       WHERE (SELECT :mails::boolean) AND voter <> r.requester_id AND sb_waits_for(r, voter)
                        UNION SELECT jsonb_array_elements_text(r.notification_channels)) AS told (channel)
                    WHERE channel NOT IN ('email:requester', 'email:approvers') AND NOT starts_with(channel, 'webhook:')
                      AND (:mails::boolean OR NOT starts_with(channel, 'email:'))

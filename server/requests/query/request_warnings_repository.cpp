@@ -10,28 +10,31 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Patches of the same secret that write one of the same keys.
-const QString samePatches = uR"(
-    FROM access_requests n
-    WHERE n.secret_id = ANY (same.ids) AND n.type = 'patch'
-      AND (jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
-           OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
+/// SQL condition: the secret has a request `n` that meets %1. With `= ANY (same.ids)`, the planner
+/// would expect ten secrets, and read all of a table with some thousand requests.
+const QString secretHasRequest = uR"(
+    EXISTS (SELECT FROM unnest(same.ids) AS one (id)
+            WHERE EXISTS (SELECT FROM access_requests n WHERE n.secret_id = one.id AND %1 OFFSET 0)))"_s;
+
+const QString writesSameKey = uR"(
+    n.type = 'patch' AND (jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
+        OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
 /// SQL column: whether another request that is still open would write a key of request `r`.
-const QString rival = u"r.type = 'patch' AND EXISTS (SELECT "_s + samePatches + uR"(
-    AND n.status IN ('pending', 'approved') AND n.expires_at > now() AND n.id <> r.id) AS rival)"_s;
+const QString rival =
+    u"r.type = 'patch' AND %1 AS rival"_s.arg(secretHasRequest.arg(writesSameKey + uR"(
+    AND n.status IN ('pending', 'approved') AND n.expires_at > now() AND n.id <> r.id)"_s));
 
 /// SQL column: whether the requester of the new read `r` has another one for one of its keys that
 /// is open or has values to reveal.
-const QString askedTwice = uR"(
-    r.type = 'read' AND EXISTS (
-        SELECT FROM access_requests n
-        WHERE n.secret_id = ANY (same.ids) AND n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
+const QString askedTwice =
+    u"r.type = 'read' AND %1 AS asked_twice"_s.arg(secretHasRequest.arg(uR"(
+          n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
           AND (r.target_keys = '[]' OR n.target_keys = '[]'
                OR jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys))))
           AND (n.status IN ('pending', 'approved') AND n.expires_at > now()
                OR n.status = 'executed' AND n.id IN (SELECT w.request_id FROM secret_wraps w WHERE )"_s +
-                           isRevealable + uR"())) AS asked_twice)"_s;
+                                                                        isRevealable + u"))"_s));
 
 /// SQL column: whether as many people can vote on the new request `r` as it needs.
 const QString quorumReachable = uR"(
@@ -75,9 +78,8 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-const QString newerChange =
-    u"r.type = 'patch' AND EXISTS (SELECT "_s + samePatches +
-    u" AND n.status = 'executed' AND n.created_at > r.created_at) AS newer_change"_s;
+const QString newerChange = u"r.type = 'patch' AND %1 AS newer_change"_s.arg(secretHasRequest.arg(
+    writesSameKey + u" AND n.status = 'executed' AND n.created_at > r.created_at"_s));
 
 /// No index has both requester and project. So this reads at most the requester's last thousand
 /// requests, and calls nobody new who has that many.
