@@ -186,36 +186,49 @@ SecretPage pageFrom(const std::vector<Row> &rows, int limit)
 SecretPage listWithin(Transaction &tx, const Within &within, const SecretFilter &filter,
                       const SecretPageRequest &page)
 {
-    static const QString fromSecrets = u"FROM secrets s WHERE "_s + matchesFilter + u" AND "_s +
-                                       matchesFilter + uR"(
+    static const QString isWanted = matchesFilter + u" AND "_s + matchesFilter + uR"(
           AND (?::boolean OR s.kv_mount IS NULL OR )"_s +
-                                       isInDefaultMount + uR"()
+                                    isInDefaultMount + uR"()
           AND (?::text IS NULL OR s.kv_mount = ?))"_s;
-    // No index supports the search or the due dates, so one statement reads the table once for
-    // count and page.
-    static const QString searchSecrets =
-        u"WITH seen AS MATERIALIZED (SELECT s.cluster_name, s.secret_ref, s.id "_s + fromSecrets +
-        u')' + pageOfSeen;
-    static const QString countSecrets = u"SELECT count(*) AS total "_s + fromSecrets;
     // Secrets are never deleted or reordered, so the last id identifies the start of the next page.
-    static const QString listSecrets = u"SELECT"_s + secretColumns + fromSecrets + uR"(
-          AND (?::uuid IS NULL OR (s.cluster_name, s.secret_ref, s.id) >
-               (SELECT l.cluster_name, l.secret_ref, l.id FROM secrets l WHERE l.id = ?))
-        ORDER BY s.cluster_name, s.secret_ref, s.id
-        LIMIT ? OFFSET ?)"_s;
+    static const QString followers = uR"(
+        SELECT * FROM secrets
+        WHERE status <> 'unknown' AND (:after::uuid IS NULL OR (cluster_name, secret_ref, id) >
+              (SELECT l.cluster_name, l.secret_ref, l.id FROM secrets l WHERE l.id = :after)))"_s;
+    static const QString listFrom =
+        u"SELECT"_s + secretColumns + u"FROM (%1) s WHERE "_s + isWanted +
+        u" ORDER BY s.cluster_name, s.secret_ref, s.id LIMIT ? OFFSET ?"_s;
+    static const QString listSecrets = listFrom.arg(followers);
+    static const QString listAmongNext =
+        listFrom.arg(followers + u" ORDER BY cluster_name, secret_ref, id LIMIT 500"_s);
+    static const QString countSecrets =
+        u"SELECT count(*) AS total FROM secrets s WHERE "_s + isWanted;
+    static const QString searchSecrets =
+        u"WITH seen AS MATERIALIZED (SELECT s.cluster_name, s.secret_ref, s.id FROM secrets s WHERE "_s +
+        isWanted + u')' + pageOfSeen;
 
     std::vector<SqlValue> values = valuesOf(filter);
     const std::vector<SqlValue> own = valuesOf(within.filter);
     values.insert(values.end(), own.begin(), own.end());
     values.insert(values.end(),
                   {within.isAnyMount || within.kvMount, within.kvMount, within.kvMount});
-    if (!filter.words.isEmpty() || filter.dueBefore) {
+    std::vector<SqlValue> ofPage = values;
+    ofPage.insert(ofPage.end(), {page.limit + 1, page.offset, SqlValue("after", page.after)});
+    // No index supports these filters, so one statement reads the table once for count and page.
+    // But if most secrets match, sorting them takes as long again, and the next few fill the page
+    // anyway.
+    const bool readsAll =
+        !filter.words.isEmpty() || filter.status == "missing"_L1 || filter.dueBefore;
+    // Each statement would compute all due dates.
+    const std::vector<Row> rows = filter.dueBefore
+                                      ? std::vector<Row>()
+                                      : tx.query(readsAll ? listAmongNext : listSecrets, ofPage);
+    if (readsAll && std::ssize(rows) <= page.limit) {
         values.insert(values.end(), {page.after, page.after, page.limit + 1, page.offset});
         return pageFrom(tx.query(searchSecrets, values), page.limit);
     }
     SecretPage secrets{.total = tx.query(countSecrets, values).front().integer("total"_L1)};
-    values.insert(values.end(), {page.after, page.after, page.limit + 1, page.offset});
-    fillPage(secrets, tx.query(listSecrets, values), page.limit);
+    fillPage(secrets, rows, page.limit);
     return secrets;
 }
 

@@ -74,6 +74,7 @@ private Q_SLOTS:
     void badQueries_data();
     void badQueries();
     void pagesMeetEachOther();
+    void aSearchHasAllMatchesWhereverTheyStand();
     void offsetsStillWork();
     void scopedGrantsSeeTheirs_data();
     void scopedGrantsSeeTheirs();
@@ -221,6 +222,27 @@ void TestSecretRoutes::pagesMeetEachOther()
     QCOMPARE(refsOf(fixture.get(nextOf(next), u"developer"_s)), QStringList{u"us/pay/db"_s});
     // A cursor cannot be combined with an offset.
     QCOMPARE(fixture.get(nextOf(page) + u"&offset=1"_s, u"developer"_s).status, 400);
+}
+
+/// Dense matches and sparse ones take different statements.
+void TestSecretRoutes::aSearchHasAllMatchesWhereverTheyStand()
+{
+    BrokerFixture fixture;
+    fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref)
+        SELECT 'eu', 'vault', n || CASE WHEN n < 1025 OR n >= 1980 THEN '/hit' ELSE '/no' END FROM generate_series(1000, 1999) n)");
+    QStringList wanted;
+    for (int number = 1000; number < 2000; ++number) {
+        if (number < 1025 || number >= 1980)
+            wanted.append(u"eu/%1/hit"_s.arg(number));
+    }
+    QString path = secrets + u"?search=hit&limit=10"_s;
+    for (qsizetype at = 0; at < wanted.size(); at += 10) {
+        const Reply reply = fixture.get(path, u"developer"_s);
+        QCOMPARE(refsOf(reply), wanted.mid(at, 10));
+        QCOMPARE(reply.object().value(u"total").toInt(), 45);
+        path = nextOf(reply);
+    }
+    QVERIFY(path.isEmpty());
 }
 
 void TestSecretRoutes::offsetsStillWork()
