@@ -6,6 +6,7 @@
 #include "shared/core/timestamp_text.h"
 
 #include <algorithm>
+#include <limits>
 
 #include <QJsonObject>
 
@@ -181,31 +182,32 @@ std::vector<SqlValue> valuesOf(const Reach &reach)
 
 /// `tables` has `r`. The rows are sorted by `time` and `id`.
 ///
-/// CASE hides a condition from the planner. It would expect a single row, and check the rights for
-/// all pending requests instead of stopping when the page is full.
+/// The right to decide is part of `is_match`, which PostgreSQL computes after sorting. So it stops
+/// when the page is full, instead of checking all pending requests. The subquery hides from
+/// the planner that :most is huge then. It would sort all of them instead of following an index.
 QString searchStatement(const QString &tables, const QString &time, const QString &id)
 {
     return uR"(
         SELECT id, sb_us(at) AS at, is_match, place = :most AS is_last
         FROM (SELECT *, row_number() OVER (ORDER BY at DESC, id DESC) AS place FROM (
-            SELECT %3 AS id, %2 AS at, :words::jsonb IS NULL OR lower(concat_ws(' ',
+            SELECT %3 AS id, %2 AS at, (:words::jsonb IS NULL OR lower(concat_ws(' ',
                        concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
                        (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id)))
-                   LIKE ALL (ARRAY(SELECT lower(jsonb_array_elements_text(:words::jsonb)))) AS is_match
+                   LIKE ALL (ARRAY(SELECT lower(jsonb_array_elements_text(:words::jsonb)))))
+                   AND (NOT :decides::boolean OR %5) AS is_match
             FROM %1
             WHERE %4
               AND (:after::bigint IS NULL OR (%2, %3) < (sb_ts(:after), ?::uuid))
               AND (:secret::uuid IS NULL OR r.secret_id = :secret)
               AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
               AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-              AND (NOT ?::boolean OR CASE WHEN %5 THEN true END)
               AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
               AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, :viewer::uuid)))
               AND (NOT ?::boolean OR CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
                    SELECT FROM held_roles g WHERE g.user_id = :viewer AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r)) END)
               AND (NOT ?::boolean OR %6)
             ORDER BY 2 DESC, 1 DESC
-            LIMIT :most::bigint) AS newest) AS numbered
+            LIMIT CASE WHEN :decides THEN (SELECT :most::bigint) ELSE :most END) AS newest) AS numbered
         WHERE is_match OR place = :most
         ORDER BY numbered.at DESC, id DESC
         LIMIT ?)"_s.arg(tables, time, id, isInReach, mayDecideCondition, maySeeCondition);
@@ -227,13 +229,14 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
     const auto words =
         filter.words.isEmpty() ? std::nullopt : std::optional(jsonText(patternsFor(filter.words)));
     std::vector<SqlValue> values = valuesOf(reach);
+    values.insert(values.begin(), {viewer.canVote, viewer.userId, viewer.userId});
     values.insert(values.end(),
-                  {afterId, filter.isOpen, filter.runningAccess, filter.mayDecide, viewer.canVote,
-                   viewer.userId, viewer.userId, filter.toReview, reach.mayReview,
+                  {afterId, filter.isOpen, filter.runningAccess, filter.toReview, reach.mayReview,
                    filter.mayUseEmergency, reach.checksEachRow, viewer.readAll, viewer.userId,
                    jsonText(viewer.approveScopes), page.limit + 1});
     values.insert(values.end(),
-                  {SqlValue("most", most), SqlValue("words", words), SqlValue("after", afterTime),
+                  {SqlValue("most", most), SqlValue("decides", filter.mayDecide),
+                   SqlValue("words", words), SqlValue("after", afterTime),
                    SqlValue("secret", filter.secretId), SqlValue("viewer", viewer.userId)});
     std::vector<Candidate> found;
     for (const Row &row : tx.query(filter.decidedByMe ? byOwnVote : byCreation, values))
@@ -304,7 +307,10 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         // One row more than requested shows that there is a next page.
         const int share =
             filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
-        const auto more = search(tx, viewer, reach, page, std::max(share, page.limit + 1));
+        // Clients take a short page of the inbox for its end.
+        const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
+                                                : std::max(share, page.limit + 1);
+        const auto more = search(tx, viewer, reach, page, most);
         found.insert(found.end(), more.begin(), more.end());
     }
     // Planning the statement that reads the rows takes as long as running it.
