@@ -115,7 +115,7 @@ private:
         return doubts.isEmpty() || askYesNo(u"Use this key anyway?"_s, Usual::No);
     }
 
-    bool askKeys()
+    void introduceSecret()
     {
         m_endOfWait = QDeadlineTimer(maxWaitForKeys);
         announceLocks(m_draft, {m_draft.targetSecretRef}, {});
@@ -127,6 +127,11 @@ private:
             print(harmless(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
             print(harmless(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
+    }
+
+    bool askKeys()
+    {
+        introduceSecret();
         for (;;) {
             const bool isFirst = m_keys.isEmpty();
             const auto key = askLine(!isFirst    ? u"Another key (Enter to go on):"_s

@@ -7,6 +7,7 @@
 #include "shared/lock/order_request.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QClipboard>
 #include <QDateTime>
@@ -30,11 +31,6 @@ api::Location locationOf(const QString &ref)
             .clusterName = u"eu"_s,
             .kvMount = u"kv"_s,
             .effectiveRef = ref};
-}
-
-core::SecretBytes secretOf(const QByteArray &bytes)
-{
-    return core::SecretBytes::copyOf(std::string_view(bytes.toStdString()));
 }
 
 /// An undo checks the time of a version, and that of Kv2Server is fixed.
