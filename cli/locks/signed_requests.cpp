@@ -104,6 +104,9 @@ std::optional<lock::Order> orderToUndo(Session &session, const Invocation &given
         refuseIfLocked(undone, u"Undoing a change without an order"_s);
         return std::nullopt;
     }
+    // Only the server says that the corrected request is an undo, and of which change.
+    if (draft.correctsId)
+        stop(noOrderToCorrectText.toString(), exit_codes::refused);
     // Its requester may have left the lock file. The agent undoes only what its journal has.
     lock::Order order = orRefuse(lock::orderFrom(undone.order.toUtf8()));
     if (!kept || given.has(orderOption().name))

@@ -7,6 +7,10 @@
 
 namespace sb::cli {
 
+inline constexpr QStringView noOrderToCorrectText =
+    u"This secret is locked, and the request to correct has no order. Withdraw it, and make a new "
+    u"one.";
+
 /// Confirms an order in place of the question.
 [[nodiscard]] Option orderOption();
 

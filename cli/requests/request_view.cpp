@@ -318,12 +318,16 @@ QString stateText(const AccessRequest &request)
         return withProgress(execution->text, {.status = request.status, .note = request.note});
     if (request.correctedById)
         return u"Withdrawn for the corrected request %1."_s.arg(listedId(*request.correctedById));
-    if (request.progressText.isEmpty())
-        start = QString(start + u' ' + request.rejectReason + request.failureReason).trimmed();
-    else if (!isOpen(request) && request.status != RequestStatus::Executed)
-        // The server's text begins with the status. It must not pass for the agent's confirmation.
-        start = keptOrderOf(request.id) ? u"The server says:"_s : QString();
-    return withProgress(start, request);
+    if (isOpen(request) || request.status == RequestStatus::Executed)
+        return withProgress(start, request);
+    // The server's text begins with the status.
+    start = request.progressText.isEmpty()
+                ? start + u' ' + request.rejectReason + request.failureReason
+                : QString();
+    // That must not pass for the agent's confirmation.
+    if (keptOrderOf(request.id))
+        start.prepend(u"The server says: "_s);
+    return withProgress(start.trimmed(), request);
 }
 
 QString undoneText(const api::Undo &undo)

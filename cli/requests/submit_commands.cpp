@@ -470,9 +470,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     // Keys, time and justification would be the server's words, and nobody would see them before
     // signing.
     if (!keptOrderOf(earlier.id) && lockOf(draft))
-        stop(
-            u"This secret is locked, and the request to correct has no order. Withdraw it, and make a new one."_s,
-            exit_codes::refused);
+        stop(noOrderToCorrectText.toString(), exit_codes::refused);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
     return showSubmitted(session, made);

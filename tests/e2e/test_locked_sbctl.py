@@ -319,6 +319,11 @@ class DishonestServer(LockedTest):
         self.lie_about(self.open, lambda request: without_order(request) | {"status": "executed", "type": "read", "progress_text": CONFIRMED})
         self.check_unconfirmed(self.open["id"])
 
+    def test_its_own_words_do_not_pass_for_the_confirmation(self):
+        for words in ({"progress_text": CONFIRMED}, {"progress_text": "", "failure_reason": "The agent has confirmed it."}):
+            self.lie_about(self.open, lambda request: request | {"status": "Executed"} | words)
+            self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server says: {CONFIRMED}")
+
     def test_no_receipt_in_the_answer_to_a_submission(self):
         site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
         line = "request patch file prod/quick --generate A --justification quick"
@@ -405,6 +410,14 @@ class DishonestServer(LockedTest):
         self.assertTrue(site.sent("/signed")[-1]["order"].endswith(ending))
         self.lie_about(undo, lambda _: undo | {"undoes_id": self.open["id"]})
         self.check(site.attempt("developer", f"request correct {undo['id']}"), 1, "does not show the order that is to be undone")
+
+    def test_a_request_to_correct_that_becomes_an_undo(self):
+        other = site.request("patch file dev/plain --generate A")
+        self.lie_about(other, lambda request: request | {"undoes_id": self.done["id"]})
+        site.proxy.lies["/undo"] = lambda _: {"warnings": []}
+        run = site.attempt("developer", f"request correct {other['id']} --justification typo")
+        self.assertEqual(site.sent("/signed"), [])
+        self.check(run, 1, "has no order")
 
     def test_an_undo_from_another_machine_is_shown_first(self):
         foreign = self.done | {"id": str(uuid.uuid4())}
