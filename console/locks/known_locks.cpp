@@ -1,5 +1,6 @@
 #include "console/locks/known_locks.h"
 
+#include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "shared/lock/execution_check.h"
 #include "shared/lock/kept_orders.h"
@@ -99,7 +100,10 @@ std::optional<CheckedExecution> checkExecution(const AccessRequest &request)
     const auto check = lock::checkExecution(request);
     if (!check)
         return {};
-    return CheckedExecution{check->text, tones.value(check->result, Tone::Bad)};
+    QString text = check->text;
+    if (check->orderedAt)
+        text += u' ' + tr("You signed this change on %1.").arg(exactText(*check->orderedAt));
+    return CheckedExecution{text, tones.value(check->result, Tone::Bad)};
 }
 
 bool lacksReceipt(const AccessRequest &request)

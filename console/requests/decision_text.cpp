@@ -6,6 +6,7 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "shared/api/request_text.h"
+#include "shared/lock/kept_orders.h"
 
 namespace sb::console {
 
@@ -16,12 +17,15 @@ QString progressOf(const AccessRequest &request)
 {
     if (const auto checked = checkExecution(request))
         return checked->text;
-    return request.progressText.isEmpty()
-               ? tr("Status: %1. %2")
-                     .arg(wordOfRequestStatus(request.status),
-                          unhidden(request.rejectReason + request.failureReason))
-                     .trimmed()
-               : unhidden(api::withLocalTimes(request.progressText));
+    const QString told = request.progressText.isEmpty()
+                             ? tr("Status: %1. %2")
+                                   .arg(wordOfRequestStatus(request.status),
+                                        unhidden(request.rejectReason + request.failureReason))
+                                   .trimmed()
+                             : unhidden(api::withLocalTimes(request.progressText));
+    // The server's words must not pass for the agent's confirmation.
+    const auto kept = lock::findKeptOrder(request.id);
+    return !kept || *kept ? tr("The server says: %1").arg(told) : told;
 }
 
 bool isLastApproval(const AccessRequest &request)

@@ -89,6 +89,9 @@ void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequ
             m_isBehind = true;
         return;
     }
+    // The receipt of another request must not pass for that of this one.
+    if (answer->id != id)
+        return;
     const api::AccessRequest before = std::exchange(followed->known, *answer);
     if (!isGoingOn(*answer))
         m_followed.erase(followed);

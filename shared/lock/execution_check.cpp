@@ -34,8 +34,9 @@ std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request)
     if (!request.isPatch() && (!own || own->order.isRead()))
         return {};
     if (own)
-        return isConfirmed(request, *own) ? ExecutionCheck{Confirmed, confirmedText.toString()}
-                                          : ExecutionCheck{Unconfirmed, unconfirmedText.toString()};
+        return isConfirmed(request, *own)
+                   ? ExecutionCheck{Confirmed, confirmedText.toString(), own->order.made}
+                   : ExecutionCheck{Unconfirmed, unconfirmedText.toString()};
     if (request.isSigned())
         return ExecutionCheck{Unchecked, uncheckedText.toString()};
     if (const auto locks = readOwnLocks(); !locks || mayBeLocked(*locks, request))

@@ -23,6 +23,9 @@ struct ExecutionCheck
 {
     Execution result = Execution::Unconfirmed;
     QString text = {};
+    /// When the confirmed order was made. A server can show an earlier request in place of a new
+    /// one, with its true receipt.
+    std::optional<core::Timestamp> orderedAt = {};
 };
 
 /// Returns nullopt for any other request. Its `id` must be the one that the person means.

@@ -9,6 +9,7 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decision_text.h"
+#include "console/requests/request_watch.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/style/time_text.h"
 #include "console/texts/secret_text.h"
@@ -561,6 +562,38 @@ private Q_SLOTS:
                 lock::unconfirmedText);
         QTRY_COMPARE(console::statusOf(fixture().listed(id)).text, u"not confirmed"_s);
         SB_SAYS(console::noticeOfSubmissions({request}), u"not confirmed"_s);
+    }
+
+    void earlierRequestDoesNotPassForANewOne()
+    {
+        const QString ref = newRef();
+        const QString earlier = fixture().requestChange(ref);
+        fixture().execute(earlier);
+        const QString id = fixture().requestChange(ref);
+        const QByteArray call = "GET /api/v1/requests/" + id.toUtf8() + '\n';
+        fixture().proxy.spoil(call,
+                              {.body = QJsonDocument(fixture().request(earlier).source).toJson()});
+        console::RequestWatch watch(fixture().session());
+        int changes = 0;
+        connect(&watch, &console::RequestWatch::changed, this, [&] { ++changes; });
+        const std::size_t before = fixture().calls(call);
+        watch.follow(fixture().request(id));
+        QTRY_VERIFY(fixture().calls(call) > before);
+        test::settle(fixture().session());
+        QCOMPARE(changes, 0);
+
+        // A list could also have the earlier request with any time.
+        fixture().falsify(earlier, "created_at = created_at - interval '1 day'");
+        SB_SAYS(fixture().open(earlier).outcome(),
+                console::exactText(lock::findKeptOrder(QUuid(earlier)).value().value().order.made));
+    }
+
+    void serversWordsDoNotPassForTheConfirmation()
+    {
+        api::AccessRequest told = fixture().request(fixture().requestChange(newRef()));
+        told.status = api::RequestStatus::Approved;
+        told.progressText = lock::confirmedText.toString();
+        SB_SAYS(console::progressText(told, true).text, u"The server says: "_s + told.progressText);
     }
 
     void changeWithoutAnOrderIsNotGreen()
