@@ -4,6 +4,8 @@
 #include "agent/retry.h"
 #include "shared/core/wording.h"
 
+#include <algorithm>
+
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
@@ -34,16 +36,18 @@ QString lossText(const JobTools &tools, const Work &work, const QString &read,
     const auto other = bundleAt(tools, work, replaced, stop);
     if (!base || !other)
         return u"The agent cannot compare it, so any key may have lost a change."_s;
-    QStringList lost;
-    for (const QString &key : other->keys() + base->keys()) {
-        if (!other->holdsAsIn(*base, key))
-            lost.append(core::quoted(key));
-    }
-    lost.removeDuplicates();
-    if (lost.isEmpty())
+    QStringList keys = other->keys() + base->keys();
+    keys.removeDuplicates();
+    keys.removeIf([&](const QString &key) { return other->holdsAsIn(*base, key); });
+    if (keys.isEmpty())
         return u"It had changed no key."_s;
-    return tools.reportsKeyNames ? noteOf(u"Its change of these keys is lost"_s, lost) + u'.'
-                                 : u"Its changes are lost."_s;
+    // The readers of a note need no right to list the secret, so it names only the request's keys.
+    const auto others = keys.removeIf([&](const QString &key) { return !work.keys.contains(key); });
+    std::ranges::transform(keys, keys.begin(),
+                           [](const QString &key) { return core::quoted(key); });
+    if (others > 0)
+        keys.append(others == 1 ? u"1 other key"_s : u"%1 other keys"_s.arg(others));
+    return noteOf(u"Its change of these keys is lost"_s, keys) + u'.';
 }
 
 } // namespace

@@ -34,6 +34,8 @@ client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop
 constexpr std::chrono::seconds maxRetry{5};
 /// The same for a page of a listing. Without it, the whole listing would begin again.
 constexpr std::chrono::seconds maxPageRetry{30};
+/// Longest `Retry-After` of a store that the agent heeds.
+constexpr std::chrono::seconds maxWishedPause{30};
 
 /// Calls a provider and retries Unavailable until `stop` is requested. After `longest` the error
 /// becomes placeTrouble(), so that an approved job is released and not failed. T may be void.
@@ -57,8 +59,11 @@ core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_toke
             process::logLine(process::LogLevel::Warning, u"sb.agent.job",
                              u"The secret store does not respond. The agent tries again.",
                              [&](auto &json) { json.field(u"error", answer.error().message); });
+        // A released job may be claimed again at once, so a store's wish for a pause comes first.
+        const std::chrono::milliseconds wished =
+            std::min(std::chrono::seconds(answer.error().retryAfterSeconds), maxWishedPause);
         const auto pause = backoff.next(answer.error().retryAfterSeconds);
-        if (!client::pauseFor(std::min(pause, left), stop))
+        if (!client::pauseFor(std::min(pause, std::max(left, wished)), stop))
             return answer;
     }
 }

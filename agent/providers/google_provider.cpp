@@ -226,7 +226,6 @@ Result<StoredSecret> GoogleProvider::readNewest(const Target &target, const std:
     if (!facts)
         return hasGoogleError(facts, ErrorCode::NotFound) ? std::move(secret) : failure(facts);
     secret->isOnlyName = secret->version.isEmpty();
-    secret->remark = noteOnAliases(facts->root(), secret->version);
     if (textIn(facts->root(), u"secretType") == "CLOUD_SQL_DB_CREDENTIALS"_L1)
         secret->locked = u"Google manages this password of Cloud SQL. Rotate it there."_s;
     return secret;
@@ -311,6 +310,21 @@ Result<void> GoogleProvider::create(const Target &target, const std::stop_token 
     return made || hasGoogleError(made, ErrorCode::Conflict) ? Result<void>() : failure(made);
 }
 
+Settled GoogleProvider::withAliases(const QString &name, Settled written,
+                                    const std::stop_token &stop)
+{
+    const qint64 replaced = written.version.toLongLong() - 1;
+    if (replaced == 0)
+        return written;
+    const auto facts = get(u"secrets.get"_s, u'/' + name, stop);
+    // The write has succeeded, so an error must not fail its job.
+    const QString note =
+        facts ? noteOnAliases(facts->root(), QString::number(replaced))
+              : u"The agent could not check whether an alias names the replaced version."_s;
+    written.aftermath.note = QString(written.aftermath.note + u' ' + note).trimmed();
+    return written;
+}
+
 Result<Settled> GoogleProvider::addVersion(const Target &target, const StoredSecret &before,
                                            const SecretBytes &bytes, const std::stop_token &stop)
 {
@@ -347,7 +361,7 @@ Result<Settled> GoogleProvider::addVersion(const Target &target, const StoredSec
     const qint64 number = googleIdOf(added->root()).toLongLong();
     if (number < 1)
         return googleNonsense();
-    return googleWriteOf(before.version, number);
+    return withAliases(target.secretRef, googleWriteOf(before.version, number), stop);
 }
 
 Result<Settled> GoogleProvider::settle(const Target &target, const QString &version,
@@ -366,7 +380,7 @@ Result<Settled> GoogleProvider::settle(const Target &target, const QString &vers
             return Settled{};
         const Holds found = holds(cloudSecretOf(target, *later->bytes, QString::number(number)));
         if (found == Holds::Yes)
-            return googleWriteOf(version, number);
+            return withAliases(target.secretRef, googleWriteOf(version, number), stop);
         isClear = isClear && found == Holds::No;
     }
     return Settled{.fate = isClear ? Fate::NotWritten : Fate::Unknown};

@@ -64,6 +64,9 @@ private:
     [[nodiscard]] core::Result<QString> checkTimeOfNext(const QString &name,
                                                         const EarlierVersion &version,
                                                         const std::stop_token &stop);
+    /// Adds a note if an alias names the version that the write has replaced.
+    [[nodiscard]] Settled withAliases(const QString &name, Settled written,
+                                      const std::stop_token &stop);
     /// Also succeeds if the secret exists.
     [[nodiscard]] core::Result<void> create(const Target &target, const std::stop_token &stop);
     /// Returns nullopt for a secret that is not to be reported.

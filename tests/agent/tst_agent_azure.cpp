@@ -3,8 +3,12 @@
 #include "tests/agent/agent_fixture.h"
 #include "tests/support/fakes/azure_vault_server.h"
 
+#include <atomic>
+
 #include <QDateTime>
+#include <QElapsedTimer>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 #include <QTemporaryFile>
 
@@ -120,13 +124,13 @@ private Q_SLOTS:
         m_vault->put(u"db"_s, R"({"K":"old","OTHER":"1"})");
         QString other;
         once("set", [&] {
-            other = m_vault->put(u"db"_s, R"({"K":"old","OTHER":"2"})");
+            other = m_vault->put(u"db"_s, R"({"K":"theirs","OTHER":"2"})");
             return std::nullopt;
         });
         const JobEnd change = patch(u"db"_s, u"K"_s, "new");
         QCOMPARE(change.status, u"succeeded"_s);
         QCOMPARE(change.versionBefore, other);
-        QVERIFY2(change.note.contains(other) && change.note.contains(u"lost: “OTHER”"_s),
+        QVERIFY2(change.note.contains(other) && change.note.endsWith(u"lost: “K”, 1 other key."_s),
                  qPrintable(change.note));
         QCOMPARE(m_vault->count("set"), 1);
     }
@@ -165,6 +169,38 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 1);
     }
 
+    void aLaterClaimFindsTheWriteAmongThoseOfOthers_data()
+    {
+        // One letter for each version after the recorded one: the job's own, a foreign one, or a
+        // foreign one that has copied the job's tag.
+        QTest::addColumn<QByteArray>("writers");
+        for (const char *writers : {"o", "fo", "of", "oc", "fof"})
+            QTest::newRow(writers) << QByteArray(writers);
+    }
+
+    void aLaterClaimFindsTheWriteAmongThoseOfOthers()
+    {
+        QFETCH(QByteArray, writers);
+        QStringList versions{m_vault->put(u"db"_s, "old", madeAgo(60))};
+        const QUuid job = m_fixture->plane.addPatch(u"azure-kv"_s, u"db"_s,
+                                                    {{.key = u"value"_s, .value = "new"}});
+        m_fixture->plane.setRecord(job, {{u"version"_s, versions[0]}, {u"exists"_s, true}});
+        const QString mark = job.toString(QUuid::WithoutBraces) + u' ' + versions[0];
+        const QJsonObject tagged{{u"tags"_s, QJsonObject{{u"secret-broker-job"_s, mark}}}};
+        for (const char writer : writers)
+            versions.append(m_vault->put(
+                u"db"_s, writer == 'o' ? "new" : "theirs",
+                madeAgo(60 - 10 * versions.size(), writer == 'f' ? QJsonObject() : tagged)));
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
+        const qsizetype own = writers.indexOf('o') + 1;
+        QCOMPARE(end.status, u"succeeded"_s);
+        QCOMPARE(end.versionAfter, versions[own]);
+        QCOMPARE(end.versionBefore, versions[own - 1]);
+        QCOMPARE(end.note.contains("Its value is lost"_L1), own > 1);
+        QCOMPARE(m_vault->count("set"), 0);
+    }
+
     void aWriteThatArrivesLateIsAwaited()
     {
         m_vault->put(u"db"_s, "old", madeAgo(60));
@@ -194,6 +230,27 @@ private Q_SLOTS:
         QCOMPARE(patch(u"db"_s, u"value"_s, "2").status, u"succeeded"_s);
         QCOMPARE(m_vault->versions(u"db"_s).size(), 2U);
         QCOMPARE(m_vault->count("token"), 2);
+    }
+
+    void aLongRetryAfterIsHeeded()
+    {
+        QElapsedTimer sinceRefusal;
+        std::atomic<qint64> pause = 0;
+        m_vault->intercept([&](const QByteArray &operation) -> std::optional<AzureFault> {
+            if (operation != "set")
+                return std::nullopt;
+            if (sinceRefusal.isValid()) {
+                pause = sinceRefusal.elapsed();
+                return std::nullopt;
+            }
+            sinceRefusal.start();
+            return AzureFault{.status = 429, .retryAfterSeconds = 8};
+        });
+        const JobEnd end = patch(u"db"_s, u"value"_s, "1");
+        m_vault->intercept({});
+        QCOMPARE(end.status, u"succeeded"_s);
+        // A coarse timer may end a twentieth early.
+        QCOMPARE_GE(pause.load(), 7500);
     }
 
     void finalRefusalsNameTheCause()
@@ -280,5 +337,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestAgentAzure)
 #include "tst_agent_azure.moc"
-
-#include <QJsonDocument>

@@ -206,7 +206,7 @@ private Q_SLOTS:
         });
         const JobEnd end = patchDb();
         QCOMPARE(outcomeOf(end), isRaced ? u"succeeded 2>3"_s : u"succeeded 1>2"_s);
-        QVERIFY2(end.note.contains(u"“B”"_s) == isRaced, qPrintable(end.note));
+        QVERIFY2(end.note.endsWith(u"lost: “A”, 1 other key."_s) == isRaced, qPrintable(end.note));
         QCOMPARE(m_google->count("versions.add"), 1);
         QCOMPARE(m_google->content(m_db), m_new);
         QCOMPARE(undo(end).error, QString());
@@ -329,8 +329,21 @@ private Q_SLOTS:
     void anAliasOfTheReplacedVersionIsNoted()
     {
         m_google->setMembers(m_db, {{u"versionAliases"_s, QJsonObject{{u"live"_s, u"1"_s}}}});
+        QVERIFY(!patch(m_db, u"A"_s, "old").note.contains(u"“live”"_s));
         QVERIFY(patchDb().note.contains(u"“live”"_s));
         QCOMPARE(patch(m_db, u"A"_s, "newer").note, QString());
+    }
+
+    void aLaterClaimNotesTheAliasToo()
+    {
+        m_google->setMembers(m_db, {{u"versionAliases"_s, QJsonObject{{u"live"_s, u"1"_s}}}});
+        m_google->put(m_db, m_new);
+        const QUuid job =
+            m_fixture->plane.addPatch(u"gcp-sm"_s, m_db, {{.key = u"A"_s, .value = "new"}});
+        m_fixture->plane.setRecord(job, {{u"version"_s, u"1"_s}, {u"exists"_s, true}});
+        const JobEnd end = endOf(job);
+        QCOMPARE(outcomeOf(end), u"succeeded 1>2"_s);
+        QVERIFY2(end.note.contains(u"“live”"_s), qPrintable(end.note));
     }
 
     void anUndoNeedsTheVersionsOfItsChange()

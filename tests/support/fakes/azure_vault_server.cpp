@@ -138,8 +138,14 @@ ScriptedResponse AzureVaultServer::answer(const ScriptedRequest &request)
     // The function may replace itself.
     const auto decide = m_fault;
     const auto fault = decide ? decide(operation) : std::nullopt;
-    if (fault && fault->kind == AzureFault::Kind::Refused)
-        return azureError(fault->status, u"Refused"_s, fault->code, fault->message);
+    if (fault && fault->kind == AzureFault::Kind::Refused) {
+        ScriptedResponse refusal =
+            azureError(fault->status, u"Refused"_s, fault->code, fault->message);
+        if (fault->retryAfterSeconds > 0)
+            refusal.headers.push_back(
+                {"Retry-After", QByteArray::number(fault->retryAfterSeconds)});
+        return refusal;
+    }
     if (fault && fault->kind == AzureFault::Kind::CutBefore)
         return {.cut = true};
     ScriptedResponse done = operation == "token" ? logIn(request) : perform(request, operation);

@@ -22,6 +22,7 @@ struct AzureFault
     /// Of the inner error, such as `ForbiddenByFirewall`.
     QString code = {};
     QString message = QStringLiteral("A fault.");
+    int retryAfterSeconds = 0;
 };
 
 class AzureVaultServer
