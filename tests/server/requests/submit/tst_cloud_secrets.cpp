@@ -49,6 +49,7 @@ private Q_SLOTS:
     void whatTheStoreCannotTakeIsRefused_data();
     void whatTheStoreCannotTakeIsRefused();
     void approversLearnThatValueIsTheWholeSecret();
+    void aPlainValueInAwsIsReplacedAlthoughItNowHasKeys();
 };
 
 void TestCloudSecrets::everyCaseOfAnAzureNameIsOneSecret()
@@ -211,6 +212,17 @@ void TestCloudSecrets::approversLearnThatValueIsTheWholeSecret()
                        {{u"justification"_s, u"wrong file"_s}}, u"developer"_s)
                  .status,
              201);
+}
+
+void TestCloudSecrets::aPlainValueInAwsIsReplacedAlthoughItNowHasKeys()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, storeOf(u"aws-sm"_s));
+    const QString done =
+        fixture.change(agent, in(u"aws-sm"_s, SecretFixture::patchOf(u"plain"_s, {u"value"_s})),
+                       plainSecret(1), test::secretWith(2, {u"A"_s, u"B"_s}));
+    QCOMPARE(test::eachOf(fixture.request(done).value("key_changes"_L1)["keys"_L1], u"state"_s),
+             QStringList{u"replaced"_s});
 }
 
 QTEST_GUILESS_MAIN(TestCloudSecrets)
