@@ -51,8 +51,13 @@ InboxPage::InboxPage(const PageContext &context, QWidget *parent)
     connect(&detail(), &RequestDetail::eachWanted, this, &InboxPage::showEach);
     addKey(Qt::Key_Right, [this] { showEach(); });
     addKey(Qt::Key_Left, [this] { foldAgain(); });
-    addKey(Qt::SHIFT | Qt::Key_A, [this] { decideSeveral(alike(), api::Decision::Approve); });
-    addKey(Qt::SHIFT | Qt::Key_R, [this] { decideSeveral(alike(), api::Decision::Reject); });
+    // What was pulled out of a set must not pass with it.
+    const auto decideAlike = [this](api::Decision decision) {
+        const std::vector<api::AccessRequest> &set = detail().set().requests;
+        decideSeveral(set.empty() ? alike() : set, decision);
+    };
+    addKey(Qt::SHIFT | Qt::Key_A, [decideAlike] { decideAlike(api::Decision::Approve); });
+    addKey(Qt::SHIFT | Qt::Key_R, [decideAlike] { decideAlike(api::Decision::Reject); });
 }
 
 void InboxPage::makeViews()
@@ -113,10 +118,15 @@ void InboxPage::addSetActions(QMenu &menu)
     const std::vector<api::AccessRequest> all = alike();
     if (all.size() <= std::max<std::size_t>(1, detail().set().requests.size()))
         return;
-    menu.addAction(tr("Approve all %1 for this environment…\tShift+A").arg(all.size()), this,
-                   [this, all] { decideSeveral(all, api::Decision::Approve); });
-    menu.addAction(tr("Reject all %1 for this environment…\tShift+R").arg(all.size()), this,
-                   [this, all] { decideSeveral(all, api::Decision::Reject); });
+    const auto withKey = [this](const QString &text, const QString &key) {
+        return detail().set().requests.empty() ? QString(text + u'\t' + key) : text;
+    };
+    menu.addAction(
+        withKey(tr("Approve all %1 for this environment…").arg(all.size()), tr("Shift+A")), this,
+        [this, all] { decideSeveral(all, api::Decision::Approve); });
+    menu.addAction(
+        withKey(tr("Reject all %1 for this environment…").arg(all.size()), tr("Shift+R")), this,
+        [this, all] { decideSeveral(all, api::Decision::Reject); });
 }
 
 void InboxPage::formSets()

@@ -85,12 +85,12 @@ InboxPage *inboxOfLaptop(ConsoleFixture &fixture, const QString &user = u"approv
     return fixture.page<InboxPage>(u"inbox"_s);
 }
 
-void pressInList(InboxPage *inbox, Qt::Key key)
+void pressInList(InboxPage *inbox, Qt::Key key, Qt::KeyboardModifiers held = {})
 {
     inbox->window()->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(inbox->window()));
     QCOMPARE(QApplication::focusWidget(), &inbox->panel().view());
-    QTest::keyClick(&inbox->panel().view(), key);
+    QTest::keyClick(&inbox->panel().view(), key, held);
 }
 
 void clickOnView(InboxPage *inbox, const QString &title)
@@ -167,8 +167,16 @@ private Q_SLOTS:
         }
     }
 
+    void threeKeysApproveTenAlikeAndNothingElseMoves_data()
+    {
+        QTest::addColumn<bool>("holdsShift");
+        QTest::newRow("A") << false;
+        QTest::newRow("Shift+A") << true;
+    }
+
     void threeKeysApproveTenAlikeAndNothingElseMoves()
     {
+        QFETCH(bool, holdsShift);
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
         for (int number = 0; number < 10; ++number)
@@ -198,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(factIn(inbox, u"Request"_s),
                  u"developer asks to change 10 secrets in shop/staging."_s);
         const auto before = places();
-        pressInList(inbox, Qt::Key_A);
+        pressInList(inbox, Qt::Key_A, holdsShift ? Qt::ShiftModifier : Qt::NoModifier);
         const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == send; }));
