@@ -22,14 +22,17 @@ void addRequests(Transaction &tx, domain::Notification &message)
         message.requestIds = storage::reminders::takeList(tx, message.actorId.value());
     const QList<QUuid> ids = message.requestIds.mid(0, domain::maxToldAtOnce);
     message.moreCount = message.requestIds.size() - ids.size();
-    const bool asks = domain::asksForDecision(message.event);
-    auto found = storage::requests::openMany(tx, {ids.begin(), ids.end()}, asks);
+    // The other messages are about requests that have ended, or go to an asked colleague.
+    const bool warns = domain::asksForDecision(message.event) ||
+                       message.event == domain::NotificationEvent::Approved ||
+                       message.event == domain::NotificationEvent::Emergency;
+    auto found = storage::requests::openMany(tx, {ids.begin(), ids.end()}, warns);
     for (const QUuid &id : ids) {
         // A burst can name a request twice, or one that has been archived since.
         if (!found.contains(id))
             continue;
         storage::OpenedRequest opened = found.take(id);
-        if (asks)
+        if (warns)
             RequestQuery::addWarnings(opened, message.goesTo(opened.request.requesterEmail)
                                                   ? domain::KeySight::Result
                                                   : domain::KeySight::OwnKeys);

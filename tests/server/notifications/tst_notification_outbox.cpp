@@ -116,6 +116,7 @@ private Q_SLOTS:
     void aStandInIsRemindedOnce();
     void messagesNameThePlaceAndTheTime();
     void approversAreWarnedOfAnUndoOverNewerValues();
+    void theRequesterLearnsThatNoAgentTakesTheApprovedRequest();
 };
 
 /// Receivers that are slow or down do not delay others, however many messages wait for them.
@@ -509,6 +510,18 @@ void TestNotificationOutbox::approversAreWarnedOfAnUndoOverNewerValues()
     QCOMPARE(textsForPeople(fixture.deliver().at(0)).filter(warning).size(), 4);
     fixture.remind();
     QVERIFY(notify::mailTextOf(fixture.deliver().at(0)).contains(warning));
+}
+
+void TestNotificationOutbox::theRequesterLearnsThatNoAgentTakesTheApprovedRequest()
+{
+    MessageFixture fixture;
+    fixture.setWorkflow(R"(notification_channels = '["email:requester"]')");
+    fixture.end(fixture.submitted(fixture.dora, RequestFixture::aPatch()), "approved");
+    fixture.sql("UPDATE notification_outbox SET due_at = now()");
+    const domain::Notification told = fixture.deliver().at(0);
+    QCOMPARE(told.event, domain::NotificationEvent::Approved);
+    const QString text = notify::mailTextOf(told);
+    QVERIFY2(text.contains(model::warningText(u"no_live_agent"_s)), qPrintable(text));
 }
 
 QTEST_GUILESS_MAIN(TestNotificationOutbox)
