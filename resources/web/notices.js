@@ -12,8 +12,8 @@ const exposed = new Map();
 const quiet = new Set();
 /** More would take too much of a phone's screen. The others go on, and return if they fail. */
 const maxShown = 2;
-/** Each costs a call whenever anything changes. */
-const maxFollowed = 10;
+/** Each costs a call whenever anything changes. One confirmation decides up to this many. */
+const maxFollowed = 50;
 
 /** @param {AccessRequest} request */
 const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';

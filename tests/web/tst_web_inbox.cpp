@@ -210,6 +210,30 @@ private Q_SLOTS:
         QCOMPARE(broker().statusOf(misspelt), u"pending"_s);
     }
 
+    void failureInALargeSetGetsANotice()
+    {
+        std::map<QString, test::PlayedStore::Secret> secrets;
+        for (int number = 10; number < 22; ++number)
+            secrets[u"farm/%1"_s.arg(number)] = {.keys = {u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"farm"_s, secrets);
+        QStringList ids;
+        for (const auto &each : secrets)
+            ids.append(store.submit(u"developer"_s, each.first, oneValue));
+        store.work();
+        broker().sql(
+            "UPDATE access_requests SET environment_type = 'staging' WHERE status = 'pending'");
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        person.press(u"Approve 12…"_s);
+        person.press(u"Approve 12 requests"_s);
+        person.see(u"You have approved 12 requests."_s);
+        person.press(u"Account"_s);
+        broker().sql("UPDATE access_requests SET status = 'failed' WHERE id = '" +
+                     ids.front().toLatin1() + '\'');
+        // Any event makes the page look again.
+        change(u"shop/prod/db"_s);
+        person.expect(u"document.querySelector('.notice.bad')?.innerText.includes('farm/10')"_s);
+    }
+
     void decidedRequestIsFoundInTwoTaps()
     {
         const QString id = change(u"shop/prod/yesterday"_s, u"The zebra has escaped"_s);
