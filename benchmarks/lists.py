@@ -153,6 +153,8 @@ def pages(server):
                                            "decided_by_me=true&search=nowhere"])
     yield from each("approver", "requests", ["may_use_emergency=true", "may_decide=true&search=key_3"])
     yield from each("developer", "requests", ["", "status=pending", "search=nowhere"])
+    for role in ["approver", *SCOPED]:
+        yield from each(role, "requests", ["may_decide=true&with_reviews=true&with_summary=true", "decided_by_me=true&with_summary=true"])
     for role in ["admin", "developer", "approver", *SCOPED]:
         yield from each(role, "overview", [""])
     yield from each("admin", "audit-events/actors", ["", "limit=1000"])
@@ -180,8 +182,8 @@ def pages(server):
     yield from each("admin", "stores", [""])
     for name, number, roles in (("usual", 77, ["admin", "developer", "team's"]), ("busy", 0, ["admin", "developer", "cluster's"])):
         secret = psql(server.owner, "SELECT " + secret_id(number))
-        page = ["secrets/{}/details", "secrets/{}/history", "secrets/{}/history?type=read&since=" + half, "requests?secret_id={}&open=true",
-                "requests?secret_id={}"]
+        page = ["secrets/{}/details", "secrets/{}/history", "secrets/{}/history?type=read&since=" + half,
+                "requests?secret_id={}&open=true&with_summary=true", "requests?secret_id={}"]
         for role, route in [*itertools.product(roles, page), ("admin", "audit-events?secret_id={}")]:
             yield route.format(f"{{{name}}}"), role, "/api/v1/" + route.format(secret)
 

@@ -232,13 +232,11 @@ void InboxPage::fetch(const client::PageRequest &page)
         return RequestListPage::fetch(page);
     QObject *context = callContext();
     const auto take = receiving(model());
-    session().requests().list(
-        filter(), page, context,
-        [this, page, take](client::ApiResult<client::Page<api::AccessRequest>> answer) {
-            if (!answer && answer.error().status == 400 && std::exchange(m_asksForReviews, false))
-                return fetch(page);
-            take(std::move(answer));
-        });
+    fetchRows(page, context, [this, page, take](client::ApiResult<Requests> answer) {
+        if (!answer && answer.error().status == 400 && std::exchange(m_asksForReviews, false))
+            return fetch(page);
+        take(std::move(answer));
+    });
 }
 
 void InboxPage::received()
@@ -268,7 +266,6 @@ void InboxPage::countWaiting()
     m_counting.cancel();
     if (view() == View::Waiting)
         return Q_EMIT countChanged(model().rowCount());
-    using Requests = client::Page<api::AccessRequest>;
     QObject *context = m_counting.start();
     session().requests().list(
         waiting(), {.limit = largestPage}, context,

@@ -182,7 +182,21 @@ void RequestListPage::fetch(const client::PageRequest &page)
     const auto waitsForUser = [user = session().user().id](const api::AccessRequest &request) {
         return request.isReadyToReveal() && request.requesterId == user;
     };
-    session().requests().list(filter(), page, context, receiving(m_model, waitsForUser));
+    fetchRows(page, context, receiving(m_model, waitsForUser));
+}
+
+void RequestListPage::fetchRows(const client::PageRequest &page, QObject *context,
+                                const client::PeopleCallback<Requests> &take)
+{
+    client::RequestFilter wanted = filter();
+    wanted.withSummary = m_asksForSummaries;
+    session().requests().list(wanted, page, context,
+                              [this, page, take](ApiResult<Requests> answer) {
+                                  if (!answer && client::lacksSummaries(answer.error()) &&
+                                      std::exchange(m_asksForSummaries, false))
+                                      return fetch(page);
+                                  take(std::move(answer));
+                              });
 }
 
 void RequestListPage::received()
@@ -210,7 +224,6 @@ void RequestListPage::lookForEmergencies()
 {
     if (!isVisible() || !m_asksForEmergencies || m_emergencyCall.isRunning())
         return;
-    using Requests = client::Page<api::AccessRequest>;
     QObject *context = m_emergencyCall.start();
     session().requests().list(
         {.mayUseEmergency = true}, {.limit = 1}, context,

@@ -33,6 +33,7 @@ public:
     void openUndo(UndoDialog *dialog);
 
 protected:
+    using Requests = client::Page<api::AccessRequest>;
     using MakeModel = std::function<RowTableModel<api::AccessRequest> *(const NameOf &projectName,
                                                                         QObject *owner)>;
 
@@ -42,6 +43,9 @@ protected:
     [[nodiscard]] virtual client::RequestFilter filter() const = 0;
 
     void fetch(const client::PageRequest &page) override;
+    /// Starts the call of `fetch`. The rows have summaries, unless the server is too old.
+    void fetchRows(const client::PageRequest &page, QObject *context,
+                   const client::PeopleCallback<Requests> &take);
     void received() override;
 
     /// Returns the requests for which that row stands, if it is not only its own.
@@ -110,6 +114,7 @@ private:
     CallSlot m_emergencyCall{this};
     /// False once the server has refused that, because it is too old.
     bool m_asksForEmergencies = true;
+    bool m_asksForSummaries = true;
 };
 
 } // namespace sb::console

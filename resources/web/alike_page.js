@@ -5,7 +5,7 @@ import {button, h, heading, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {followInbox, onwardLink} from './inbox.js';
 import {projectName} from './project_names.js';
-import {maxListSize, row, section} from './request_rows.js';
+import {maxListSize, row, section, withSummary} from './request_rows.js';
 import {requesterName} from './request_text.js';
 import {reloadData} from './router.js';
 import {counted, visible} from './words.js';
@@ -44,14 +44,15 @@ export function alikePage() {
     if (voted.length === 0) return [];
     const since = new Date(Math.min(...voted.map((each) => Date.parse(each.created_at))) - 1).toISOString();
     /** @type {AccessRequest[]} */
-    const found = await get('requests', {...filter, decided_by_me: 'true', since});
+    const found = await get('requests', {...filter, ...withSummary, decided_by_me: 'true', since});
     return found.filter(({id}) => voted.some((each) => each.id === id)).reverse();
   }
 
   async function refresh() {
     const load = ++lastLoad;
     /** @type {[AccessRequest[], AccessRequest[], string]} */
-    const [found, done, project] = await Promise.all([get('requests', {...filter, may_decide: 'true'}), findVoted(), projectName(filter.project_id)]);
+    const [found, done, project] = await Promise.all([get('requests', {...filter, ...withSummary, may_decide: 'true'}), findVoted(),
+      projectName(filter.project_id)]);
     if (isClosed || load !== lastLoad) return;
     const waiting = found.reverse();
     members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);

@@ -5,7 +5,7 @@ import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, say, tag, update} from './dom.js';
 import {verbatim} from './forms.js';
 import {projectName} from './project_names.js';
-import {maxListSize, row, rowLink, section} from './request_rows.js';
+import {maxListSize, row, rowLink, section, withSummary} from './request_rows.js';
 import {isOpen, isOwn, isReadyToReveal} from './request_text.js';
 import {addressOf, currentLayout, currentPath, navigate, reloadData, setTitle} from './router.js';
 import {holds, me} from './session.js';
@@ -61,7 +61,7 @@ const byUrgency = (requests) => requests.reverse().sort((one, other) => other.su
  * @param {Record<string, string>} [filter]
  */
 async function findOpen(name, filter) {
-  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter};
+  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter, ...withSummary};
   const {items, hasMore} = await getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
   return {requests: byUrgency(items), running: [], hasOlder: hasMore};
 }
@@ -71,11 +71,11 @@ async function findOpen(name, filter) {
  * @param {Record<string, string>} filter
  */
 async function findPast(isMine, filter) {
-  const whose = {...filter, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
+  const whose = {...filter, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
   /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} Values that wait are shown even if many requests are newer. */
   const [newest, reads, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
     isMine ? get('requests', {...whose, type: 'read', status: 'executed'}) : [],
-    get('requests', {...filter, running_access: 'true', limit: String(maxListSize)})]);
+    get('requests', {...filter, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
   const all = [...new Map([...newest.items, ...reads.filter(isReadyToReveal)].map((each) => [each.id, each])).values()];
   const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(isReadyToReveal(request)) + Number(isOpen(request)) : 0;
   // Whoever cannot approve has no tab “Decided” for the accesses of others.

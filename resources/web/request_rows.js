@@ -6,6 +6,8 @@ import {exact, shortAge, timeLeft} from './time.js';
 
 /** The most that the API returns at once. */
 export const maxListSize = 1000;
+/** For the query of each list that gives rows. */
+export const withSummary = {with_summary: 'true'};
 
 /**
  * @typedef {object} RowParts

@@ -2,7 +2,7 @@
 import {get, isProblem, poster} from './api.js';
 import {button, fill, h, heading, say, tag, update} from './dom.js';
 import {lockedSecretText, lockedTag} from './locked.js';
-import {maxListSize, row, section} from './request_rows.js';
+import {maxListSize, row, section, withSummary} from './request_rows.js';
 import {fact} from './request_facts.js';
 import {withLocalTimes} from './request_text.js';
 import {addressOf, reloadPage, reloadSoon, setTitle} from './router.js';
@@ -122,7 +122,7 @@ export function secretPage(id) {
     });
     await asking;
     const found = await findSecret(id);
-    const [requests] = found ? await Promise.all([get('requests', {secret_id: found.id, open: 'true', limit: String(maxListSize)}),
+    const [requests] = found ? await Promise.all([get('requests', {...withSummary, secret_id: found.id, open: 'true', limit: String(maxListSize)}),
       past.load(found.is_locked)]) : [];
     if (isClosed || load !== lastLoad) return;
     if (!found) {

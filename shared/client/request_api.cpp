@@ -34,7 +34,8 @@ Query queryOf(const RequestFilter &filter)
                     {names::mayUseEmergency, filter.mayUseEmergency ? u"true"_s : QString()},
                     {names::search, filter.search},
                     {names::since, textOf(filter.since)},
-                    {names::until, textOf(filter.until)}});
+                    {names::until, textOf(filter.until)},
+                    {names::withSummary, filter.withSummary ? u"true"_s : QString()}});
 }
 
 constexpr QStringView seenApprovalsMember = u"approve_count";
@@ -213,6 +214,12 @@ auto callWithText(const char *route, QStringView member)
 }
 
 } // namespace
+
+bool lacksSummaries(const ApiError &error)
+{
+    return std::ranges::count(error.error.details, names::withSummary,
+                              &core::ErrorDetail::pointer) > 0;
+}
 
 RequestApi::RequestApi(const PeopleApi &people)
     : list(people,

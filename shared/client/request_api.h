@@ -37,7 +37,11 @@ struct RequestFilter
     bool mayUseEmergency = false;
     /// Text in the secret's name, a key, the justification or the requester's name.
     QString search = {};
+    /// Servers up to version 0.3.0 refuse it, see lacksSummaries().
+    bool withSummary = false;
 };
+
+[[nodiscard]] bool lacksSummaries(const ApiError &error);
 
 struct ApprovalVote
 {

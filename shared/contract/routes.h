@@ -209,6 +209,7 @@ inline const QString maxAge = QStringLiteral("max_age");
 inline const QString mayDecide = QStringLiteral("may_decide");
 inline const QString mayUseEmergency = QStringLiteral("may_use_emergency");
 inline const QString runningAccess = QStringLiteral("running_access");
+inline const QString withSummary = QStringLiteral("with_summary");
 inline const QString withReviews = QStringLiteral("with_reviews");
 inline const QString toReview = QStringLiteral("to_review");
 inline const QString open = QStringLiteral("open");

@@ -46,20 +46,23 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl)
 {
-    routes.get(paths::requests,
-               {.query = {names::idPrefix, names::requesterId, names::status, names::type,
-                          names::projectId, names::environment, names::since, names::until,
-                          names::mayDecide, names::runningAccess, names::withReviews,
-                          names::toReview, names::secretId, names::open, names::decidedByMe,
-                          names::mayUseEmergency, names::search, names::limit, names::cursor}},
-               [&](const Request &request) {
-                   const auto filter = requestFilterFrom(request);
-                   const auto page = orRefuse(pageRequestOf(request));
-                   auto found = orRefuse(query.list(request.call, filter, page));
-                   for (api::AccessRequest &item : found.items)
-                       item.url = api::requestUrl(pagesUrl, item.id);
-                   return respondWithPage(request, found);
-               });
+    routes.get(
+        paths::requests,
+        {.query =
+             {names::idPrefix,  names::requesterId,   names::status,      names::type,
+              names::projectId, names::environment,   names::since,       names::until,
+              names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
+              names::secretId,  names::open,          names::decidedByMe, names::mayUseEmergency,
+              names::search,    names::withSummary,   names::limit,       names::cursor}},
+        [&](const Request &request) {
+            const auto filter = requestFilterFrom(request);
+            const auto page = orRefuse(pageRequestOf(request));
+            const bool withSummary = orRefuse(flagQuery(request, names::withSummary));
+            auto found = orRefuse(query.list(request.call, filter, page, withSummary));
+            for (api::AccessRequest &item : found.items)
+                item.url = api::requestUrl(pagesUrl, item.id);
+            return respondWithPage(request, found);
+        });
 
     routes.get(paths::request, [&](const Request &request) {
         auto found = orRefuse(query.get(request.call, idOf(request)));

@@ -54,6 +54,26 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
 }
 
+void addSummaries(Transaction &tx, const domain::Caller &caller,
+                  std::vector<api::AccessRequest> &requests)
+{
+    QSet<QUuid> openIds;
+    for (const api::AccessRequest &request : requests) {
+        if (isOpen(request))
+            openIds.insert(request.id);
+    }
+    auto opened = storage::requests::openMany(tx, openIds, false);
+    const core::Timestamp now = core::SystemClock().now();
+    for (api::AccessRequest &request : requests) {
+        const auto more = opened.find(request.id);
+        if (more != opened.end()) {
+            more->request.quorum = request.quorum;
+            RequestQuery::addWarnings(*more, domain::keySightOf(caller, more->request));
+        }
+        request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
+    }
+}
+
 } // namespace
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
@@ -77,25 +97,14 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
 
 Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallContext &call,
                                                             const storage::RequestFilter &filter,
-                                                            const domain::PageRequest &page) const
+                                                            const domain::PageRequest &page,
+                                                            bool withSummary) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor), filter, page);
-        QSet<QUuid> openIds;
-        for (const api::AccessRequest &request : found.items) {
-            if (isOpen(request))
-                openIds.insert(request.id);
-        }
-        auto opened = storage::requests::openMany(tx, openIds, false);
-        const core::Timestamp now = core::SystemClock().now();
+        if (withSummary)
+            addSummaries(tx, call.actor, found.items);
         for (api::AccessRequest &request : found.items) {
-            const auto more = opened.find(request.id);
-            if (more != opened.end()) {
-                more->request.quorum = request.quorum;
-                addWarnings(*more, domain::keySightOf(call.actor, more->request));
-            }
-            request.summary =
-                domain::summaryOf(more == opened.end() ? request : more->request, now);
             markGroups(call.actor, request);
             domain::hideUndo(call.actor, request);
         }

@@ -23,7 +23,7 @@ public:
     /// Lists requests, newest first, without approvals. Only their summaries tell of warnings.
     [[nodiscard]] core::Result<domain::Page<api::AccessRequest>>
     list(const domain::CallContext &call, const storage::RequestFilter &filter,
-         const domain::PageRequest &page) const;
+         const domain::PageRequest &page, bool withSummary = false) const;
 
     /// Like `get`, but with everything that is stored, and in a transaction
     /// that may have changed the request.

@@ -476,6 +476,11 @@ private Q_SLOTS:
         const QByteArray one = path + '/' + test::requestId(0);
         broker.answer("GET /api/v1/events", {.status = 404});
         broker.answer(path + '?', {.body = '[' + request + ']'});
+        const QByteArray tooNew = path + "?may_decide=true&with_reviews=true&with_summary=";
+        broker.answer(tooNew,
+                      {.status = 400,
+                       .body = test::json("{'error':'invalid_query','message':'Unknown.','errors':["
+                                          "{'pointer':'with_summary','detail':'Unknown.'}]}")});
         broker.answer(one, {.body = request});
         broker.answer(one + "/timeline",
                       {.body = test::json("[{'id':'" + test::requestId(1) +
@@ -493,6 +498,7 @@ private Q_SLOTS:
             qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
         QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?"_s);
         QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);
+        QCOMPARE(broker.count(tooNew), 1);
     }
 
     void theFormSaysWhatTheWorkflowAsksFor()

@@ -48,7 +48,8 @@ class TestInboxAnswers : public QObject
 
     QJsonValue rowOf(const QString &id, const QString &who)
     {
-        return m_fixture->read(u"/requests?id_prefix="_s + id, who)[0][u"summary"];
+        return m_fixture->read(u"/requests?with_summary=true&id_prefix="_s + id,
+                               who)[0][u"summary"];
     }
 
     /// Returns the lines as `text > quote`.
@@ -113,6 +114,8 @@ private Q_SLOTS:
         };
         const QString plain = patch();
         QCOMPARE(summary(plain), asks("change 1 key", "[] 2 routine"));
+        // Other lists do not pay for the warnings.
+        QVERIFY(!m_fixture->read(u"/requests"_s, m_approver)[0].toObject().contains(u"summary"));
         QCOMPARE(summary(patch(u"FRESH"_s)), asks("change 1 key", "[new key] 2 routine"));
         QCOMPARE(summary(patch(u"DB_PASWORD"_s)), asks("change 1 key", "[new key|similar key] 2"));
         QCOMPARE(summary(submit(SecretFixture::readOf(u"shop/db"_s, {}))),
