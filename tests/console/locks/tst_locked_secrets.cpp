@@ -17,7 +17,9 @@
 #include "shared/lock/execution_check.h"
 #include "shared/lock/kept_orders.h"
 #include "shared/lock/order_text.h"
+#include "tests/console/locks/dialog_parts.h"
 #include "tests/console/locks/locked_fixture.h"
+#include "tests/console/locks/own_session.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/settle.h"
@@ -27,7 +29,6 @@
 #include <QDBusInterface>
 #include <QDBusReply>
 #include <QJsonDocument>
-#include <QProcess>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -38,7 +39,11 @@ using console::RevealDialog;
 using console::SubmitRequestDialog;
 using console::Tone;
 using console::UndoDialog;
+using test::bannerIn;
+using test::buttonOf;
 using test::LockedFixture;
+using test::orderIn;
+using test::revealedIn;
 
 /// Waits for it, and tells the text otherwise.
 #define SB_SAYS(text, part)                                                                        \
@@ -49,29 +54,6 @@ namespace {
 const QByteArray signedCall = "POST /api/v1/requests/signed";
 const QByteArray plainCall = "POST /api/v1/requests\n";
 const QByteArray noOrder = "order_text = '', signatures = '[]'";
-
-QString bannerIn(QWidget *parent, const QString &name)
-{
-    const auto *banner = LockedFixture::child<Banner>(parent, name);
-    return banner->isVisible() ? banner->text() : QString();
-}
-
-QString orderIn(QWidget *dialog, const QString &name = u"order"_s)
-{
-    const auto *lines = dialog->findChild<console::TextBlock *>(name);
-    return lines && lines->isVisible() ? lines->toPlainText() : QString();
-}
-
-QPushButton &buttonOf(QWidget *dialog)
-{
-    return *LockedFixture::child<QPushButton>(dialog, u"send"_s);
-}
-
-QByteArray revealedIn(QWidget *dialog, const QString &key)
-{
-    auto *shown = LockedFixture::child<console::SecretReveal>(dialog, u"secret-"_s + key);
-    return viewOf(shown->lines().value()).toByteArray();
-}
 
 QByteArray copyOf(const QByteArray &columns, const QString &id)
 {
@@ -104,34 +86,6 @@ int copyKeyWithoutKeychain()
     qInfo("%s", qPrintable(bannerIn(&dialog, u"result"_s)));
     const bool isTold = bannerIn(&dialog, u"result"_s).contains("or use sbctl"_L1);
     return isTold && !console::findOwnKey().value() ? 0 : 1;
-}
-
-/// Runs this program again, with a home of its own and no screen for the keychain's dialogs.
-int runInOwnSession(const QStringList &arguments, bool hasKeychain)
-{
-    const QTemporaryDir home;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const QString &name : {u"HOME"_s, u"XDG_DATA_HOME"_s, u"XDG_RUNTIME_DIR"_s,
-                                u"XDG_CONFIG_HOME"_s, u"XDG_CACHE_HOME"_s})
-        environment.insert(name, home.path());
-    for (const QString &name : {u"DISPLAY"_s, u"WAYLAND_DISPLAY"_s})
-        environment.remove(name);
-    environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, u"unix:path="_s + home.filePath(u"none"_s));
-    environment.insert(u"SB_TEST_SESSION"_s, hasKeychain ? u"keychain"_s : u"bare"_s);
-    QProcess session;
-    session.setProcessEnvironment(environment);
-    session.setProcessChannelMode(QProcess::ForwardedChannels);
-    const QString self = QCoreApplication::applicationFilePath();
-    const QString script =
-        u"printf pass | gnome-keyring-daemon --unlock --components=secrets >/dev/null && \"$@\""_s;
-    if (hasKeychain)
-        session.start(u"dbus-run-session"_s,
-                      QStringList{u"--"_s, u"sh"_s, u"-c"_s, script, u"sh"_s, self} + arguments);
-    else
-        session.start(self, arguments);
-    const bool hasEnded =
-        session.waitForFinished(-1) && session.exitStatus() == QProcess::NormalExit;
-    return hasEnded ? session.exitCode() : 1;
 }
 
 } // namespace
@@ -685,7 +639,7 @@ private Q_SLOTS:
         SB_SAYS(dialog.problem(), u"This name is locked in another place"_s);
     }
 
-    void noKeyIsMadeWithoutAKeychain() { QCOMPARE(runInOwnSession({}, false), 0); }
+    void noKeyIsMadeWithoutAKeychain() { QCOMPARE(test::runInOwnSession({}, false), 0); }
 
     // The last one, because nobody can unlock the keychain.
     void lockedKeychainDoesNotReplaceTheKey()
@@ -708,7 +662,7 @@ int main(int argc, char *argv[])
     const QApplication application(argc, argv);
     const QString session = qEnvironmentVariable("SB_TEST_SESSION");
     if (session.isEmpty())
-        return runInOwnSession(QApplication::arguments().mid(1), true);
+        return test::runInOwnSession(QApplication::arguments().mid(1), true);
     if (session == "bare"_L1)
         return copyKeyWithoutKeychain();
     TestLockedSecrets test;

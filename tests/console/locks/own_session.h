@@ -1,0 +1,39 @@
+// A private desktop session for a test that needs a keychain.
+#pragma once
+
+#include <QCoreApplication>
+#include <QProcess>
+#include <QTemporaryDir>
+
+namespace sb::test {
+
+/// Runs this program again, with a home of its own and no screen for the keychain's dialogs.
+inline int runInOwnSession(const QStringList &arguments, bool hasKeychain)
+{
+    using namespace Qt::StringLiterals;
+    const QTemporaryDir home;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &name : {u"HOME"_s, u"XDG_DATA_HOME"_s, u"XDG_RUNTIME_DIR"_s,
+                                u"XDG_CONFIG_HOME"_s, u"XDG_CACHE_HOME"_s})
+        environment.insert(name, home.path());
+    for (const QString &name : {u"DISPLAY"_s, u"WAYLAND_DISPLAY"_s})
+        environment.remove(name);
+    environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, u"unix:path="_s + home.filePath(u"none"_s));
+    environment.insert(u"SB_TEST_SESSION"_s, hasKeychain ? u"keychain"_s : u"bare"_s);
+    QProcess session;
+    session.setProcessEnvironment(environment);
+    session.setProcessChannelMode(QProcess::ForwardedChannels);
+    const QString self = QCoreApplication::applicationFilePath();
+    const QString script =
+        u"printf pass | gnome-keyring-daemon --unlock --components=secrets >/dev/null && \"$@\""_s;
+    if (hasKeychain)
+        session.start(u"dbus-run-session"_s,
+                      QStringList{u"--"_s, u"sh"_s, u"-c"_s, script, u"sh"_s, self} + arguments);
+    else
+        session.start(self, arguments);
+    const bool hasEnded =
+        session.waitForFinished(-1) && session.exitStatus() == QProcess::NormalExit;
+    return hasEnded ? session.exitCode() : 1;
+}
+
+} // namespace sb::test
