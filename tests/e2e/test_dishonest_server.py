@@ -5,6 +5,7 @@ import base64
 import json
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import time
@@ -203,6 +204,13 @@ class Places(AgentTest):
         self.assert_refused(self.send_unsigned("prod/db", target_provider_type="file", target_provider_config={"kvPrefix": "dev"}), "No place")
         self.assertEqual(self.send_unsigned("", "discover", target_provider_type="file")["status"], "succeeded")
 
+    def test_a_place_counts_only_for_its_provider(self):
+        os.makedirs(f"{self.folder}/files/dev")
+        self.write_lock(places=[{"provider_type": "aws-sm", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
+        self.start(SB_FILE_ROOT=f"{self.folder}/files")
+        self.assert_refused(self.send_unsigned("dev/db", target_provider_type="file"), "No place")
+        self.assertEqual(os.listdir(f"{self.folder}/files/dev"), [])
+
     def test_an_order_needs_exactly_a_locked_place(self):
         for head in ({"secret": "dev/db"}, {"secret": "other/db"}, {"mount": "other"}, {"store": "us"}, {"store": ""}):
             with self.subTest(**head):
@@ -334,6 +342,11 @@ class Time(AgentTest):
         self.assertIn("overwrites no newer value", self.send(Order(f"undo: {first.id}"))["error"])
         self.assertEqual(len(self.vault.versions[DB]), 4)
 
+    def test_an_order_that_has_written_nothing_is_not_undone(self):
+        idle = Order("set: A", age=10)
+        self.assert_executed(idle, self.send(idle, values=[("A", idle.seal("A", OLD["A"]))]), 1)
+        self.assert_refused(self.send(Order(f"undo: {idle.id}")), "has made no version")
+
 
 class Start(AgentTest):
     def assert_no_job(self, cause):
@@ -358,6 +371,17 @@ class Start(AgentTest):
         self.note({"type": "ended"})
         self.start(is_ready=False)
         self.assert_no_job("Line 2 is damaged")
+
+    def test_each_own_file_stays_out_of_reach_of_jobs(self):
+        root = f"{self.folder}/files"
+        os.mkdir(root)
+        usual = {"--lock": f"{self.folder}/lock", "--journal": self.journal, "--agent-private-key-file": f"{self.folder}/key"}
+        with open(os.open(f"{self.folder}/key", os.O_WRONLY | os.O_CREAT, 0o600), "wb") as key:
+            key.write(AGENT_SECRET_KEY)
+        for flag, path in usual.items():
+            flags = {**usual, flag: shutil.copy(path, root)}
+            self.start(*(word for pair in flags.items() for word in pair), is_ready=False, SB_FILE_ROOT=root, SB_AGENT_PRIVATE_KEY="")
+            self.assert_no_job(f"{flags[flag]} lies below SB_FILE_ROOT")
 
     def test_a_file_that_breaks_counts_for_the_next_job(self):
         self.write_lock(plces=[])

@@ -151,6 +151,11 @@ class Keys(LockedTest):
                 self.check(run, 1, text)
                 self.assertNotIn("Value of", run.out)
 
+    def test_a_value_in_the_justification_is_not_sent(self):
+        run = site.attempt("developer", f"request patch file prod/db --value-stdin A --justification now:{CANARY}", CANARY)
+        self.check_canary_is_unseen()
+        self.check(run, 1, "The justification contains a value")
+
     def test_a_damaged_lock_file_sends_nothing(self):
         with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:
             file.write("{")
@@ -259,6 +264,10 @@ class DishonestServer(LockedTest):
         self.check(site.attempt("approver", line, CANARY), 1, "A secret of this name is locked")
         self.check_canary_is_unseen()
 
+    def test_it_asks_for_a_link_to_a_plain_value(self):
+        self.lie_about(self.open, lambda request: request | {"asked_values": [{"key_name": "A"}]})
+        self.check(site.attempt("developer", f"value link {self.open['id']}"), 1, "not possible for locked secrets")
+
     def test_another_order_after_it_was_shown(self):
         other = site.request("patch file prod/other --generate A")
         self.lie_about(self.open, lambda _: other)
@@ -280,6 +289,15 @@ class DishonestServer(LockedTest):
             self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1, "differs from its")
         self.assertEqual(site.sent("/approve") + site.sent("/emergency"), [])
         self.check(site.attempt("approver", f"request show {self.open['id']}"), 0, "Order, unchecked\n  Change A of file prod/db")
+
+    def test_each_other_field_differs_from_the_order(self):
+        request = site.request("patch file prod/fields --generate A")
+        lies = {"kind": {"type": "read"}, "requester": {"requester_email": "ana@example.org"}, "justification": {"justification": "other"},
+                "store": {"cluster_name": "test"}, "time": {"not_before": "2099-01-01T00:00:00Z"}}
+        for part, fields in lies.items():
+            self.lie_about(request, lambda told: told | fields)
+            self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 1, f"order in its {part}.")
+        self.assertEqual(site.sent("/approve"), [])
 
     def test_a_changed_request_to_correct(self):
         first = site.request("patch file prod/first --value-stdin A", "wrong")
@@ -337,6 +355,11 @@ class DishonestServer(LockedTest):
     def test_a_true_receipt_below_another_change(self):
         self.lie_about(self.done, lambda request: moved_to("prod/other", request))
         self.check_unconfirmed(self.done["id"])
+
+    def test_the_title_is_that_of_the_kept_order(self):
+        self.lie_about(self.done, lambda request: moved_to("prod/other", request))
+        run = site.at_terminal("developer", f"request watch {self.done['id']}")
+        self.assertRegex(run.out, f"{self.done['id'][:8]}: change .* of prod/db")
 
     def test_a_short_id_leads_to_another_request(self):
         twin = without_order(self.done) | {"id": self.open["id"][:8] + str(uuid.uuid4())[8:]}

@@ -435,6 +435,29 @@ private Q_SLOTS:
         QVERIFY(!buttonOf(dialog).isVisible());
     }
 
+    void undoIsNotSignedBeforeItsChangeIsShown()
+    {
+        const QString ref = newRef();
+        const QString change = changeByCarl(ref);
+        const api::AccessRequest undo = fixture().request(fixture().submitAsCarl(ref, change));
+        DecideRequestDialog dialog(fixture().session(), undo,
+                                   DecideRequestDialog::Decision::Approve);
+        dialog.show();
+        // No event has been processed yet, so no answer has arrived.
+        Q_EMIT buttonOf(&dialog).clicked();
+        SB_SAYS(dialog.problem(), u"The change to undo has not arrived yet"_s);
+        QCOMPARE(fixture().statusOf(undo.id.toString(QUuid::WithoutBraces)), u"pending"_s);
+    }
+
+    void falseChangeIsNotUndone()
+    {
+        const QString change = changeByCarl(newRef());
+        fixture().falsify(change, R"(target_keys = '["NOTE"]')");
+        auto *undo = openBy<UndoDialog>(change, u"undo"_s);
+        SB_SAYS(bannerIn(undo, u"orderRefusal"_s), u"in its keys"_s);
+        QVERIFY(!buttonOf(undo).isVisible());
+    }
+
     void undoGoesByTheKeptOrder()
     {
         const QString ref = newRef();
@@ -524,14 +547,15 @@ private Q_SLOTS:
         const QString earlier = fixture().requestChange(ref);
         fixture().execute(earlier);
         const QString id = fixture().requestChange(ref);
+        const api::AccessRequest pending = fixture().request(id);
         const QByteArray call = "GET /api/v1/requests/" + id.toUtf8() + '\n';
-        fixture().proxy.spoil(call,
+        fixture().proxy.spoil(call.trimmed(),
                               {.body = QJsonDocument(fixture().request(earlier).source).toJson()});
         console::RequestWatch watch(fixture().session());
         int changes = 0;
         connect(&watch, &console::RequestWatch::changed, this, [&] { ++changes; });
         const std::size_t before = fixture().calls(call);
-        watch.follow(fixture().request(id));
+        watch.follow(pending);
         QTRY_VERIFY(fixture().calls(call) > before);
         test::settle(fixture().session());
         QCOMPARE(changes, 0);

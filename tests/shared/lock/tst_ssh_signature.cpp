@@ -115,6 +115,7 @@ private Q_SLOTS:
                                          signWith(u"changed"_s, {u"-t"_s, u"ed25519-sk"_s})}) {
             const QByteArray blob = blobIn(signature);
             QVERIFY(lock::verifySshSignature(armourOf(blob), message));
+            QVERIFY(!lock::verifySshSignature(armourOf(blob + 'x'), message));
             for (int round = 0; round < 2000; ++round) {
                 const QByteArray other = test::withChange(blob, random);
                 QCOMPARE(lock::verifySshSignature(armourOf(other), message).has_value(),
