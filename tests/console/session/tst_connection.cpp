@@ -215,11 +215,13 @@ private Q_SLOTS:
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(shows(inbox, u"empty"_s));
         broker.answer(lists, {.body = "[]", .delay = 500ms});
-        const int before = broker.count(lists);
+        // The inbox also looks for emergencies, at a time of its own.
+        const QByteArray waiting = lists + "?may_decide=";
+        const int before = broker.count(waiting);
         inbox->refresh();
         inbox->refresh();
         inbox->refresh();
-        QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(lists) == before + 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(waiting) == before + 2; }));
     }
 
     void aBusyServerIsSaidAndAskedAgain()
