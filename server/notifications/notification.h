@@ -16,7 +16,7 @@
 namespace sb::domain {
 
 /// A request as it is at the time of an attempt. It has its warnings if the message asks for a
-/// decision.
+/// decision, or tells of an approval.
 struct ToldRequest : AccessRequest
 {
     QString projectName = {};

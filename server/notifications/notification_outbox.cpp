@@ -22,7 +22,7 @@ void addRequests(Transaction &tx, domain::Notification &message)
         message.requestIds = storage::reminders::takeList(tx, message.actorId.value());
     const QList<QUuid> ids = message.requestIds.mid(0, domain::maxToldAtOnce);
     message.moreCount = message.requestIds.size() - ids.size();
-    // The other messages are about requests that have ended, or go to an asked colleague.
+    // The other messages are about a comment or an end, or go to an asked colleague.
     const bool warns = domain::asksForDecision(message.event) ||
                        message.event == domain::NotificationEvent::Approved ||
                        message.event == domain::NotificationEvent::Emergency;
