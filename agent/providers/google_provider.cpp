@@ -320,7 +320,8 @@ Settled GoogleProvider::withAliases(const QString &name, Settled written,
     // The write has succeeded, so an error must not fail its job.
     const QString note =
         facts ? noteOnAliases(facts->root(), QString::number(replaced))
-              : u"The agent could not check whether an alias names the replaced version."_s;
+              : u"The agent could not check whether an alias names the replaced version. "_s +
+                    facts.error().message;
     written.aftermath.note = QString(written.aftermath.note + u' ' + note).trimmed();
     return written;
 }

@@ -334,6 +334,18 @@ private Q_SLOTS:
         QCOMPARE(patch(m_db, u"A"_s, "newer").note, QString());
     }
 
+    void aFailedLookAtTheAliasesIsToldAndFailsNoWrite()
+    {
+        before("versions.add", [&] {
+            before("secrets.get", [] { return GoogleFault{.status = 429}; });
+            return std::nullopt;
+        });
+        const JobEnd end = patchDb();
+        QCOMPARE(outcomeOf(end), u"succeeded 1>2"_s);
+        QVERIFY2(end.note.endsWith("replaced version. Google limits the rate of calls."_L1),
+                 qPrintable(end.note));
+    }
+
     void aLaterClaimNotesTheAliasToo()
     {
         m_google->setMembers(m_db, {{u"versionAliases"_s, QJsonObject{{u"live"_s, u"1"_s}}}});
