@@ -403,7 +403,9 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
                     "'emergency', 'email:ops@example.org' FROM access_requests");
         return notify::mailTextOf(fixture.deliver().at(0));
     };
-    QCOMPARE(mail().count(u"must review it"_s), 1);
+    const QString open = mail();
+    QCOMPARE(open.count(u"must review it"_s), 1);
+    QVERIFY2(open.contains(model::warningText(u"no_live_agent"_s)), qPrintable(open));
     fixture.sql(
         "UPDATE emergencies SET review_comment = 'fine', reviewed_at = now(), reviewer_id = " +
         test::quoted(fixture.abe));
