@@ -42,6 +42,17 @@ if(NOT SB_SANITIZE)
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
 endif()
 
+# The tests of pages, which use manual_pages.py.
+if(NOT SB_SANITIZE)
+    file(GLOB page_tests CONFIGURE_DEPENDS test_page_*.py)
+    foreach(file IN LISTS page_tests)
+        cmake_path(GET file STEM test)
+        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${file})
+        set_tests_properties(${test} PROPERTIES TIMEOUT 600
+            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    endforeach()
+endif()
+
 # Sanitizers take more memory than it allows.
 if(NOT SB_SANITIZE)
     add_test(NAME test_small_files COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_small_files.py)

@@ -13,7 +13,8 @@ import threading
 import unittest
 
 from desktop import wait_for
-from trial_machine import TrialTest, blocks_of, free_port, section_of
+from manual_pages import assert_shows, blocks_of, section_of
+from trial_machine import TrialTest, free_port
 
 MAIL_PASSWORD = "the-password-for-mail"
 
@@ -68,12 +69,6 @@ class Manual(TrialTest):
         self.type(f"sbctl request approve {request['id']}", "ben")
         self.is_executed(request)
 
-    def shows(self, lines, said):
-        """In the lines of a page, “…” stands for any text."""
-        self.assertTrue(lines)
-        for line in lines:
-            self.assertRegex(said, "(?m)^" + ".*".join(map(re.escape, line.split("…"))) + "$")
-
     def make_certificate(self):
         self.type("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=localhost "
                   "-addext subjectAltName=DNS:localhost -keyout server.key -out server.crt; cp server.crt company-ca.crt")
@@ -92,7 +87,7 @@ class Manual(TrialTest):
         self.type("sbctl project create lost")
         said = self.type("".join(blocks_of("operations", "Restore")))
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["later"])
-        self.shows(blocks_of("operations", "Restore", "text")[0].splitlines(), said)
+        assert_shows(blocks_of("operations", "Restore", "text")[0].splitlines(), said)
         self.assertNotIn("Warning", said)
         self.carry_out(request)
         # The nightly line has not taken the name.
@@ -207,7 +202,7 @@ class Manual(TrialTest):
                  "doctor names the mail that has failed")
 
         said = self.type(f"echo {MAIL_PASSWORD} >/etc/secret-broker/smtp-password; systemctl restart sb-server; sb-server doctor")
-        self.shows([line for line in blocks_of("tutorial", step, "text")[0].splitlines() if " mail " in line], said)
+        assert_shows([line for line in blocks_of("tutorial", step, "text")[0].splitlines() if " mail " in line], said)
         wait_for(lambda: recipients, "Ben gets a mail")
         self.assertEqual(recipients, ["ben@example.org"])
         self.carry_out(request)

@@ -14,10 +14,9 @@ import tempfile
 import unittest
 
 from desktop import wait_for
+from manual_pages import PASSWORD, blocks_of
+from programs import BIN
 
-BIN = os.environ["SB_BINARY_DIR"]
-SOURCE = os.environ["SB_SOURCE_DIR"]
-PASSWORD = "a long enough password"
 DIRECTORIES = ("/etc/secret-broker", "/etc/ssl", "/var/backups", "/root")
 
 # What the packages, systemd and a person at the terminal would do. `systemctl` asks the test, which owns the programs.
@@ -34,16 +33,6 @@ sbctl() { if [ "$1" = login ]; then command sbctl "$@" --password-stdin <<<"$PAS
 def free_port():
     with socket.create_server(("127.0.0.1", 0)) as listener:
         return listener.getsockname()[1]
-
-
-def section_of(page, heading):
-    """Returns the text from a heading of docs/PAGE.md to the next one of any level."""
-    with open(f"{SOURCE}/docs/{page}.md", encoding="utf-8") as file:
-        return re.search(rf"^#+ {re.escape(heading)}\n(.*?)(?=^##|\Z)", file.read(), re.M | re.S).group(1)
-
-
-def blocks_of(page, heading, language="sh"):
-    return re.findall(rf"^```{language}\n(.*?)^```", section_of(page, heading), re.M | re.S)
 
 
 class TrialTest(unittest.TestCase):
