@@ -593,7 +593,7 @@ void MainWindow::refreshPages()
     for (int at = 0; at < m_pages->count(); ++at) {
         auto *each = static_cast<Page *>(m_pages->widget(at));
         if (each == m_pages->currentWidget() || each->refreshesInBackground())
-            each->refresh();
+            each->followChange();
     }
 }
 

@@ -62,9 +62,11 @@ public:
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }
 
-    /// Fetches current data and keeps the old data until it arrives. Called when the page is shown
-    /// and whenever its data may have changed.
+    /// Fetches current data and keeps the old data until it arrives. Called when the page is shown.
     virtual void refresh() = 0;
+
+    /// Called whenever the data may have changed on the server. The page may refresh later.
+    virtual void followChange() { refresh(); }
 
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }

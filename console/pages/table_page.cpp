@@ -15,9 +15,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int pageSize = 100;
-/// Refresh interval per page of rows. A long list is refreshed as a whole but less often, so that
-/// the load stays constant.
-constexpr std::chrono::seconds restPerPage(5);
 
 } // namespace
 
@@ -26,13 +23,13 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
       m_splitter(new DetailSplitter(this))
 {
     column().addWidget(m_splitter, 1);
-    m_rest.setSingleShot(true);
-    connect(&m_rest, &QTimer::timeout, this, [this] {
+    m_retry.setSingleShot(true);
+    connect(&m_retry, &QTimer::timeout, this, [this] {
         if (m_session.isSignedIn())
             refreshIfAsked();
     });
     // No pause after a login: the user sees current data at once.
-    connect(&m_session, &Session::stateChanged, &m_rest, &QTimer::stop);
+    connect(&m_session, &Session::stateChanged, &m_retry, &QTimer::stop);
 }
 
 void TablePage::showTable(RowTableModelBase &model)
@@ -114,7 +111,7 @@ TablePage::~TablePage()
 
 void TablePage::refresh()
 {
-    m_isAskedAgain = m_call.isRunning() || m_rest.isActive();
+    m_isAskedAgain = m_call.isRunning() || m_retry.isActive();
     if (!m_isAskedAgain)
         reload();
 }
@@ -151,9 +148,7 @@ int TablePage::limitFor(int rows)
 void TablePage::fetchAgain(int rows)
 {
     rows = std::max(rows, minRows());
-    m_rest.stop();
-    if (rows > largestPage)
-        m_rest.start(restPerPage * (rows / largestPage));
+    m_retry.stop();
     if (m_model->rowCount() == 0)
         m_model->beginLoading();
     m_isFurther = false;
@@ -187,8 +182,6 @@ client::PeopleCallback<QString> TablePage::showingCollected()
             if (missing > 0 && !nextCursor->isEmpty())
                 return fetch({.limit = limitFor(missing), .cursor = *nextCursor});
             m_model->showCollected();
-            if (m_model->rowCount() <= largestPage)
-                m_rest.stop();
         }
         m_nextCursor = *nextCursor;
         m_model->setHasMore(!m_nextCursor.isEmpty());
@@ -205,7 +198,7 @@ void TablePage::forgetProblem()
 
 void TablePage::fail(const client::ApiError &error)
 {
-    m_rest.stop();
+    m_retry.stop();
     // Calls are cancelled for a login, which triggers the next refresh.
     if (error.kind == client::ApiError::Kind::Cancelled)
         return;
@@ -217,7 +210,7 @@ void TablePage::fail(const client::ApiError &error)
     const std::chrono::seconds timeout(error.error.retryAfterSeconds);
     if (timeout.count() > 0 && !isToldElsewhere && !m_session.offlineSince()) {
         m_isAskedAgain = true;
-        m_rest.start(timeout * ++m_refusals);
+        m_retry.start(timeout * ++m_refusals);
     }
     if (m_model->rowCount() > 0 && !isToldElsewhere && problem != m_lastProblem)
         Q_EMIT noticeRaised(problem);

@@ -4,6 +4,7 @@
 
 #include "console/pages/page.h"
 #include "console/session/call_slot.h"
+#include "console/session/change_follower.h"
 #include "console/session/error_text.h"
 #include "console/tables/detail_splitter.h"
 #include "console/tables/row_table_model.h"
@@ -38,6 +39,8 @@ class TablePage : public Page
 public:
     void refresh() override;
     void refreshAll() override;
+
+    void followChange() override { m_changes.noteChange(); }
 
     void takeFocus() override { m_panel->takeFocus(); }
 
@@ -79,6 +82,9 @@ protected:
     [[nodiscard]] QObject *callContext() { return m_call.start(); }
 
     [[nodiscard]] bool isFetching() const { return m_call.isRunning(); }
+
+    /// True if the rows would not follow a change on the server at once.
+    [[nodiscard]] bool isResting() const { return m_changes.isWaiting(); }
 
     /// Returns the callback that adds a further page to the model or replaces the rows. Rows for
     /// which `isFirst` holds come before the others.
@@ -130,14 +136,15 @@ private:
     ProfileStore &m_store;
     RowTableModelBase *m_model = nullptr;
     CallSlot m_call{this};
+    ChangeFollower m_changes{m_session, m_call, [this] { refresh(); }};
     DetailSplitter *m_splitter;
     QSplitter *m_across = nullptr;
     TablePanel *m_panel = nullptr;
     QString m_nextCursor;
     bool m_isFurther = false;
     int m_rowsWanted = 0;
-    /// Pause between refreshes of a long list, and after a reply with Retry-After.
-    QTimer m_rest;
+    /// Pause after a reply with Retry-After.
+    QTimer m_retry;
     bool m_isAskedAgain = false;
     /// Last reported error. It is not reported again until a call succeeds.
     QString m_lastProblem;

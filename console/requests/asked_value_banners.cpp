@@ -58,7 +58,7 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
 {
     setObjectName(u"wantedValues"_s);
     hide();
-    connect(&m_session, &Session::refreshDue, this, &WantedValuesBanner::reload);
+    connect(&m_session, &Session::refreshDue, &m_changes, &ChangeFollower::noteChange);
     connect(&m_session, &Session::stateChanged, this, [this] {
         m_call.cancel();
         m_wanted.clear();

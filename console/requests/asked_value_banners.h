@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/session/call_slot.h"
+#include "console/session/change_follower.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
 
@@ -42,6 +43,7 @@ private:
 
     Session &m_session;
     CallSlot m_call{this};
+    ChangeFollower m_changes{m_session, m_call, [this] { reload(); }};
     std::vector<api::WantedValue> m_wanted;
     bool m_isServerTooOld = false;
 };

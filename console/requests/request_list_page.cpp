@@ -89,6 +89,11 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     });
     connect(&panel().view(), &TableView::contextMenuWanted, this,
             [this](QMenu *menu, int row) { fillMenu(*menu, m_model.at(row)); });
+    // The details do not wait for the list.
+    connect(&session(), &Session::happened, this, [this](const client::ChangeNotice &notice) {
+        if (isVisible() && isResting() && notice.requestId() == core::toText(m_detail->shownId()))
+            m_detail->refresh();
+    });
     connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
     connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
         if (!m_detail->isHidden())
@@ -170,9 +175,10 @@ void RequestListPage::open(const QString &requestId)
 
 void RequestListPage::refresh()
 {
+    const bool wasFetching = isFetching();
     TablePage::refresh();
-    // A short list arrives soon and updates the details too.
-    if (isVisible() && (!isFetching() || m_model.rowCount() > largestPage))
+    // A list that is fetched now updates the details too.
+    if (isVisible() && (wasFetching || !isFetching()))
         m_detail->refresh();
 }
 
@@ -208,12 +214,14 @@ void RequestListPage::received()
     }
     m_names.learn(NameDirectory::Kind::Projects, projects);
     const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+    // Behind another page, the details stay as they are. Opening this page refreshes them.
     if (row >= 0) {
         panel().view().selectSourceRow(row);
-        m_detail->show(m_model.at(row), setAt(row));
+        if (!isHidden())
+            m_detail->show(m_model.at(row), setAt(row));
     } else if (m_detail->shownId().isNull()) {
         chooseFirst();
-    } else {
+    } else if (!isHidden()) {
         // The request has left the list. The details show its outcome.
         m_detail->refresh();
     }

@@ -25,8 +25,11 @@ const views = {
 
 /** @type {View | undefined} */
 let chosenView;
-/** @type {{waiting: AccessRequest[], emergency: AccessRequest[]}} All of them, whatever the search. */
-let open = {waiting: [], emergency: []};
+/** @type {AccessRequest[]} All of them, whatever the search. */
+let allWaiting = [];
+let counts = {waiting: 0, emergency: 0};
+/** The last load was for a page without the list. */
+let hasOnlyCounted = false;
 /** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Nothing until the view is loaded. */
 let shown;
 /** @type {Map<string, string>} Names of the projects of sets, by their IDs. */
@@ -58,11 +61,19 @@ const byUrgency = (requests) => requests.reverse().sort((one, other) => other.su
 
 /**
  * @param {'waiting' | 'emergency'} name
+ * @param {Record<string, string>} [more]
+ */
+function getOpen(name, more) {
+  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...more};
+  return getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
+}
+
+/**
+ * @param {'waiting' | 'emergency'} name
  * @param {Record<string, string>} [filter]
  */
 async function findOpen(name, filter) {
-  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...filter, ...withSummary};
-  const {items, hasMore} = await getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
+  const {items, hasMore} = await getOpen(name, {...filter, ...withSummary});
   return {requests: byUrgency(items), running: [], hasOlder: hasMore};
 }
 
@@ -95,14 +106,30 @@ async function findShown(all) {
   return words ? findOpen(name, {search: words}) : all[name];
 }
 
+/** A page without the list shows only the numbers on the tabs. Summaries are most of the server's work for a list. */
+async function refreshCounts() {
+  const [waiting, emergency] = await Promise.all([getOpen('waiting'), getOpen('emergency')]);
+  counts = {waiting: waiting.items.length, emergency: emergency.items.length};
+  drawTabs();
+}
+
+/** True if the page shows the list, which has missed changes on another page. */
+export const isListBehind = () => hasOnlyCounted && Boolean(currentLayout());
+
 export async function refreshInbox() {
+  hasOnlyCounted = !currentLayout();
+  await (hasOnlyCounted ? refreshCounts() : refreshList());
+}
+
+async function refreshList() {
   const load = ++lastLoad;
   const all = {waiting: findOpen('waiting'), emergency: findOpen('emergency')};
   const [{requests: waiting}, {requests: emergency}, found] = await Promise.all([all.waiting, all.emergency, findShown(all), wanted.load()]);
   const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
   const names = await Promise.all(ids.map(projectName));
   if (load !== lastLoad) return;
-  [open, shown, projects] = [{waiting, emergency}, found, new Map(ids.map((id, at) => [id, names[at]]))];
+  [allWaiting, shown, projects] = [waiting, found, new Map(ids.map((id, at) => [id, names[at]]))];
+  counts = {waiting: waiting.length, emergency: emergency.length};
   drawInbox();
   whenLoaded?.();
 }
@@ -116,7 +143,7 @@ const isOnPage = (members) => location.href === addressOf(pathOf(members)) || me
 function setRow(members) {
   const [first] = members;
   const path = pathOf(members);
-  const different = open.waiting.filter((each) => !each.summary.is_routine && alikePath(each) === path).length;
+  const different = allWaiting.filter((each) => !each.summary.is_routine && alikePath(each) === path).length;
   const place = visible(`${projects.get(first.target_scope.project_id) ?? ''}/${first.target_scope.environment}`);
   // The row speaks for all members: it has each reason and tag, and votes only if they are the same.
   const haveSameVotes = members.every((each) => each.approve_count === first.approve_count && each.required_approvals === first.required_approvals);
@@ -135,8 +162,8 @@ const groups = () => view() === 'waiting' && !search.value.trim() ? withSets(sho
 function drawTabs() {
   const tab = (/** @type {string} */ path, /** @type {string} */ label, /** @type {boolean} */ isCurrent, count = 0) => ({path, label, isCurrent, count});
   const ofView = (/** @type {View} */ name, count = 0) => tab(`?view=${name}`, views[name].title, Boolean(currentLayout()) && view() === name, count);
-  const all = [(holds('secret.approve') || open.waiting.length > 0) && ofView('waiting', open.waiting.length),
-    (open.emergency.length > 0 || view() === 'emergency') && ofView('emergency', open.emergency.length),
+  const all = [(holds('secret.approve') || counts.waiting > 0) && ofView('waiting', counts.waiting),
+    (counts.emergency > 0 || view() === 'emergency') && ofView('emergency', counts.emergency),
     ofView('mine'), holds('secret.approve') && ofView('decided'),
     holds('secret.list') && tab('secrets', 'Secrets', currentPath().startsWith('secrets'))];
   update(tabs, ...all.filter(Boolean).map((each, at) => each && h('a',
@@ -151,7 +178,7 @@ function showOlder() {
 
 function noneText() {
   if (search.value.trim()) return `${shown?.hasOlder ? 'None of the newest requests' : 'No request'} in “${views[view()].title}” matches.`;
-  if (holds('secret.request') || holds('secret.approve') || open.emergency.length > 0) return views[view()].none;
+  if (holds('secret.request') || holds('secret.approve') || counts.emergency > 0) return views[view()].none;
   return holds('request.read_all') ? 'You may read all requests. The console and sbctl list them, and so does the history of each secret.'
     : 'You may not create or approve requests. Ask an administrator for a role.';
 }
@@ -170,7 +197,7 @@ export function drawInbox() {
   // Only for another row, or each update would undo the person's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
   if (current) position = links().indexOf(current);
-  if (isListAlone()) setTitle((open.waiting.length > 0 ? `(${open.waiting.length}) ` : '') + views[view()].title);
+  if (isListAlone()) setTitle((counts.waiting > 0 ? `(${counts.waiting}) ` : '') + views[view()].title);
 }
 
 /** @param {View} name */
@@ -198,12 +225,12 @@ export function followInbox(listener) {
 
 /** @param {AccessRequest} request Returns 0 unless it shares its row. */
 export function sizeOfSet(request) {
-  return request.summary.is_routine && setsOf(open.waiting).get(alikePath(request))?.length || 0;
+  return request.summary.is_routine && setsOf(allWaiting).get(alikePath(request))?.length || 0;
 }
 
 /** Leads from a decided request to the one that waits after it, or to the list. */
 export function onwardLink() {
-  const others = (view() === 'waiting' ? groups() : withSets(open.waiting))
+  const others = (view() === 'waiting' ? groups() : withSets(allWaiting))
     .filter((members) => location.href !== addressOf(pathOf(members)));
   const next = others[view() === 'waiting' ? position : 0] ?? others[0];
   return h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? pathOf(next) : '?view=waiting')},

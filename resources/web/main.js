@@ -2,15 +2,16 @@
 import {accountPage} from './account_page.js';
 import {alikePage} from './alike_page.js';
 import {showLinkPage} from './asked_values.js';
-import {button, fill, h, part, say} from './dom.js';
+import {button, fill, h, part} from './dom.js';
 import {watchRequests} from './events.js';
 import {form, messageOf} from './forms.js';
 import {brand, showGate} from './gate.js';
-import {drawInbox, listPage, refreshInbox, startInbox, tabs} from './inbox.js';
+import {drawInbox, isListBehind, listPage, refreshInbox, startInbox, tabs} from './inbox.js';
 import {acceptInvitation} from './invitation_page.js';
 import {knownValuesPage} from './known_values_page.js';
 import {newPage} from './new_page.js';
 import {refreshNotices} from './notices.js';
+import {load, reloader} from './reloads.js';
 import {requestPage} from './request_page.js';
 import {addressOf, currentPath, discardPage, refreshPage, startRouter} from './router.js';
 import {secretPage} from './secret_page.js';
@@ -38,35 +39,10 @@ function showHeader() {
     button('?', showShortcuts, {'class': 'quiet with-desktop help', 'aria-label': 'Keyboard shortcuts', 'title': 'Keyboard shortcuts'}));
 }
 
-let isLoading = false;
-/** @type {Set<() => unknown>} What is to be loaded. */
-const stale = new Set();
-
-/** @param {...() => unknown} parts Many changes at once lead to one more load. */
-async function refresh(...parts) {
-  for (const each of parts) stale.add(each);
-  if (isLoading || document.hidden) return;
-  isLoading = true;
-  while (stale.size > 0) {
-    const wanted = [...stale];
-    stale.clear();
-    await load(...wanted);
-    await new Promise((resolve) => setTimeout(resolve, 250));
-  }
-  isLoading = false;
-}
-
-const refreshAll = () => refresh(refreshPage, refreshNotices, refreshInbox);
-
-/** @param {...() => unknown} parts */
-async function load(...parts) {
-  try {
-    await Promise.all(parts.map((each) => each()));
-    say(part('connection'), '');
-  } catch (error) {
-    say(part('connection'), `This page may be out of date. ${messageOf(error)}`);
-  }
-}
+const pageLoads = reloader(refreshPage);
+const inboxLoads = reloader(refreshInbox);
+const allLoads = [pageLoads, reloader(refreshNotices), inboxLoads];
+const followChange = () => allLoads.forEach((each) => each.afterChange());
 
 /** False for somebody who has chosen a list, and reloads it or opens it in a new tab. */
 function hasJustArrived() {
@@ -89,15 +65,17 @@ async function start() {
   startInbox();
   window.addEventListener('pagechange', () => {
     drawInbox();
-    load(refreshPage, refreshNotices);
+    load(refreshPage);
+    load(refreshNotices);
+    if (isListBehind()) inboxLoads.afterAction();
   });
-  window.addEventListener('stale', refreshAll);
-  window.addEventListener('stalepage', () => refresh(refreshPage));
+  window.addEventListener('stale', () => allLoads.forEach((each) => each.afterAction()));
+  window.addEventListener('stalepage', pageLoads.afterAction);
   document.addEventListener('keydown', followShortcut);
   startRouter(pageAt);
-  watchRequests(refreshAll);
+  watchRequests(followChange);
   // Keeps texts such as “5 minutes left” true.
-  setInterval(refreshAll, 30000);
+  setInterval(followChange, 30000);
 }
 
 // A browser may keep a page that was left, and show it again after a sign-out.

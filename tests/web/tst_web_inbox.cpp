@@ -447,6 +447,48 @@ private Q_SLOTS:
         }
     }
 
+    void restIsTenTimesTheLoadWithinBounds()
+    {
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        const QJsonValue rests = person.browser.evaluate(uR"(
+            return import(new URL('reloads.js', document.querySelector('script[type=module]').src))
+                .then(({restAfter}) => [0, 200, 550, 30000].map((load) => restAfter(load)).join()))"_s);
+        QCOMPARE(rests.toString(), u"1000,1500,5000,10000"_s);
+    }
+
+    void changesWaitForTheRestButThePersonDoesNot()
+    {
+        test::Visitor &person = visit(u"approver"_s, u"/"_s);
+        const QJsonValue seen = person.browser.evaluate(uR"(
+            const address = new URL('reloads.js', document.querySelector('script[type=module]').src);
+            const sleep = (time) => new Promise((resolve) => setTimeout(resolve, time));
+            return import(address).then(async ({reloader}) => {
+                const starts = [];
+                const reach = async (count) => { while (starts.length < count) await sleep(10); };
+                // The first load earns a rest of 2 s, and the second one of 10 s.
+                const loads = reloader(() => sleep([250, 1100, 0][starts.push(performance.now()) - 1]));
+                for (let change = 0; change < 5; ++change) loads.afterChange();
+                await reach(2);
+                loads.afterAction();
+                await reach(3);
+                return [starts[1] - starts[0] >= 2200, starts[2] - starts[1] < 11000].join();
+            }))"_s);
+        QCOMPARE(seen.toString(), u"true,true"_s);
+    }
+
+    void pageWithoutTheListOnlyCounts()
+    {
+        change(u"shop/prod/db"_s);
+        test::Visitor &person = visit(u"approver"_s, u"/?view=account"_s, true);
+        person.see(u"Waiting 1"_s);
+        change(u"shop/prod/other"_s);
+        person.see(u"Waiting 2"_s);
+        person.expect(u"!performance.getEntriesByType('resource')"
+                      u".some(({name}) => name.includes('with_summary'))"_s);
+        person.press(u"Waiting"_s);
+        person.expect(u"all('.row').length === 2"_s);
+    }
+
     void secondVisitLoadsOnlyThePage()
     {
         test::Visitor &person = visit(u"approver"_s, u"/"_s);

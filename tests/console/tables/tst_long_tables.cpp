@@ -79,7 +79,7 @@ private Q_SLOTS:
         const QSignalSpy changes(&table, &QAbstractItemModel::dataChanged);
         fixture.broker.sql("UPDATE secrets SET last_seen_at = now()");
         fixture.broker.sql("DELETE FROM secrets WHERE secret_ref = 'a/needle'");
-        // A list of this length is refreshed after a pause, not immediately.
+        // The rows stay until all pages have arrived.
         page->refresh();
         QCOMPARE(table.rowCount(), 2502);
         QVERIFY(QTest::qWaitFor([&] { return table.rowCount() == 2501; }, 30'000));
@@ -171,46 +171,6 @@ private Q_SLOTS:
                 });
             return std::ssize(fixture.proxy.requests("GET /api/v1/roles")) <= refreshes;
         }));
-    }
-
-    void aLongListRestsNoLongerThanItHasTo_data()
-    {
-        QTest::addColumn<int>("status");
-        QTest::newRow("it has become short") << 200;
-        QTest::newRow("it did not come") << 500;
-        QTest::newRow("somebody else may sit there") << 0;
-    }
-
-    void aLongListRestsNoLongerThanItHasTo()
-    {
-        QFETCH(const int, status);
-        ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(lists + '?', {.body = test::waitingRequests(3000)});
-        ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
-        console.app.window().showPage(u"inbox"_s);
-        auto *inbox = qobject_cast<console::InboxPage *>(console.app.window().page(u"inbox"_s));
-        const console::TableModel &table = inbox->panel().filter().table();
-        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 3000; }));
-        // The next refresh follows only after 15 s.
-        inbox->refresh();
-        if (status == 0) {
-            console.app.session().lock();
-            broker.answer(lists + '?', {.body = test::waitingRequests(2)});
-            console.app.session().signIn({.id = u"p"_s, .server = broker.server.url()}, u"a@b"_s,
-                                         core::SecretBytes::copyOf(std::string_view("p")));
-            QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
-        } else {
-            broker.answer(lists + '?', {.status = status, .body = "[]"});
-            inbox->refreshAll();
-            QVERIFY(ConsoleFixture::waitFor([&] {
-                return table.rowCount() == 0 || table.state() == console::TableModel::State::Failed;
-            }));
-        }
-        broker.answer(lists + '?', {.body = test::waitingRequests(2)});
-        inbox->refresh();
-        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
     }
 
     void whatIsChosenIsFreshBeforeItsLongListIs()

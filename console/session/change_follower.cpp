@@ -1,0 +1,72 @@
+#include "console/session/change_follower.h"
+
+#include "console/session/session.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::console {
+
+std::chrono::milliseconds restAfter(std::chrono::milliseconds load)
+{
+    // So much of a load is the network's time, which costs the server nothing.
+    constexpr std::chrono::milliseconds network(50);
+    constexpr std::chrono::milliseconds shortest(1000);
+    // One slow reply must not freeze the view.
+    constexpr std::chrono::milliseconds longest(10'000);
+    return std::clamp<std::chrono::milliseconds>(10 * (load - network), shortest, longest);
+}
+
+ChangeFollower::ChangeFollower(Session &session, CallSlot &call, std::function<void()> reload)
+    : m_session(session), m_call(call), m_reload(std::move(reload))
+{
+    m_rest.setSingleShot(true);
+    connect(&m_rest, &QTimer::timeout, this, &ChangeFollower::reloadIfDue);
+    connect(&m_call, &CallSlot::runningChanged, this, [this](bool isRunning) {
+        if (isRunning)
+            return m_rest.stop();
+        // Queued, because the call's callback may go on with the next page of a list.
+        QMetaObject::invokeMethod(this, &ChangeFollower::noteEndOfCall, Qt::QueuedConnection);
+    });
+    // After a login or an outage, the user sees current data at once.
+    const auto endRest = [this] {
+        m_load.invalidate();
+        m_rest.stop();
+        QMetaObject::invokeMethod(this, &ChangeFollower::reloadIfDue, Qt::QueuedConnection);
+    };
+    connect(&m_session, &Session::stateChanged, this, endRest);
+    connect(&m_session, &Session::reachabilityChanged, this, endRest);
+}
+
+void ChangeFollower::noteChange()
+{
+    m_isStale = true;
+    reloadIfDue();
+}
+
+bool ChangeFollower::isWaiting() const
+{
+    return m_call.isRunning() || m_load.isValid() || m_rest.isActive();
+}
+
+void ChangeFollower::reloadIfDue()
+{
+    if (!m_isStale || isWaiting() || !m_session.isSignedIn())
+        return;
+    m_isStale = false;
+    m_reload();
+    if (m_call.isRunning())
+        m_load.start();
+}
+
+void ChangeFollower::noteEndOfCall()
+{
+    if (m_call.isRunning())
+        return;
+    if (!m_load.isValid())
+        return reloadIfDue();
+    m_rest.start(restAfter(std::chrono::milliseconds(m_load.elapsed())));
+    m_load.invalidate();
+}
+
+} // namespace sb::console

@@ -1,0 +1,47 @@
+// Loads a view again after changes on the server. It rests between these loads, so that many open
+// consoles do not overload the server.
+#pragma once
+
+#include "console/session/call_slot.h"
+
+#include <chrono>
+#include <functional>
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QTimer>
+
+namespace sb::console {
+
+class Session;
+
+/// Returns the rest after a load of that duration. resources/web/reloads.js has the same rule.
+[[nodiscard]] std::chrono::milliseconds restAfter(std::chrono::milliseconds load);
+
+class ChangeFollower : public QObject
+{
+public:
+    /// `reload` starts the view's call in `call`. Any other call there ends the rest, because the
+    /// user has acted. `session` and `call` must outlive this object.
+    ChangeFollower(Session &session, CallSlot &call, std::function<void()> reload);
+
+    /// All changes during a call or a rest lead to one more load.
+    void noteChange();
+
+    /// True if a change would not be loaded at once.
+    [[nodiscard]] bool isWaiting() const;
+
+private:
+    void reloadIfDue();
+    void noteEndOfCall();
+
+    Session &m_session;
+    CallSlot &m_call;
+    std::function<void()> m_reload;
+    bool m_isStale = false;
+    /// Valid during a load for a change.
+    QElapsedTimer m_load;
+    QTimer m_rest;
+};
+
+} // namespace sb::console
