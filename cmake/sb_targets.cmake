@@ -60,6 +60,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_
     target_compile_options(sb_options INTERFACE -fPIC)
 endif()
 
+# Later formats of Qt's resources hold the time of each file, so the programs of two checkouts would differ.
+set(SB_RCC_OPTIONS --format-version 1 --no-zstd)
+set(CMAKE_AUTORCC_OPTIONS ${SB_RCC_OPTIONS})
+
 # Without this, CMake searches a library for QObjects only after the libraries below it are built.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 # CMake gives these folders to moc. It needs no header of libstdc++, spends most of its time on them, and in Qt 6.4 cannot parse <concepts>.

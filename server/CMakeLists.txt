@@ -7,7 +7,7 @@ function(sb_embed name prefix root)
         string(APPEND entries "<file alias=\"${alias}\">${file}</file>\n")
     endforeach()
     file(CONFIGURE OUTPUT ${name}.qrc @ONLY CONTENT "<RCC><qresource prefix=\"/@prefix@\">\n@entries@</qresource></RCC>\n")
-    qt_add_resources(sources ${CMAKE_CURRENT_BINARY_DIR}/${name}.qrc)
+    qt_add_resources(sources ${CMAKE_CURRENT_BINARY_DIR}/${name}.qrc OPTIONS ${SB_RCC_OPTIONS})
     sb_add_library(sb_${name}_files SOURCES ${sources} PUBLIC Qt6::Core)
 endfunction()
 
@@ -18,7 +18,7 @@ file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*)
 list(FILTER pages INCLUDE REGEX "\\.(html|js|css|svg)$")
 sb_embed(web web ${PROJECT_SOURCE_DIR}/resources/web ${pages})
 # A new file of description/ is listed in description.qrc (tst_openapi compares).
-qt_add_resources(description openapi/description.qrc)
+qt_add_resources(description openapi/description.qrc OPTIONS ${SB_RCC_OPTIONS})
 sb_add_library(sb_description_files SOURCES ${description} PUBLIC Qt6::Core)
 
 # Each subject is one library, and may use those before it. tests/architecture/tst_include_edges.cpp has the exact order.

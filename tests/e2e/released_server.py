@@ -5,14 +5,14 @@ import json
 import os
 import socket
 import subprocess
-import sys
 import tempfile
 import time
 import unittest
 
+from released_builds import LAST_RELEASE, programs_of, skip_without
+
 SOURCE = os.environ["SB_SOURCE_DIR"]
 NEW = os.environ["SB_BINARY_DIR"]
-RELEASED = "a93c65a4"
 PASSWORD = "a password of the tests"
 
 
@@ -20,18 +20,8 @@ def built_release():
     """Returns the folder with the programs of the last release. It builds them unless SB_RELEASED_BINARY_DIR names that folder."""
     if "SB_RELEASED_BINARY_DIR" in os.environ:
         return os.environ["SB_RELEASED_BINARY_DIR"]
-    folder = f"{SOURCE}/build/released-{RELEASED}"
-    if not os.path.exists(folder):
-        sources = subprocess.run(["git", "-C", SOURCE, "archive", RELEASED], check=False, capture_output=True)
-        if sources.returncode:
-            print(f"the commit {RELEASED} is not in this clone")
-            sys.exit(77)
-        os.makedirs(folder)
-        subprocess.run(["tar", "--extract", "--directory", folder], input=sources.stdout, check=True)
-    for command in (["cmake", "--preset", "quick", "-DSB_PROGRAMS=server;agent;cli"],
-                    ["cmake", "--build", "--preset", "quick", "--target", "sb-server", "sb-agent", "sbctl"]):
-        subprocess.run(command, cwd=folder, check=True, stdout=subprocess.DEVNULL)
-    return f"{folder}/build/quick/bin"
+    skip_without(LAST_RELEASE)
+    return programs_of(LAST_RELEASE)
 
 
 def free_port():

@@ -1,32 +1,49 @@
 #!/usr/bin/env python3
-"""Two runs of scripts/package in different directories create identical packages."""
+"""scripts/package, in a new copy of the sources, creates the same packages as this build."""
 
+import filecmp
+import glob
 import os
 import platform
 import shutil
+import subprocess
+import sys
 import tempfile
 import unittest
 
-from package_fixture import SOURCE, run
+from package_fixture import BUILD, SOURCE, make_packages, run
+
+
+def differences(directory, one, other):
+    """Returns the files in which two packages differ."""
+    for name, package in (("one", one), ("other", other)):
+        run("dpkg-deb", "--raw-extract", package, f"{directory}/{name}")
+    return run("diff", "--recursive", "--brief", "one", "other", cwd=directory, check=False) or "only the archives differ"
 
 
 class EqualBytes(unittest.TestCase):
     def test_two_builds(self):
-        sums = []
-        for place in ("one", "another-place"):
-            with tempfile.TemporaryDirectory(prefix="sb-equal-") as directory:
-                tree = f"{directory}/{place}"
-                shutil.copytree(SOURCE, tree, ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
-                # Without the cache, so that the second run really compiles.
-                sums.append(run(f"{tree}/scripts/package", f"{directory}/out", env={**os.environ, "CCACHE_DISABLE": "1"}))
-                print(sums[-1], flush=True)
-        packages = [line for line in sums[0].splitlines() if line.endswith(".deb")]
-        self.assertEqual(len(packages), 4)
-        self.assertEqual(packages, [line for line in sums[1].splitlines() if line.endswith(".deb")])
-        release = platform.freedesktop_os_release()
-        for name in packages:
-            self.assertIn(f"_{release['ID']}{release['VERSION_ID']}_", name)
+        # As in scripts/package.
+        os.umask(0o022)
+        with tempfile.TemporaryDirectory(prefix="sb-equal-") as directory:
+            ours = make_packages("DEB", f"{directory}/ours")
+            # The copy has .git, because the programs name their commit. Its files have new times, as in another checkout.
+            tree = f"{directory}/another-place"
+            shutil.copytree(SOURCE, tree, copy_function=shutil.copy, ignore=lambda path, names: {"build"} if path == SOURCE else set())
+            # Without the cache, so that it really compiles.
+            subprocess.run([f"{tree}/scripts/package", f"{directory}/theirs"], env={**os.environ, "CCACHE_DISABLE": "1"}, check=True)
+
+            self.assertEqual((len(ours), len(os.listdir(f"{directory}/theirs"))), (4, 4))
+            release = platform.freedesktop_os_release()
+            for name, path in ours.items():
+                with self.subTest(name):
+                    (again,) = glob.glob(f"{directory}/theirs/secret-broker-{name}_*_{release['ID']}{release['VERSION_ID']}_*.deb")
+                    if not filecmp.cmp(path, again, shallow=False):
+                        self.fail(differences(tempfile.mkdtemp(dir=directory), path, again))
 
 
 if __name__ == "__main__":
+    if BUILD != f"{SOURCE}/build/release":
+        print("needs the preset release, which scripts/package builds")
+        sys.exit(77)
     unittest.main(verbosity=2)

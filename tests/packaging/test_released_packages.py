@@ -1,56 +1,27 @@
 #!/usr/bin/env python3
-"""The packages of each release are set up by their own manual, get data, and are upgraded to today's with apt.
+"""The packages of each release are set up by their own manual, get data, and are upgraded to today's with apt."""
 
-They are built from their commits once, and kept in build/released-packages. This needs the history of the repository.
-"""
-
-import glob
 import json
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
 
-from debian_machine import DebianMachine, told
+from debian_machine import DebianMachine
 from package_fixture import SOURCE, cached, commands_in, make_packages, run
 
-# Commit, and the preset that builds it fastest.
-RELEASES = {"0.1.0": ("14022555", "dev"), "0.2.0": ("67ef07c3", "quick"), "0.3.0": ("1518a748", "quick"),
-            "0.4.0": ("a93c65a4", "quick")}
-COMPONENTS = ("-D", "CPACK_COMPONENTS_ALL=server;agent;cli")
+sys.path.insert(0, f"{SOURCE}/tests/e2e")
+from released_builds import COMPONENTS, RELEASES, packages_of, skip_without  # noqa: E402
+
 PASSWORD = "a long enough password"
 PEOPLE = {"ada": "admin", "ben": "approver", "dora": "developer"}
-
-
-def pack(source, preset, target):
-    """Builds the packages, but for the console's, into the directory `target`."""
-    build = f"{source}/build/{preset}"
-    # A release may need libraries that today's sources do not, such as Qt Charts.
-    told(f"{source}/scripts/install-packages")
-    told("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
-    told("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
-    told("cmake", "--build", build, "--target", "package_files")
-    told("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
-    shutil.rmtree(f"{target}.new/_CPack_Packages")
-    os.rename(f"{target}.new", target)
 
 
 def page_of(commit, name):
     """Returns a page of the release's manual, or an empty text."""
     path = f"docs/{name}.md"
     return run("git", "-C", SOURCE, "show", f"{commit}:{path}") if run("git", "-C", SOURCE, "ls-tree", commit, path) else ""
-
-
-def packages_of(commit, preset):
-    target = f"{SOURCE}/build/released-packages/{commit}"
-    if not os.path.exists(target):
-        with tempfile.TemporaryDirectory(prefix="sb-released-") as folder:
-            told("git", "-C", SOURCE, "archive", "--output", f"{folder}/sources.tar", commit)
-            told("tar", "--extract", "--directory", folder, "--file", f"{folder}/sources.tar")
-            pack(folder, preset, target)
-    return glob.glob(f"{target}/*.deb")
 
 
 class ReleasedPackages(unittest.TestCase):
@@ -100,21 +71,21 @@ class ReleasedPackages(unittest.TestCase):
         self.log_in(*PEOPLE)
         return "/var/lib/secret-broker-agent/secrets"
 
-    def set_up(self, commit, preset):
+    def set_up(self, release):
         """Returns the agent's folder."""
         self.machine = DebianMachine()
         self.addCleanup(self.machine.end)
-        for folder, packages in (("old", packages_of(commit, preset)), ("new", self.today)):
+        for folder, packages in (("old", packages_of(release)), ("new", self.today)):
             for path in packages:
                 self.machine.put(path, f"/root/{folder}/{os.path.basename(path)}")
             self.machine.fetch(f"/root/{folder}/*.deb")
         self.machine.boot()
         self.machine.run("apt-get install --yes --no-install-recommends /root/old/*.deb")
-        manual = page_of(commit, "install")
-        return self.set_up_trial(manual) if manual else self.set_up_by_hand(page_of(commit, "operations"))
+        manual = page_of(RELEASES[release].commit, "install")
+        return self.set_up_trial(manual) if manual else self.set_up_by_hand(page_of(RELEASES[release].commit, "operations"))
 
-    def upgrade_from(self, commit, preset):
-        secrets = self.set_up(commit, preset)
+    def upgrade_from(self, release):
+        secrets = self.set_up(release)
         self.execute(self.submit("patch file app/db --value-stdin PASSWORD <<<'from before'"))
         unseen = self.execute(self.submit("read file app/db --key PASSWORD"))
         waiting = self.submit("patch file app/db --value-stdin PASSWORD <<<'across the upgrade'")
@@ -139,9 +110,9 @@ class ReleasedPackages(unittest.TestCase):
         self.log_in("ada")
 
     def test_each_release(self):
-        for version, (commit, preset) in RELEASES.items():
-            with self.subTest(version):
-                self.upgrade_from(commit, preset)
+        for release in RELEASES:
+            with self.subTest(release):
+                self.upgrade_from(release)
             self.doCleanups()
 
 
@@ -149,7 +120,5 @@ if __name__ == "__main__":
     if os.geteuid() != 0:
         print("needs root, for trees and namespaces of its own")
         sys.exit(77)
-    if subprocess.run(["git", "-C", SOURCE, "show", "--quiet", "--format=", *(commit for commit, _ in RELEASES.values())], check=False).returncode:
-        print("the commits of the releases are not in this clone")
-        sys.exit(77)
+    skip_without(*RELEASES)
     unittest.main(verbosity=2)

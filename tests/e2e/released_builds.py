@@ -1,0 +1,70 @@
+"""The packages and programs of earlier releases, without the console.
+
+Each release is built from its commit once, and kept in build/released-packages. This needs the history of the repository.
+"""
+
+import collections
+import glob
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+
+SOURCE = os.environ["SB_SOURCE_DIR"]
+CACHE = f"{SOURCE}/build/released-packages"
+# The preset is the one that builds the release fastest.
+Release = collections.namedtuple("Release", "commit preset")
+RELEASES = {"0.1.0": Release("14022555", "dev"), "0.2.0": Release("67ef07c3", "quick"), "0.3.0": Release("1518a748", "quick"),
+            "0.4.0": Release("a93c65a4", "quick")}
+LAST_RELEASE = list(RELEASES)[-1]
+COMPONENTS = ("-D", "CPACK_COMPONENTS_ALL=server;agent;cli")
+
+
+def must_run(*command):
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    if done.returncode != 0:
+        raise AssertionError(f"exit {done.returncode} of {' '.join(command)}:\n{done.stdout}")
+
+
+def skip_without(*versions):
+    """Ends the test as skipped unless this clone has these releases."""
+    for version in versions:
+        if subprocess.run(["git", "-C", SOURCE, "cat-file", "-e", RELEASES[version].commit], check=False).returncode:
+            print(f"the commit of {version} is not in this clone")
+            sys.exit(77)
+
+
+def pack(source, preset, target):
+    """Builds the packages into the directory `target`."""
+    build = f"{source}/build/{preset}"
+    # A release may need libraries that today's sources do not, such as Qt Charts.
+    must_run(f"{source}/scripts/install-packages")
+    must_run("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
+    must_run("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
+    must_run("cmake", "--build", build, "--target", "package_files")
+    must_run("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
+    shutil.rmtree(f"{target}.new/_CPack_Packages")
+    os.rename(f"{target}.new", target)
+
+
+def packages_of(version):
+    """Returns the paths of the release's Debian packages."""
+    commit, preset = RELEASES[version]
+    target = f"{CACHE}/{commit}"
+    if not os.path.exists(target):
+        with tempfile.TemporaryDirectory(prefix="sb-released-") as folder:
+            must_run("git", "-C", SOURCE, "archive", "--output", f"{folder}/sources.tar", commit)
+            must_run("tar", "--extract", "--directory", folder, "--file", f"{folder}/sources.tar")
+            pack(folder, preset, target)
+    return glob.glob(f"{target}/*.deb")
+
+
+def programs_of(version):
+    """Returns the folder with the release's sb-server, sb-agent and sbctl."""
+    target = f"{CACHE}/{RELEASES[version].commit}/unpacked"
+    if not os.path.exists(target):
+        for package in packages_of(version):
+            must_run("dpkg-deb", "--extract", package, f"{target}.new")
+        os.rename(f"{target}.new", target)
+    return f"{target}/usr/bin"
