@@ -10,6 +10,10 @@ import time
 from load import Headers, encode, send
 
 TICKS = os.sysconf("SC_CLK_TCK")
+JWT_SECRET = "0123456789abcdef" * 2
+# `sb-server dev` is a server too. Only the measured one shall send mails, sweep, and count the rows for its metrics.
+RESTING = {"SB_METRICS_REFRESH": "1h"} | {f"SB_WORKER_{name}_INTERVAL": "1h" for name in (
+    "NOTIFICATIONS", "WRAPS_EXPIRED", "REQUESTS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE")}
 
 
 def fields_of(pid):
@@ -41,7 +45,7 @@ def resident_mib(pid):
 
 def wait_until(is_ready, process, log):
     """Waits for a starting program."""
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 600
     while not is_ready():
         if process.poll() is not None or time.monotonic() > deadline:
             with open(log) as file:
@@ -69,7 +73,7 @@ class Server:
         self.processes: list[subprocess.Popen] = []
         # Both processes need the same keys.
         self.environment = dict(os.environ, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_ENV="dev", SB_DRAIN_DELAY="0s",
-                                SB_JWT_SECRET="0123456789abcdef" * 2, SB_WRAP_MASTER_KEY="AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", **settings)
+                                SB_JWT_SECRET=JWT_SECRET, SB_WRAP_MASTER_KEY="AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", **settings)
         try:
             self.start()
         except BaseException:
@@ -78,9 +82,10 @@ class Server:
 
     def start(self):
         ready = os.path.join(self.directory, "ready.json")
-        # It is a server too. Only the measured one shall count the rows for its metrics.
+        if os.path.exists(ready):
+            os.remove(ready)
         self.launch(["dev", "--data-dir", os.path.join(self.directory, "data"), "--listen", "127.0.0.1:0", "--ready-file", ready],
-                    lambda: os.path.exists(ready), SB_METRICS_REFRESH="1h")
+                    lambda: os.path.exists(ready), **RESTING)
         with open(ready) as file:
             said = json.load(file)
         self.owner = said["database_url"].replace("sb_app", "sb_owner")

@@ -1,4 +1,4 @@
-"""Measures the migration of a large database of version 0.3.0. See benchmarks/README.md."""
+"""Measures the migration of a large database of version 0.4.0. See benchmarks/README.md."""
 
 import argparse
 import os
@@ -6,34 +6,34 @@ import subprocess
 import tempfile
 import time
 
-from lists import seed
+from company_rows import seed
 from processes import Server, psql
 
 AIM_SECONDS = 60
-RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../tests/e2e/released/0.3.0.sql")
+RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../tests/e2e/released/0.4.0.sql")
 
 
 def migrate(server, database):
     """Returns the seconds of the whole migration, and prints those of its slow steps."""
+    before = psql(database, "SELECT now()")
     began = time.monotonic()
     subprocess.run([server.program, "migrate", "--app-role", "sb_app"], env=dict(os.environ, DATABASE_URL=database), check=True,
                    stdout=subprocess.DEVNULL)
     took = time.monotonic() - began
     # A migration is recorded with the time at which it begins.
-    print(psql(database, """
+    print(psql(database, f"""
         SELECT format('| `%s` | %s |', name, round(seconds, 1))
-        FROM (SELECT number, name, extract(epoch FROM coalesce(lead(applied_at) OVER (ORDER BY number), now()) - applied_at) AS seconds
+        FROM (SELECT number, name, applied_at,
+                     extract(epoch FROM coalesce(lead(applied_at) OVER (ORDER BY number), now()) - applied_at) AS seconds
               FROM (TABLE schema_migrations UNION ALL TABLE schema_additions) AS applied) AS steps
-        WHERE number > 71 AND seconds >= 0.1 ORDER BY number"""))
+        WHERE applied_at > '{before}' AND seconds >= 0.1 ORDER BY number"""))
     return took
 
 
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--programs", required=True)
-    parser.add_argument("--requests", type=int, default=1_000_000)
-    parser.add_argument("--audit", type=int, default=2_000_000)
-    parser.add_argument("--secrets", type=int, default=50_000)
+    parser.add_argument("--size", type=float, default=1)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="sb-upgrade-") as directory:
         # Only its PostgreSQL is used.
@@ -43,9 +43,8 @@ def main():
             database = server.owner + "&dbname=released"
             with open(RELEASED, encoding="utf-8") as dump:
                 psql(database, dump.read())
-            seed(database, options.requests, options.audit, options.secrets, is_released=True)
-            psql(database, "CHECKPOINT")
-            print(f"{options.requests:,} requests, {options.audit:,} audit rows, {options.secrets:,} secrets\n\n| migration | seconds |\n|---|---|")
+            seed(database, options.size)
+            print(f"The large company at size {options.size:g}\n\n| migration | seconds |\n|---|---|")
             took = migrate(server, database)
         finally:
             server.stop()
