@@ -70,7 +70,8 @@ void drawTags(QPainter &painter, QRect &room, const std::vector<InboxTag> &tags,
 
 void drawInboxRow(QPainter &painter, const QRect &room, const InboxRow &row)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const QPalette windowPalette = currentPalette();
+    const Colours &colours = coloursFor(windowPalette);
     const QFont plain = painter.font();
     const QFontMetrics metrics(plain);
     QFont bold = plain;
@@ -121,7 +122,8 @@ InboxDelegate::InboxDelegate(const InboxModel &model, TableView &view)
 void InboxDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const QPalette windowPalette = currentPalette();
+    const Colours &colours = coloursFor(windowPalette);
     painter->save();
     painter->setClipRect(option.rect);
     if (option.state & QStyle::State_Selected) {
