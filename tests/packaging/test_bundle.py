@@ -208,8 +208,11 @@ class Bundle(unittest.TestCase):
         """`there` stands before each command."""
         self.machine.run(self.login(there))
         sbctl = f"SB_SERVER={self.broker.url} {there} sbctl -o json"
-        made = self.machine.run(f"printf tülip | {sbctl} request patch vault {name}/db --cluster {name} --value-stdin PASSWORD --justification Grüße")
-        request = json.loads(made)["id"]
+        until(lambda: f'"{name}"' in self.broker.sbctl("admin", "store", "list"), "the agent has reported its store")
+        # The machine's output also has standard error, where sbctl warns of the new secret.
+        self.machine.run(f"printf tülip | {sbctl} request patch vault {name}/db --cluster {name} --value-stdin PASSWORD --justification Grüße "
+                         ">/root/request.json")
+        request = json.loads(self.machine.run("cat /root/request.json"))["id"]
         self.approve_in_the_console(request, name, there)
         ended = self.broker.ended(request)
         self.assertEqual(ended["status"], "executed", ended)

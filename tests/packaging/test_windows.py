@@ -123,6 +123,9 @@ class Windows(programs.ProgramTest):
         self.log_in("admin", "approver", "developer")
         self.write_secret(SECRET, {"PASSWORD": "rose"})
         self.start_agent()
+        # Until a store works and a folder is protected, an administrator does not start in the inbox.
+        self.sbctl("admin", "job", "discover", "file", "--wait")
+        self.sbctl("admin", "policy", "create", "kitchen", "--workflow", "standard", "--match", "secret_ref_prefix=küche/")
         self.addCleanup(desktop.Desktop().close)
         self.wine = Wine(self.folder)
         self.addCleanup(self.wine.close)
