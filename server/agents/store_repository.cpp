@@ -23,7 +23,7 @@ const QString lastFoundColumn = uR"(
      ORDER BY j.created_at DESC LIMIT 1) AS last_found )"_s;
 
 /// An agent does not say for how long its store has had trouble, so only online ones count.
-const QString selectStore = uR"(
+const QString withServedStores = uR"(
     WITH served AS (
         SELECT sa.store_id, count(*) AS agent_count,
                to_jsonb((array_agg(jsonb_strip_nulls(jsonb_build_object(
@@ -34,11 +34,15 @@ const QString selectStore = uR"(
                     THEN max(sa.report ->> 'trouble') FILTER (WHERE a.status = 'active') END AS trouble,
                bool_or(a.status = 'active') AS has_online_agent,
                bool_or(jsonb_exists(a.abilities, 'discover_unnamed')) AS lists_unnamed, bool_or(jsonb_exists(a.abilities, 'orders')) AS has_lock
-        FROM served_stores sa JOIN agents a ON a.id = sa.agent_id GROUP BY sa.store_id),
+        FROM served_stores sa JOIN agents a ON a.id = sa.agent_id GROUP BY sa.store_id))"_s;
+
+const QString isDiscoveredColumn =
+    u"s.last_discovery_at >= coalesce(s.default_mount_since, '-infinity') AS is_discovered, "_s;
+
+const QString selectStore = withServedStores + uR"(,
     counted AS (SELECT store_id, count(*) FROM secrets WHERE status = 'present' GROUP BY 1),
     rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
     SELECT served.*, counted.count AS secret_count,
-           s.last_discovery_at >= coalesce(s.default_mount_since, '-infinity') AS is_discovered,
            to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id ORDER BY name)) AS aliases,
            served.store_id IS NULL AND EXISTS (SELECT FROM rules r JOIN store_names n USING (name)
                                                WHERE n.store_id = s.id AND (r.provider_type = s.provider_type) IS NOT FALSE) AS is_in_rules,
@@ -47,28 +51,35 @@ const QString selectStore = uR"(
            CASE WHEN s.name = '' THEN sb_unknown_names(s.provider_type) END AS unknown_names,
            CASE WHEN served.has_lock THEN (SELECT jsonb_object_agg(l.agent_id, to_jsonb(l))
                                            FROM sb_store_locks(s.id, s.provider_type, nullif(s.name, '')) l) END AS locks, )"_s +
-                            lastFoundColumn + u", "_s + storeColumns + uR"(
+                            lastFoundColumn + u", "_s + isDiscoveredColumn + storeColumns + uR"(
     FROM stores s LEFT JOIN served ON served.store_id = s.id
     LEFT JOIN counted ON counted.store_id = s.id )"_s;
 
-StoreRow storeFrom(const Row &row)
+/// Reads only what the health depends on.
+StoreRow judgedStoreFrom(const Row &row)
 {
     auto store = objectFrom<StoreRow>(row);
-    readColumn(row, "agents"_L1, store.agents);
     readColumn(row, "agent_count"_L1, store.agentCount);
     readColumn(row, "secret_count"_L1, store.secretCount);
-    readColumn(row, "last_found"_L1, store.lastFound);
     store.trouble = row.text("trouble"_L1);
-    store.agentMounts = row.textList("agent_mounts"_L1);
     store.canBeDiscovered = !store.name.isEmpty() || row.flag("lists_unnamed"_L1);
+    domain::judgeHealth(store, {.hasOnlineAgent = row.flag("has_online_agent"_L1),
+                                .isDiscovered = row.flag("is_discovered"_L1),
+                                .canBeDiscovered = store.canBeDiscovered});
+    return store;
+}
+
+StoreRow storeFrom(const Row &row)
+{
+    StoreRow store = judgedStoreFrom(row);
+    readColumn(row, "agents"_L1, store.agents);
+    readColumn(row, "last_found"_L1, store.lastFound);
+    store.agentMounts = row.textList("agent_mounts"_L1);
     store.locks = row.jsonObject("locks"_L1);
     store.aliases = row.textList("aliases"_L1);
     store.naming = {.isInRules = row.flag("is_in_rules"_L1),
                     .mayHaveSuccessor = row.flag("may_have_successor"_L1),
                     .unknownNames = row.textList("unknown_names"_L1)};
-    domain::judgeHealth(store, {.hasOnlineAgent = row.flag("has_online_agent"_L1),
-                                .isDiscovered = row.flag("is_discovered"_L1),
-                                .canBeDiscovered = store.canBeDiscovered});
     return store;
 }
 
@@ -153,6 +164,22 @@ std::vector<StoreRow> stores::listAll(Transaction &tx)
     for (const Row &row : tx.query(listStores))
         all.push_back(storeFrom(row));
     return all;
+}
+
+QMap<QString, int> stores::countByHealth(Transaction &tx)
+{
+    // The health only asks whether there is a secret. For EXISTS, PostgreSQL would expect an early
+    // match, and read the whole table for an empty store.
+    static const QString listStores = withServedStores + uR"(
+        SELECT served.*, (SELECT (x.store_id = s.id)::integer FROM secrets x WHERE x.status = 'present' AND x.store_id >= s.id
+                          ORDER BY x.store_id LIMIT 1) AS secret_count, )"_s +
+                                      isDiscoveredColumn + storeColumns + uR"(
+        FROM stores s LEFT JOIN served ON served.store_id = s.id WHERE NOT s.is_forgotten)"_s;
+
+    QMap<QString, int> counts;
+    for (const Row &row : tx.query(listStores))
+        ++counts[judgedStoreFrom(row).health.value().text()];
+    return counts;
 }
 
 std::vector<IdleStore> stores::listIdle(Transaction &tx)

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <QJsonObject>
+#include <QMap>
 
 namespace sb::storage {
 
@@ -66,6 +67,8 @@ namespace stores {
                                           bool withForgotten = false);
 /// Oldest first, without forgotten ones.
 [[nodiscard]] std::vector<StoreRow> listAll(Transaction &tx);
+/// By the word of the health, without forgotten stores. Unlike `listAll`, it counts no secrets.
+[[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
 [[nodiscard]] std::vector<IdleStore> listIdle(Transaction &tx);
 /// Returns those of the stores `ids` that an agent can list now, at most one for each agent.
 [[nodiscard]] std::vector<DueStore> listDue(Transaction &tx, const QStringList &ids);

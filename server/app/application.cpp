@@ -136,7 +136,8 @@ Application::Parts::Parts(Application &owner, config::ServerConfig config)
     : m_owner(owner), m_config(std::move(config)), m_database(databaseOptions(m_config)),
       m_migrator(m_database, storage::embeddedMigrations()), m_changes(databaseOptions(m_config)),
       m_unitOfWork(m_database, m_auditLog, &m_changes, services::beginRuleChange),
-      m_users(m_unitOfWork), m_figures(m_database, m_metrics, m_config.metricsRefresh),
+      m_users(m_unitOfWork),
+      m_figures(m_database, m_metrics, m_config.metricsRefresh, m_config.metricsTotalsRefresh),
       m_notifier(notifierSettings(m_config)), m_outbox(m_unitOfWork, m_config.notifications.maxAge)
 {}
 

@@ -1,7 +1,5 @@
 #include "server/app/metrics_collector.h"
 
-#include "server/maintenance/metrics_repository.h"
-
 #include <QLoggingCategory>
 
 namespace sb::app {
@@ -15,6 +13,14 @@ metrics::Counts countsOf(const std::vector<storage::WordCount> &rows)
     metrics::Counts counts;
     for (const storage::WordCount &row : rows)
         counts[{row.word.toStdString(), row.second.toStdString()}] = static_cast<double>(row.count);
+    return counts;
+}
+
+metrics::Counts countsOf(const std::vector<storage::WordCount> &open,
+                         const std::vector<storage::WordCount> &ended)
+{
+    metrics::Counts counts = countsOf(open);
+    counts.merge(countsOf(ended));
     return counts;
 }
 
@@ -55,24 +61,29 @@ void MetricsCollector::run()
     m_database.closeThreadConnection();
 }
 
-void MetricsCollector::collect() const
+void MetricsCollector::collect()
 {
     try {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
+        // After a failure, the totals are still due. So the age of the figures shows it.
+        if (const auto now = std::chrono::steady_clock::now(); now >= m_totalsDueAt) {
+            m_totals = storage::stats::readTotals(tx);
+            m_totalsDueAt = now + m_totalsInterval;
+        }
         const storage::DatabaseMetrics figures = storage::stats::read(tx);
         tx.commit();
         m_metrics.setDatabaseStats(
-            {.requests = countsOf(figures.requests),
-             .jobs = countsOf(figures.jobs),
+            {.requests = countsOf(figures.openRequests, m_totals.endedRequests),
+             .jobs = countsOf(figures.openJobs, m_totals.endedJobs),
              .oldestJobs = countsOf(figures.oldestJobs),
              .agents = countsOf(figures.agents),
              .stores = countsOf(figures.stores),
-             .secrets = countsOf(figures.secrets),
+             .secrets = countsOf(m_totals.secrets),
              .waitingNotifications = static_cast<double>(figures.waitingNotifications),
              .oldestNotification = static_cast<double>(figures.oldestNotification),
              .auditRows = static_cast<double>(figures.auditRows),
              .openReviews = static_cast<double>(figures.openReviews),
-             .overdueSecrets = static_cast<double>(figures.overdueSecrets)});
+             .overdueSecrets = static_cast<double>(m_totals.overdueSecrets)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "figures cannot be read: %s", error.what());
         m_metrics.countStatsFailure();

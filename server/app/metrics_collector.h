@@ -3,6 +3,7 @@
 // grows.
 #pragma once
 
+#include "server/maintenance/metrics_repository.h"
 #include "server/platform/database/database.h"
 #include "server/platform/metrics/metrics.h"
 
@@ -18,10 +19,12 @@ namespace sb::app {
 class MetricsCollector
 {
 public:
-    /// Both must outlive this object.
+    /// `database` and `metrics` must outlive this object. The totals of whole tables are read again
+    /// only once they are as old as `totalsInterval`.
     MetricsCollector(const storage::Database &database, metrics::Metrics &metrics,
-                     std::chrono::milliseconds interval)
-        : m_database(database), m_metrics(metrics), m_interval(interval)
+                     std::chrono::milliseconds interval, std::chrono::milliseconds totalsInterval)
+        : m_database(database), m_metrics(metrics), m_interval(interval),
+          m_totalsInterval(totalsInterval)
     {}
 
     MetricsCollector(const MetricsCollector &) = delete;
@@ -35,11 +38,15 @@ public:
 
 private:
     void run();
-    void collect() const;
+    void collect();
 
     const storage::Database &m_database;
     metrics::Metrics &m_metrics;
     std::chrono::milliseconds m_interval;
+    std::chrono::milliseconds m_totalsInterval;
+    /// Only the collector's thread uses these two.
+    storage::TableTotals m_totals;
+    std::chrono::steady_clock::time_point m_totalsDueAt;
     std::mutex m_mutex;
     std::condition_variable m_wake;
     bool m_stopping = false;

@@ -138,6 +138,8 @@ struct ServerConfig
     std::optional<TlsSettings> tls = {};
     /// Interval at which metrics are read from the database.
     std::chrono::milliseconds metricsRefresh{15'000};
+    /// The same for the metrics that count whole tables. Only tests change it.
+    std::chrono::milliseconds metricsTotalsRefresh{600'000};
     /// Whether the server reads these metrics, runs the sweepers of `sweeps` and delivers
     /// notifications. Only tests turn this off.
     bool hasPeriodicWork = true;

@@ -99,13 +99,17 @@ QUuid secret_identity::mainIdOf(Transaction &tx, const QUuid &id)
 int secret_identity::completePlaces(Transaction &tx, const std::optional<QString> &secretRef,
                                     int limit)
 {
-    // Locks all namesakes, in the order in which a discovery does.
+    // Locks all namesakes, in the order in which a discovery does. With the OFFSET, PostgreSQL
+    // reads no secrets of stores that have no mounts.
     static const QString lockStatement = uR"(
         SELECT s.id FROM secrets s
         WHERE (s.store_id, s.provider_type, s.secret_ref) IN (
-            SELECT st.id, p.provider_type, p.secret_ref
-            FROM stores st JOIN secrets p ON (p.provider_type, p.cluster_name, p.store_id) = (st.provider_type, st.name, st.id)
-            WHERE st.default_mount IS NOT NULL AND p.kv_mount IS NULL AND p.merged_into IS NULL AND %1 LIMIT ?)
+            SELECT st.id, unplaced.provider_type, unplaced.secret_ref
+            FROM stores st CROSS JOIN LATERAL (
+                SELECT p.provider_type, p.secret_ref FROM secrets p
+                WHERE (p.provider_type, p.cluster_name, p.store_id) = (st.provider_type, st.name, st.id)
+                  AND p.kv_mount IS NULL AND p.merged_into IS NULL AND %1 OFFSET 0) AS unplaced
+            WHERE st.default_mount IS NOT NULL LIMIT ?)
         ORDER BY s.secret_ref COLLATE "C", s.id
         FOR NO KEY UPDATE)"_s;
     static const QString lockOne = lockStatement.arg(u"p.secret_ref = ?"_s);

@@ -32,9 +32,7 @@ std::vector<WordCount> agentCountsOf(Transaction &tx)
 
 std::vector<WordCount> storeCountsOf(Transaction &tx)
 {
-    QMap<QString, int> byHealth;
-    for (const StoreRow &store : stores::listAll(tx))
-        ++byHealth[store.health.value().text()];
+    const QMap<QString, int> byHealth = stores::countByHealth(tx);
     std::vector<WordCount> counts;
     for (const QString &word : api::allWords<api::StoreHealth>())
         counts.push_back({.word = word, .count = byHealth.value(word)});
@@ -46,18 +44,15 @@ std::vector<WordCount> storeCountsOf(Transaction &tx)
 DatabaseMetrics stats::read(Transaction &tx)
 {
     static const QString countRequests = uR"(
-        SELECT status AS word, '' AS second, count(*) AS how_many FROM access_requests GROUP BY status)"_s;
+        SELECT status AS word, '' AS second, count(*) AS how_many
+        FROM access_requests WHERE status IN ('pending', 'approved') GROUP BY status)"_s;
     static const QString countJobs = uR"(
         SELECT job_type AS word, status AS second, count(*) AS how_many
-        FROM sync_jobs WHERE NOT is_automatic GROUP BY job_type, status)"_s;
+        FROM sync_jobs WHERE status IN ('queued', 'claimed') AND NOT is_automatic GROUP BY job_type, status)"_s;
     static const QString findOldestJobs = uR"(
         SELECT job_type AS word, '' AS second,
                greatest(0, extract(epoch FROM now() - min(created_at)))::bigint AS how_many
         FROM sync_jobs WHERE status = 'queued' AND NOT is_automatic GROUP BY job_type)"_s;
-    static const QString countSecrets = uR"(
-        SELECT status AS word, '' AS second, count(*) AS how_many FROM secrets WHERE status <> 'unknown' GROUP BY status)"_s;
-    static const QString countOverdue =
-        u"SELECT count(*) AS how_many FROM due_secrets WHERE due_at <= now()"_s;
     static const QString countWaiting = uR"(
         SELECT count(*) AS how_many,
                coalesce(greatest(0, extract(epoch FROM now() - min(created_at))), 0)::bigint AS oldest
@@ -66,23 +61,40 @@ DatabaseMetrics stats::read(Transaction &tx)
         SELECT greatest(0, reltuples)::bigint AS rows FROM pg_class WHERE oid = 'audit_events'::regclass)"_s;
     static const QString countReviews =
         u"SELECT count(*) AS how_many FROM emergencies WHERE reviewed_at IS NULL"_s;
+
+    const Row waiting = tx.queryRow(countWaiting).value();
+    return {.openRequests = countsOf(tx, countRequests),
+            .openJobs = countsOf(tx, countJobs),
+            .oldestJobs = countsOf(tx, findOldestJobs),
+            .agents = agentCountsOf(tx),
+            .stores = storeCountsOf(tx),
+            .waitingNotifications = waiting.integer("how_many"_L1),
+            .oldestNotification = waiting.integer("oldest"_L1),
+            .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
+            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1)};
+}
+
+TableTotals stats::readTotals(Transaction &tx)
+{
+    static const QString countRequests = uR"(
+        SELECT status AS word, '' AS second, count(*) AS how_many
+        FROM access_requests WHERE status NOT IN ('pending', 'approved') GROUP BY status)"_s;
+    static const QString countJobs = uR"(
+        SELECT job_type AS word, status AS second, count(*) AS how_many
+        FROM sync_jobs WHERE status NOT IN ('queued', 'claimed') AND NOT is_automatic GROUP BY job_type, status)"_s;
+    static const QString countSecrets = uR"(
+        SELECT status AS word, '' AS second, count(*) AS how_many FROM secrets WHERE status <> 'unknown' GROUP BY status)"_s;
+    static const QString countOverdue =
+        u"SELECT count(*) AS how_many FROM due_secrets WHERE due_at <= now()"_s;
     // PostgreSQL would count a long history with three processes. On a small machine, calls would
     // take four times as long meanwhile.
     static const QString useOneCore =
         u"SELECT set_config('max_parallel_workers_per_gather', '0', true)"_s;
 
     tx.query(useOneCore);
-    const Row waiting = tx.queryRow(countWaiting).value();
-    return {.requests = countsOf(tx, countRequests),
-            .jobs = countsOf(tx, countJobs),
-            .oldestJobs = countsOf(tx, findOldestJobs),
-            .agents = agentCountsOf(tx),
-            .stores = storeCountsOf(tx),
+    return {.endedRequests = countsOf(tx, countRequests),
+            .endedJobs = countsOf(tx, countJobs),
             .secrets = countsOf(tx, countSecrets),
-            .waitingNotifications = waiting.integer("how_many"_L1),
-            .oldestNotification = waiting.integer("oldest"_L1),
-            .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
-            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1),
             .overdueSecrets = tx.queryRow(countOverdue).value().integer("how_many"_L1)};
 }
 

@@ -1,4 +1,4 @@
-// Row counts for metrics. They scan whole tables, so no request waits for them.
+// Row counts for metrics.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -18,20 +18,19 @@ struct WordCount
     std::int64_t count = 0;
 };
 
+/// The cost of these figures does not grow with the history or the number of secrets.
 struct DatabaseMetrics
 {
     /// By status.
-    std::vector<WordCount> requests = {};
+    std::vector<WordCount> openRequests = {};
     /// By type and status. This and the next leave out automatic jobs.
-    std::vector<WordCount> jobs = {};
+    std::vector<WordCount> openJobs = {};
     /// By type. The count is the age in seconds of the oldest queued job.
     std::vector<WordCount> oldestJobs = {};
     /// By status.
     std::vector<WordCount> agents = {};
     /// By health.
     std::vector<WordCount> stores = {};
-    /// By status.
-    std::vector<WordCount> secrets = {};
     /// Undelivered messages in the outbox, and the age of the oldest one in seconds.
     std::int64_t waitingNotifications = 0;
     std::int64_t oldestNotification = 0;
@@ -39,12 +38,24 @@ struct DatabaseMetrics
     std::int64_t auditRows = 0;
     /// Emergencies that nobody has reviewed yet.
     std::int64_t openReviews = 0;
+};
+
+/// These figures take a scan of whole tables.
+struct TableTotals
+{
+    /// By status.
+    std::vector<WordCount> endedRequests = {};
+    /// By type and status, without automatic jobs.
+    std::vector<WordCount> endedJobs = {};
+    /// By status.
+    std::vector<WordCount> secrets = {};
     std::int64_t overdueSecrets = 0;
 };
 
 namespace stats {
 
 [[nodiscard]] DatabaseMetrics read(Transaction &tx);
+[[nodiscard]] TableTotals readTotals(Transaction &tx);
 
 } // namespace stats
 

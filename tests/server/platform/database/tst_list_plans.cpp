@@ -6,6 +6,7 @@
 #include "server/agents/job_repository.h"
 #include "server/identity/roles/user_role_repository.h"
 #include "server/identity/users/user_repository.h"
+#include "server/inventory/secret_identity_repository.h"
 #include "server/inventory/secret_repository.h"
 #include "server/maintenance/metrics_repository.h"
 #include "server/platform/transactions/audit_event_repository.h"
@@ -13,6 +14,7 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_search.h"
+#include "server/requests/request_transitions.h"
 #include "tests/support/services/postgres_fixture.h"
 
 #include <utility>
@@ -536,6 +538,32 @@ private Q_SLOTS:
         QVERIFY2(std::cmp_less(read, 2 * pending), qPrintable(QString::number(read)));
     }
 
+    /// These statements run every few seconds.
+    void periodicWorkReadsOnlyOpenRows()
+    {
+        test::runSql(m_owner, "INSERT INTO stores (provider_type, name, default_mount) "
+                              "VALUES ('vault', 'first', 'kv'), ('vault', 'second', 'kv')");
+        const auto remove = qScopeGuard(
+            [&] { test::runSql(m_owner, "DELETE FROM stores WHERE name IN ('first', 'second')"); });
+        checkFew("metrics", 1,
+                 [](Transaction &tx) { return storage::stats::read(tx).openRequests.size(); });
+
+        const std::int64_t before = rowsReadSoFar();
+        {
+            Transaction tx(m_db->database.connection());
+            QCOMPARE(storage::secret_identity::completePlaces(tx, std::nullopt, 5000), 0);
+            QVERIFY(storage::requests::listOverdue(tx, 100).empty());
+            QVERIFY(storage::requests::listAtQuorum(tx, 100).empty());
+            QVERIFY(storage::jobs::listLapsed(tx, 100).empty());
+            QVERIFY(storage::user_roles::removeEnded(tx, 100).empty());
+            tx.commit();
+        }
+        // It makes PostgreSQL publish the counters.
+        rowsRead([](Transaction &) {});
+        const std::int64_t read = rowsReadSoFar() - before;
+        QVERIFY2(read <= maxRowsRead, qPrintable(QString::number(read)));
+    }
+
     /// PostgreSQL counts one scan for each process that takes part.
     void metricsCountWithOneProcess()
     {
@@ -547,7 +575,7 @@ private Q_SLOTS:
         rowsRead([](Transaction &tx) {
             // It plans as for a much larger table.
             tx.query(u"SELECT set_config('parallel_setup_cost', '0', true)"_s);
-            QVERIFY(!storage::stats::read(tx).requests.empty());
+            QVERIFY(!storage::stats::readTotals(tx).endedRequests.empty());
         });
         QCOMPARE(test::sqlValue(m_owner, scans).toInt(), before + 1);
     }

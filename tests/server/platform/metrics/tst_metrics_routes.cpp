@@ -23,6 +23,7 @@ void quickStats(config::ServerConfig &config)
 {
     config.hasPeriodicWork = true;
     config.metricsRefresh = 100ms;
+    config.metricsTotalsRefresh = 100ms;
 }
 
 QByteArray scraped(BrokerFixture &fixture)
@@ -50,6 +51,7 @@ private Q_SLOTS:
     void workIsCounted();
     void figuresOfTheDatabase();
     void overdueSecretsAreCounted();
+    void totalsAreNotCountedAtEachRefresh();
     void automaticJobsAreNotCounted();
     void rolledBackIsNotCounted();
     void readinessIsToldThoughNobodyAsks();
@@ -166,7 +168,7 @@ void TestMetricsRoutes::figuresOfTheDatabase()
                 "UPDATE sync_jobs SET status = 'failed'");
     QVERIFY2(shows(R"(sb_jobs{status="queued",type="patch"})", 0), text.constData());
     QCOMPARE(valueOf(text, R"(sb_job_oldest_queued_age_seconds{type="patch"})"), 0.0);
-    QCOMPARE(valueOf(text, R"(sb_jobs{status="failed",type="patch"})"), 1.0);
+    QVERIFY2(shows(R"(sb_jobs{status="failed",type="patch"})", 1), text.constData());
     QCOMPARE(valueOf(text, "sb_notifications_waiting"), 0.0);
     QCOMPARE(valueOf(text, "sb_notification_oldest_waiting_age_seconds"), 0.0);
 }
@@ -184,6 +186,28 @@ void TestMetricsRoutes::overdueSecretsAreCounted()
     QVERIFY(!text.contains(R"(status="unknown")"));
     fixture.sql("UPDATE secrets SET own_due_at = NULL");
     QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), "sb_secrets_overdue"), 0.0, 60'000);
+}
+
+void TestMetricsRoutes::totalsAreNotCountedAtEachRefresh()
+{
+    BrokerFixture fixture([](config::ServerConfig &config) {
+        config.hasPeriodicWork = true;
+        config.metricsRefresh = 100ms;
+    });
+    const QByteArray pending = R"(sb_requests{status="pending"})";
+    const QByteArray queued = R"(sb_jobs{status="queued",type="patch"})";
+    (void)fixture.submitPatch();
+    fixture.approve(fixture.submitPatch());
+    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), queued), 1.0, 60'000);
+    QCOMPARE(valueOf(scraped(fixture), pending), 1.0);
+
+    fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, own_due_at) "
+                "VALUES ('eu', 'file', 'a', now() - interval '1 day');"
+                "UPDATE sync_jobs SET status = 'failed'");
+    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), queued), 0.0, 60'000);
+    const QByteArray text = scraped(fixture);
+    QCOMPARE(valueOf(text, "sb_secrets_overdue"), 0.0);
+    QVERIFY(!text.contains(R"(sb_jobs{status="failed",type="patch"} 1)"));
 }
 
 void TestMetricsRoutes::automaticJobsAreNotCounted()
