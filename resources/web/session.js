@@ -5,7 +5,7 @@ import {fill, h, part} from './dom.js';
 import {form, messageOf} from './forms.js';
 import {closeGate, showGate} from './gate.js';
 import {takeResponse} from './provider.js';
-import {concealPage, discardPage} from './router.js';
+import {concealPage, discardPage, reloadData} from './router.js';
 import {proveAgain, signIn, signInWithCode} from './sign_in.js';
 import {onNews, onReturn, tellTabs} from './tabs.js';
 
@@ -99,6 +99,8 @@ export function recover(error) {
     concealPage();
     await pauseInTyping();
     await establish();
+    // A load that has waited for the sign-in would count as slow, and earn a long rest.
+    reloadData();
   });
 }
 
