@@ -9,7 +9,7 @@ import tempfile
 import time
 import unittest
 
-from released_builds import LAST_RELEASE, programs_of, skip_without
+from released.builds import LAST_RELEASE, programs_of, skip_without
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
 NEW = os.environ["SB_BINARY_DIR"]

@@ -12,7 +12,7 @@ from debian_machine import DebianMachine
 from package_fixture import SOURCE, cached, commands_in, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/tests/e2e")
-from released_builds import COMPONENTS, RELEASES, packages_of, skip_without  # noqa: E402
+from released.builds import COMPONENTS, RELEASES, packages_of, skip_without  # noqa: E402
 
 PASSWORD = "a long enough password"
 PEOPLE = {"ada": "admin", "ben": "approver", "dora": "developer"}
