@@ -237,7 +237,7 @@ Result<StoredSecret> GoogleProvider::readNewest(const Target &target, const std:
         secret->remark = u"Google deletes this secret with all its versions at %1. To keep it, "
                          "change its expiry there."_s.arg(QLatin1StringView(core::toTextTs(*end)));
     if (textIn(facts->root(), u"secretType") == "CLOUD_SQL_DB_CREDENTIALS"_L1)
-        secret->locked = u"Google manages this password of Cloud SQL. Rotate it there."_s;
+        secret->whyReadOnly = u"Google manages this password of Cloud SQL. Rotate it there."_s;
     return secret;
 }
 

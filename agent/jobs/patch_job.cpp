@@ -113,8 +113,8 @@ Result<StoredSecret> readForPatch(const JobTools &tools, const Work &work, JobSt
     auto before = readTarget(tools, work, state, stop);
     if (!before)
         return explained(u"The secret cannot be read."_s, before.error());
-    return before->locked.isEmpty() ? std::move(before)
-                                    : failure(ErrorCode::InvalidValue, before->locked);
+    return before->whyReadOnly.isEmpty() ? std::move(before)
+                                         : failure(ErrorCode::InvalidValue, before->whyReadOnly);
 }
 
 /// Returns the record of the claim before if that may have written when the secret had this

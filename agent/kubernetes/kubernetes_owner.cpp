@@ -77,16 +77,18 @@ QString noteIn(const JsonNode &metadata, QStringView group, QStringView name)
 
 SecretOwner lockedBy(const QString &kind, const QString &name)
 {
-    return {.locked = u"The %1 %2 manages this Secret and would undo the change. Change the value "
-                      "at its source."_s.arg(kind, core::quoted(name))};
+    return {.whyReadOnly =
+                u"The %1 %2 manages this Secret and would undo the change. Change the value "
+                "at its source."_s.arg(kind, core::quoted(name))};
 }
 
 /// The Secret outlives its source, which somebody may have deleted.
 SecretOwner lockedWhileMarked(const QString &kind, const QString &name, const QString &annotation)
 {
     SecretOwner owner = lockedBy(kind, name);
-    owner.locked += u" If the %1 no longer exists, remove the annotation %2 from the Secret."_s.arg(
-        kind, annotation);
+    owner.whyReadOnly +=
+        u" If the %1 no longer exists, remove the annotation %2 from the Secret."_s.arg(kind,
+                                                                                        annotation);
     return owner;
 }
 
@@ -175,19 +177,19 @@ std::optional<SecretOwner> ownerInReferences(const JsonNode &metadata)
 SecretOwner ownerOf(const JsonNode &metadata, const QString &type, const QStringList &keys)
 {
     if (type == "kubernetes.io/service-account-token"_L1)
-        return {.locked = u"Kubernetes itself manages this Secret, the token of a service "
-                          "account."_s};
+        return {.whyReadOnly = u"Kubernetes itself manages this Secret, the token of a service "
+                               "account."_s};
     if (type == "helm.sh/release.v1"_L1)
-        return {.locked = u"Helm keeps the state of a release in this Secret."_s};
+        return {.whyReadOnly = u"Helm keeps the state of a release in this Secret."_s};
     auto owner = ownerInReferences(metadata);
-    if (owner && !owner->locked.isEmpty())
+    if (owner && !owner->whyReadOnly.isEmpty())
         return *owner;
     // These controllers can also write Secrets that they do not own. External Secrets then merges
     // its keys into those of others.
     const Share external = shareOf(metadata, keys, "externalsecrets.external-secrets.io/"_L1);
     if (external != Share::Others &&
         noteIn(metadata, u"labels", u"reconcile.external-secrets.io/managed") == "true"_L1)
-        return {.locked =
+        return {.whyReadOnly =
                     u"External Secrets manages this value and would undo the change. Change the "
                     "value at its source. If no ExternalSecret writes it any more, remove the "
                     "label reconcile.external-secrets.io/managed from the Secret."_s};

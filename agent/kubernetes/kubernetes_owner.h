@@ -11,7 +11,7 @@ namespace sb::agent {
 struct SecretOwner
 {
     /// Why a patch would be undone within minutes. Empty if it would not.
-    QString locked = {};
+    QString whyReadOnly = {};
     /// What may undo a patch later. Empty if nothing is known.
     QString remark = {};
 };

@@ -103,13 +103,15 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
         type == "helm.sh/release.v1"_L1 || type == "kubernetes.io/service-account-token"_L1;
     SecretOwner owner = ownerOf(metadata->root(), type, keys);
     if (!textIn(metadata->root(), u"deletionTimestamp").isEmpty())
-        secret.locked = u"Kubernetes is deleting this Secret. Request the change again once a new "
-                        "one exists."_s;
+        secret.whyReadOnly =
+            u"Kubernetes is deleting this Secret. Request the change again once a new "
+            "one exists."_s;
     else if (isImmutable)
-        secret.locked = u"The Secret is immutable. Create another one with the new value, and let "
-                        "the applications use that."_s;
+        secret.whyReadOnly =
+            u"The Secret is immutable. Create another one with the new value, and let "
+            "the applications use that."_s;
     else
-        secret.locked = std::move(owner.locked);
+        secret.whyReadOnly = std::move(owner.whyReadOnly);
     secret.remark =
         QString(owner.remark + u' ' + remarkOnAppliedValues(metadata->root(), keys)).trimmed();
     return secret;

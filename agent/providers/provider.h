@@ -98,7 +98,7 @@ struct StoredSecret
     QString place = {};
     /// Why patches of this secret are rejected, such as a controller that would undo them. Empty if
     /// it can be changed. Reads are always possible.
-    QString locked = {};
+    QString whyReadOnly = {};
     /// What users must know after a patch, such as a tool that may restore the old value. Of an
     /// earlier version: what they must know after an undo.
     QString remark = {};

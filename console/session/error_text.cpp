@@ -170,12 +170,4 @@ QString proofProblemText(const ApiError &error)
     return isTold ? said(error) : problemText(error);
 }
 
-QString problemDetails(const ApiError &error)
-{
-    QString text = error.toText();
-    if (!error.correlationId.isEmpty())
-        text += u'\n' + tr("Request ID: %1").arg(error.correlationId);
-    return text;
-}
-
 } // namespace sb::console

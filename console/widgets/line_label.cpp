@@ -24,7 +24,7 @@ void LineLabel::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const QRect room = contentsRect();
     style()->drawItemText(&painter, room, static_cast<int>(alignment()), palette(), isEnabled(),
-                          fontMetrics().elidedText(text(), m_elideMode, room.width()),
+                          fontMetrics().elidedText(text(), Qt::ElideRight, room.width()),
                           foregroundRole());
 }
 

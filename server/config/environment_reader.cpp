@@ -4,6 +4,7 @@
 #include "server/config/provider_login_reader.h"
 #include "server/config/setting_slips.h"
 #include "server/platform/common/email_rules.h"
+#include "server/platform/crypto/jwt.h"
 #include "shared/codec/json_reader.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/wording.h"
@@ -22,35 +23,20 @@ using process::SettingSource;
 
 namespace {
 
-constexpr std::size_t minJwtSecret = 32;
 constexpr std::size_t minWebhookSecret = 24;
 constexpr std::size_t masterKeySize = 32;
 
-/// Adds the optional base64 padding.
-core::SecretBytes withPadding(const core::SecretBytes &text)
-{
-    core::SecretBytes padded((text.size() + 3) / 4 * 4);
-    std::fill(padded.span().begin(), padded.span().end(), static_cast<unsigned char>('='));
-    std::copy(text.span().begin(), text.span().end(), padded.span().begin());
-    return padded;
-}
-
-/// Accepts base64 with or without padding if it decodes to enough bytes. Otherwise uses the text
-/// itself.
 core::SecretBytes jwtSecret(SettingSource &settings, const QString &name)
 {
-    core::SecretBytes text = settings.secret(name);
+    const core::SecretBytes text = settings.secret(name);
     if (text.isEmpty())
-        return text;
-    if (auto decoded = core::bytesFromBase64(withPadding(text).view());
-        decoded && decoded->size() >= minJwtSecret)
-        return std::move(*decoded);
-    if (text.size() < minJwtSecret) {
-        settings.addProblem(
-            name, u"must have at least %1 bytes, as text or in base64"_s.arg(minJwtSecret));
+        return {};
+    auto secret = crypto::jwtSecretFrom(text);
+    if (!secret) {
+        settings.addProblem(name, secret.error().message);
         return {};
     }
-    return text;
+    return std::move(*secret);
 }
 
 core::SecretBytes masterKey(SettingSource &settings)

@@ -58,14 +58,4 @@ private:
     std::function<void(const Given &..., QObject *, PeopleCallback<Answered>)> m_send;
 };
 
-/// Adapts a callback that needs no value.
-template <typename T> PeopleCallback<T> withoutValue(PeopleCallback<void> callback)
-{
-    return [callback = std::move(callback)](ApiResult<T> answer) {
-        if (!answer)
-            return callback(apiFailure(answer));
-        callback({});
-    };
-}
-
 } // namespace sb::client

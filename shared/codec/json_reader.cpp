@@ -228,11 +228,6 @@ bool JsonNode::toBool() const
     return valueOf(m_value).GetBool();
 }
 
-std::size_t JsonNode::textBytes() const
-{
-    return valueOf(m_value).GetStringLength();
-}
-
 std::vector<std::pair<QString, JsonNode>> JsonNode::members() const
 {
     std::vector<std::pair<QString, JsonNode>> all;

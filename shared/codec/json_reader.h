@@ -75,8 +75,6 @@ public:
     [[nodiscard]] std::string_view utf8() const;
     [[nodiscard]] std::int64_t toInteger() const;
     [[nodiscard]] bool toBool() const;
-    /// Size of a string node in bytes of UTF-8.
-    [[nodiscard]] std::size_t textBytes() const;
     [[nodiscard]] std::vector<std::pair<QString, JsonNode>> members() const;
     [[nodiscard]] std::vector<JsonNode> elements() const;
     [[nodiscard]] std::optional<JsonNode> member(QStringView name) const;

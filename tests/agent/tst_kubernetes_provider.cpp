@@ -115,7 +115,7 @@ private Q_SLOTS:
                        metadataWith(u"labels"_s, u"team"_s, u"pay"_s));
         const StoredSecret before = stored(m_app);
         QVERIFY(before.values == agent::ValueForm::Base64);
-        QVERIFY(before.locked.isEmpty() && before.remark.isEmpty());
+        QVERIFY(before.whyReadOnly.isEmpty() && before.remark.isEmpty());
         QCOMPARE(write(m_app, before, R"({"K":"bmV3","blob":"AP8="})"), std::nullopt);
         QCOMPARE(m_cluster->values(m_app.secretRef), (Values{{u"blob"_s, bytes}, {u"K"_s, "new"}}));
         const QJsonObject metadata = m_cluster->object(m_app.secretRef)["metadata"_L1].toObject();
@@ -222,7 +222,7 @@ private Q_SLOTS:
     void otherManagersAreNamed_data()
     {
         QTest::addColumn<QJsonObject>("more");
-        QTest::addColumn<QString>("locked");
+        QTest::addColumn<QString>("whyReadOnly");
         QTest::addColumn<QString>("remark");
         const QString nothing;
         QTest::newRow("external secrets")
@@ -301,15 +301,15 @@ private Q_SLOTS:
     void otherManagersAreNamed()
     {
         QFETCH(QJsonObject, more);
-        QFETCH(QString, locked);
+        QFETCH(QString, whyReadOnly);
         QFETCH(QString, remark);
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}});
         // The second call changes no key, so the managers stay as they are here.
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}}, more);
         const StoredSecret secret = stored(m_app);
-        QVERIFY2(secret.locked.contains(locked), qPrintable(secret.locked));
+        QVERIFY2(secret.whyReadOnly.contains(whyReadOnly), qPrintable(secret.whyReadOnly));
         QVERIFY2(secret.remark.contains(remark), qPrintable(secret.remark));
-        QCOMPARE(secret.locked.isEmpty(), locked.isEmpty());
+        QCOMPARE(secret.whyReadOnly.isEmpty(), whyReadOnly.isEmpty());
         QCOMPARE(secret.remark.isEmpty(), remark.isEmpty());
     }
 

@@ -66,17 +66,12 @@ core::Result<JwtClaims> claimsFrom(QByteArrayView payload)
 
 core::Result<core::SecretBytes> jwtSecretFrom(const core::SecretBytes &configured)
 {
-    const auto isLongEnough = [](const std::optional<core::SecretBytes> &decoded) {
-        return decoded && decoded->size() >= minSecretLength;
-    };
-    if (auto decoded = core::bytesFromBase64(configured.view()); isLongEnough(decoded))
+    if (auto decoded = core::bytesFromBase64(padded(configured).view());
+        decoded && decoded->size() >= minSecretLength)
         return std::move(*decoded);
-    if (!configured.view().ends_with('=')) {
-        if (auto decoded = core::bytesFromBase64(padded(configured).view()); isLongEnough(decoded))
-            return std::move(*decoded);
-    }
     if (configured.size() < minSecretLength)
-        return failure(core::ErrorCode::InvalidValue, u"must have at least 32 bytes"_s);
+        return failure(core::ErrorCode::InvalidValue,
+                       u"must have at least %1 bytes, as text or in base64"_s.arg(minSecretLength));
     return configured.clone();
 }
 

@@ -1,4 +1,4 @@
-// Rules for comments, corrections and later changes.
+// Rules for comments and corrections.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -11,8 +11,6 @@ namespace sb::domain {
 
 /// For each person, so that nobody can use up the room for the other side's answer.
 constexpr int maxCommentsEach = 20;
-/// The server stores the values until then.
-constexpr qint64 maxDaysAhead = 30;
 
 /// The texts of a request that an administrator can remove.
 enum class TextPart { Justification, Comment, Notes, Rejection, Emergency, Review };
@@ -49,16 +47,5 @@ bool showsValue(const QString &text, const core::SecretBytes &value);
 /// with 409 not_pending. Does not check whether an agent has begun (checkCanBeEnded).
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
                                    const Caller &actor);
-
-/// Fails with 422 invalid_value at `/not_before`.
-core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now);
-
-/// Fails with 422 invalid_value at `/due_at` for a read, and for a date that is not after the
-/// change.
-core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now);
-
-/// A change that nobody approves rests on the requester's grant alone, so its time must come before
-/// the grant ends. Fails with 422 invalid_value at `/not_before`.
-core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &requester);
 
 } // namespace sb::domain

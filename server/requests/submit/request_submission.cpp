@@ -8,7 +8,6 @@
 #include "server/policies/ticket_rules.h"
 #include "server/policies/workflow_repository.h"
 #include "server/requests/decide/approval_rules.h"
-#include "server/requests/decide/comment_rules.h"
 #include "server/requests/expiry.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/query/key_change_rules.h"
@@ -16,6 +15,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/name_resolution.h"
 #include "server/requests/submit/request_values.h"
+#include "server/requests/submit/time_rules.h"
 #include "server/requests/submit/undo_rules.h"
 #include "server/requests/values/asked_value_rules.h"
 #include "shared/api/provider_types.h"
@@ -569,7 +569,7 @@ Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::
     if (wanted.undoesId)
         wanted.overwriteNewer = domain::mayOverwriteNewer(
             wanted, storage::request_warnings::newerValuesAfter(tx, *wanted.undoesId));
-    auto request = m_looks.underAccess(tx, call, std::move(wanted));
+    auto request = m_repeatReveals.underAccess(tx, call, std::move(wanted));
     if (!request)
         return request;
     // This request is approved on submission. A concurrent transaction that disables the requester

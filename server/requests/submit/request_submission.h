@@ -109,7 +109,7 @@ private:
     const RequestQuery &m_query;
     RequestAsks m_asks;
     RequestCorrection m_correction{m_unitOfWork, m_kms};
-    RepeatReveals m_looks;
+    RepeatReveals m_repeatReveals;
     RequestDispatch m_dispatch;
 };
 

@@ -204,16 +204,6 @@ int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
     return tx.execute(shredWraps, {requestId});
 }
 
-void wraps::shred(Transaction &tx, const QUuid &id)
-{
-    static const QString shredWrap = uR"(
-        UPDATE secret_wraps
-        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
-        WHERE id = ? AND shredded_at IS NULL)"_s;
-
-    tx.execute(shredWrap, {id});
-}
-
 int wraps::remindOfValues(Transaction &tx, int limit)
 {
     // Another value of the request may have caused the reminder already.

@@ -77,7 +77,6 @@ void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds
 /// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
 /// wraps that still had a value.
 int shredByRequest(Transaction &tx, const QUuid &requestId);
-void shred(Transaction &tx, const QUuid &id);
 /// Queues a reminder for each request with values that were not revealed in three quarters of
 /// their time. Each value causes one. Returns the number of values, at most `limit`.
 [[nodiscard]] int remindOfValues(Transaction &tx, int limit);

@@ -307,8 +307,8 @@ void TestJwt::secrets_data()
     QTest::newRow("base64 of 33 bytes") << QByteArray(33, 'k').toBase64() << QByteArray(33, 'k');
     QTest::newRow("base64 of 34 bytes, unpadded")
         << QByteArray(34, 'k').toBase64().chopped(2) << QByteArray(34, 'k');
-    QTest::newRow("half of the padding: no base64")
-        << QByteArray(34, 'k').toBase64().chopped(1) << QByteArray(34, 'k').toBase64().chopped(1);
+    QTest::newRow("half of the padding, as all releases have read it")
+        << QByteArray(34, 'k').toBase64().chopped(1) << QByteArray(34, 'k');
     QTest::newRow("base64url: the characters") << core::toBase64Url(key) << core::toBase64Url(key);
     QTest::newRow("passphrase") << "a passphrase of more than 32 bytes"_ba
                                 << "a passphrase of more than 32 bytes"_ba;
