@@ -42,8 +42,9 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> tenancyCommands();
 /// `export`, `diff` and `apply`.
 [[nodiscard]] std::vector<Command> configCommands();
-/// `agent`, `job` and `audit`.
+/// `agent` and `job`.
 [[nodiscard]] std::vector<Command> adminCommands();
+[[nodiscard]] std::vector<Command> auditCommands();
 [[nodiscard]] std::vector<Command> conformanceCommands();
 /// `argocd`, `mapping` and `request gitops`.
 [[nodiscard]] std::vector<Command> gitopsCommands();

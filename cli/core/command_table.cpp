@@ -48,18 +48,18 @@ const std::vector<Command> &commandTable()
 {
     static const std::vector<Command> table = [] {
         std::vector<Command> all;
-        for (auto commands : {submitCommands(),       requestCommands(),   commentCommands(),
-                              emergencyCommands(),    revealCommands(),    secretCommands(),
-                              sessionCommands(),      userCommands(),      roleCommands(),
-                              tokenCommands(),        policyCommands(),    workflowCommands(),
-                              tenancyCommands(),      configCommands(),    adminCommands(),
-                              conformanceCommands(),  gitopsCommands(),    doctorCommands(),
-                              auditExportCommands(),  eventCommands(),     kmsCommands(),
-                              helpCommands(),         overviewCommands(),  userSessionCommands(),
-                              secondFactorCommands(), scimTokenCommands(), valueCommands(),
-                              storeCommands(),        reportCommands(),    runCommands(),
-                              trustCommands(),        lockCommands(),      invitationCommands(),
-                              protectCommands(),      coverageCommands()})
+        for (auto commands : {submitCommands(),      requestCommands(),      commentCommands(),
+                              emergencyCommands(),   revealCommands(),       secretCommands(),
+                              sessionCommands(),     userCommands(),         roleCommands(),
+                              tokenCommands(),       policyCommands(),       workflowCommands(),
+                              tenancyCommands(),     configCommands(),       adminCommands(),
+                              auditCommands(),       conformanceCommands(),  gitopsCommands(),
+                              doctorCommands(),      auditExportCommands(),  eventCommands(),
+                              kmsCommands(),         helpCommands(),         overviewCommands(),
+                              userSessionCommands(), secondFactorCommands(), scimTokenCommands(),
+                              valueCommands(),       storeCommands(),        reportCommands(),
+                              runCommands(),         trustCommands(),        lockCommands(),
+                              invitationCommands(),  protectCommands(),      coverageCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));

@@ -10,7 +10,6 @@
 #include "shared/core/wording.h"
 #include "shared/process/setting_source.h"
 
-#include <algorithm>
 #include <string_view>
 #include <utility>
 

@@ -35,9 +35,10 @@ const QMap<QString, QString> subjectOrders{
      "< events < app < commands"_s},
     {u"agent"_s,
      u"providers < aws azure file google kubernetes vault < config < jobs < lock < app"_s},
-    {u"cli"_s, u"terminal < core < locks < login requests conformance < admin < config < app"_s},
+    {u"cli"_s, u"terminal < core < locks < login requests conformance < audit inventory "
+               "< admin < config < app"_s},
     {u"console"_s, u"style < texts session < widgets < tables < forms < pages < login dashboard "
-                   "locks < requests < agents policies audit identity < app"_s}};
+                   "locks < requests < agents policies audit identity gitops < inventory < app"_s}};
 
 /// Maps each layer of the server to the others that it may include. A file's layer is its
 /// namespace.

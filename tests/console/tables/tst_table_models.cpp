@@ -1,11 +1,11 @@
 // Table models with filtering, sorting and export.
-#include "console/agents/secret_page_columns.h"
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
 #include "console/audit/reports.h"
 #include "console/dashboard/dashboard_stats.h"
 #include "console/identity/known_values.h"
 #include "console/identity/trusts.h"
+#include "console/inventory/secret_page_columns.h"
 #include "console/pages/records.h"
 #include "console/policies/coverage_columns.h"
 #include "console/requests/considered_policy_columns.h"

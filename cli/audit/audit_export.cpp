@@ -1,4 +1,4 @@
-#include "cli/admin/audit_export.h"
+#include "cli/audit/audit_export.h"
 
 #include "shared/client/base_url.h"
 #include "shared/client/http_stream.h"

@@ -2,7 +2,7 @@
 // server, and MirrorLine describes the others.
 #pragma once
 
-#include "cli/admin/audit_mirror_rules.h"
+#include "cli/audit/audit_mirror_rules.h"
 #include "shared/core/result.h"
 
 #include <QFile>

@@ -1,6 +1,6 @@
-#include "cli/admin/audit_mirror_file.h"
+#include "cli/audit/audit_mirror_file.h"
 
-#include "cli/admin/audit_mirror_sync.h"
+#include "cli/audit/audit_mirror_sync.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/stop.h"
 #include "cli/terminal/terminal_text.h"

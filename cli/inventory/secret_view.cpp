@@ -1,4 +1,4 @@
-#include "cli/admin/secret_view.h"
+#include "cli/inventory/secret_view.h"
 
 #include "cli/core/named_objects.h"
 #include "cli/core/object_columns.h"

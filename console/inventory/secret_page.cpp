@@ -1,5 +1,5 @@
 // One secret: its keys, its rules, what is going on with it, and its history.
-#include "console/agents/secret_page_columns.h"
+#include "console/inventory/secret_page_columns.h"
 #include "console/locks/known_locks.h"
 #include "console/pages/records.h"
 #include "console/requests/requests_page.h"

@@ -1,8 +1,8 @@
 // The secret stores that agents have reported.
 #include "console/agents/create_agent_dialog.h"
 #include "console/agents/discovery_watch.h"
-#include "console/agents/secret_page_columns.h"
 #include "console/forms/form_dialog.h"
+#include "console/inventory/secret_page_columns.h"
 #include "console/pages/records.h"
 #include "console/requests/request_columns.h"
 #include "console/tables/columns.h"

@@ -1,4 +1,4 @@
-#include "cli/admin/audit_filters.h"
+#include "cli/audit/audit_filters.h"
 
 #include "cli/core/listing.h"
 #include "cli/terminal/suggestion.h"

@@ -1,4 +1,4 @@
-#include "cli/admin/stores.h"
+#include "cli/inventory/stores.h"
 
 #include "cli/core/named_objects.h"
 #include "cli/core/parsed_object.h"

@@ -1,4 +1,4 @@
-#include "cli/admin/audit_mirror_sync.h"
+#include "cli/audit/audit_mirror_sync.h"
 
 #include <unistd.h>
 

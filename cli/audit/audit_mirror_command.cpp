@@ -1,7 +1,7 @@
-#include "cli/admin/audit_mirror_command.h"
+#include "cli/audit/audit_mirror_command.h"
 
-#include "cli/admin/audit_export.h"
-#include "cli/admin/audit_mirror_file.h"
+#include "cli/audit/audit_export.h"
+#include "cli/audit/audit_mirror_file.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/client/base_url.h"

@@ -1,4 +1,4 @@
-#include "cli/admin/audit_mirror_rules.h"
+#include "cli/audit/audit_mirror_rules.h"
 
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
