@@ -29,10 +29,22 @@ const QString laneOf = uR"(
     sb_job_lane(c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
                 c.required_ability) COLLATE "C")"_s;
 
-/// The lane of job `c`, and the columns that `isForMe` reads.
+/// The lane of job `c`, when it is due, and the columns that `isForMe` reads.
 const QString laneColumns = uR"(
-    %lane AS lane, c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
-    c.required_ability)"_s;
+    %lane AS lane, c.created_at, c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates,
+    c.write_version, c.required_ability)"_s;
+
+/// A recursive table with the first queued job of each lane. Reads no other job.
+const QString firstOfLanes = uR"(
+    lanes AS (
+        (SELECT %columns FROM sync_jobs c
+         WHERE c.status = 'queued' ORDER BY %lane, c.created_at, c.id LIMIT 1)
+        UNION ALL
+        SELECT further.*
+        FROM lanes CROSS JOIN LATERAL (
+            SELECT %columns FROM sync_jobs c
+            WHERE c.status = 'queued' AND %lane > lanes.lane
+            ORDER BY %lane, c.created_at, c.id LIMIT 1) further))"_s;
 
 const QString typeOfJob = u"coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')"_s;
 const QString nameInJob = u"coalesce(c.scope_cluster, c.payload ->> 'cluster_name')"_s;
@@ -97,16 +109,7 @@ const QString claimPattern = uR"(
             FROM me JOIN served_stores s ON s.agent_id = me.id
             CROSS JOIN LATERAL sb_report_of(me.stores, s.provider_type, s.reported_name) AS told (report)
             WHERE :stores::jsonb IS NULL OR told.report IS NOT NULL
-        ), lanes AS (
-            (SELECT %columns FROM sync_jobs c
-             WHERE c.status = 'queued' ORDER BY %lane, c.created_at, c.id LIMIT 1)
-            UNION ALL
-            SELECT further.*
-            FROM lanes CROSS JOIN LATERAL (
-                SELECT %columns FROM sync_jobs c
-                WHERE c.status = 'queued' AND %lane > lanes.lane
-                ORDER BY %lane, c.created_at, c.id LIMIT 1) further
-        ), served AS MATERIALIZED (
+        ), %firsts, served AS MATERIALIZED (
             SELECT c.lane FROM lanes c CROSS JOIN me WHERE %mine
         ), heads AS (
             SELECT served.lane, head.created_at, head.id
@@ -161,9 +164,9 @@ const QString claimPattern = uR"(
                       FROM me, own, claimed c WHERE %store ORDER BY own.reported_name LIMIT 1) AS agents_name
         FROM claimed j)"_s;
 
-QString claimStatement()
+QString expanded(QString pattern)
 {
-    return QString(claimPattern)
+    return pattern.replace(u"%firsts"_s, firstOfLanes)
         .replace(u"%job"_s, jobColumns)
         .replace(u"%columns"_s, laneColumns)
         .replace(u"%mine"_s, isForMe)
@@ -275,7 +278,7 @@ domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
 
 std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 {
-    static const QString claimOldest = claimStatement();
+    static const QString claimOldest = expanded(claimPattern);
 
     const auto stores = claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt;
     const auto row = tx.queryRow(claimOldest, {{"agent", claimer.agentId},
@@ -295,6 +298,26 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
             job->payload.insert("cluster_name"_L1, *name);
     }
     return job;
+}
+
+QSet<QUuid> jobs::agentsToWake(Transaction &tx)
+{
+    // Any agent may take a discovery without a store. If none does so at once, it would wake all of
+    // them after each commit.
+    static const QString listAgents = expanded(uR"(
+        WITH RECURSIVE %firsts
+        SELECT DISTINCT unnest(
+            CASE WHEN c.scope_agent IS NOT NULL THEN ARRAY[c.scope_agent]
+                 WHEN c.store_id IS NOT NULL THEN ARRAY(SELECT agent_id FROM store_agents WHERE store_id = c.store_id)
+                 ELSE ARRAY(SELECT id FROM agents
+                            WHERE linked_stores IS NULL OR c.job_type = 'discover' AND c.created_at > now() - interval '10 seconds')
+            END) AS id
+        FROM lanes c WHERE c.created_at <= now())"_s);
+
+    QSet<QUuid> agents;
+    for (const Row &row : tx.query(listAgents))
+        agents.insert(row.uuid("id"_L1));
+    return agents;
 }
 
 std::optional<api::Job> jobs::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,

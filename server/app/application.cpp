@@ -198,7 +198,7 @@ Result<void> Application::Parts::start()
         return loaded;
     if (const auto listening = listen(); !listening)
         return listening;
-    m_changes.start(m_services->eventFeed, *m_server);
+    m_changes.start(m_services->eventFeed, m_services->queueWatch, *m_server);
     if (m_config.hasPeriodicWork) {
         m_figures.start([this] { return m_services->readiness.check(); });
         startSweepers();

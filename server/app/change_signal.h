@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/events/event_feed.h"
+#include "server/execution/queue_watch.h"
 #include "server/platform/database/change_channel.h"
 #include "server/platform/http/server.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -17,10 +18,11 @@ public:
         : m_channel(options, [this] { wake(); })
     {}
 
-    /// Both must live until stop().
-    void start(services::EventFeed &feed, http::Server &server)
+    /// All three must live until stop().
+    void start(services::EventFeed &feed, services::QueueWatch &queue, http::Server &server)
     {
         m_feed = &feed;
+        m_queue = &queue;
         m_server = &server;
         m_channel.start();
     }
@@ -29,6 +31,7 @@ public:
     {
         m_channel.stop();
         m_server = nullptr;
+        m_queue = nullptr;
         m_feed = nullptr;
     }
 
@@ -44,11 +47,14 @@ private:
         // In this order, so that a woken call finds the change.
         if (services::EventFeed *feed = m_feed)
             feed->noteChange();
+        if (services::QueueWatch *queue = m_queue)
+            queue->noteChange();
         if (http::Server *server = m_server)
             server->wake();
     }
 
     std::atomic<services::EventFeed *> m_feed = nullptr;
+    std::atomic<services::QueueWatch *> m_queue = nullptr;
     std::atomic<http::Server *> m_server = nullptr;
     storage::ChangeChannel m_channel;
 };

@@ -139,7 +139,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
     addSecretPageRoutes(routes, set.secretPages, set.config.pagesUrl);
     addSecretHistoryRoutes(routes, set.unitOfWork);
     addPreviewRoutes(routes, set.unitOfWork);
-    addClaimRoutes(routes, set.jobQueue, set.idleAgents);
+    addClaimRoutes(routes, set.jobQueue, set.idleAgents, set.queueWatch);
     addAgentWrapRoutes(routes, set.wrapExchange);
     addDiscoveryRoutes(routes, set.unitOfWork);
     if (set.config.gitops.enabled) {

@@ -10,6 +10,7 @@
 #include "server/execution/idle_agents.h"
 #include "server/execution/job_admin.h"
 #include "server/execution/job_queue.h"
+#include "server/execution/queue_watch.h"
 #include "server/execution/wrap_exchange.h"
 #include "server/gitops/application_discovery.h"
 #include "server/gitops/argocd_endpoint_admin.h"
@@ -220,6 +221,7 @@ struct ServiceSet
     services::JobAdmin jobAdmin{unitOfWork};
     services::JobQueue jobQueue;
     services::IdleAgents idleAgents;
+    services::QueueWatch queueWatch{unitOfWork};
     services::WrapExchange wrapExchange{unitOfWork, kms, fingerprints};
     services::KmsRewrap kmsRewrap{unitOfWork, kms};
     services::Readiness readiness;

@@ -4,6 +4,7 @@
 #include "server/agents/claim_header.h"
 #include "server/execution/idle_agents.h"
 #include "server/execution/job_queue.h"
+#include "server/execution/queue_watch.h"
 #include "server/execution/routes.h"
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/name_rules.h"
@@ -109,7 +110,7 @@ QStringList exceptionsAt(ObjectReader &reader, QStringView member)
 } // namespace
 
 void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
-                    services::IdleAgents &idleAgents)
+                    services::IdleAgents &idleAgents, services::QueueWatch &queueWatch)
 {
     routes.post(paths::agentClaim, agentPoll, [&](const Request &request) {
         services::ClaimFilter wish;
@@ -123,7 +124,10 @@ void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
         if (job)
             return Response::json(claimJson(*job));
         Response idle = Response::noContent();
-        idle.wait.timeout = waitPreferenceOf(request);
+        idle.wait = {.timeout = waitPreferenceOf(request),
+                     .mayHaveResult = [&queueWatch, agentId = request.call.actor.id] {
+                         return queueWatch.mayHaveWork(agentId);
+                     }};
         if (idle.wait.timeout.count() == 0)
             idle.pause = idleAgents.pauseFor(request.call.actor.id);
         return idle;

@@ -4,6 +4,7 @@ namespace sb::services {
 class IdleAgents;
 class JobAdmin;
 class JobQueue;
+class QueueWatch;
 class WrapExchange;
 } // namespace sb::services
 
@@ -13,7 +14,7 @@ class Routes;
 
 void addJobRoutes(Routes &routes, const services::JobAdmin &jobs);
 void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
-                    services::IdleAgents &idleAgents);
+                    services::IdleAgents &idleAgents, services::QueueWatch &queueWatch);
 void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange);
 
 } // namespace sb::handlers

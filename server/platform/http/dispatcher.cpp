@@ -39,14 +39,14 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
     connect(this, &Dispatcher::hasFinished, this, &Dispatcher::takeFinished, Qt::QueuedConnection);
     connect(this, &Dispatcher::hasWork, this, &Dispatcher::gatherWakes, Qt::QueuedConnection);
     connect(&m_retry, &QTimer::timeout, this, [this] {
-        runParked(m_parked);
-        runParked(m_parkedStreams);
+        runParked(m_parked, false);
+        runParked(m_parkedStreams, false);
     });
     m_retry.start(m_settings.parkedRetry);
     connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
     m_shed.start(m_settings.maxWait / shedLooks);
     m_streamWake.setSingleShot(true);
-    connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams); });
+    connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams, true); });
     start(m_pool, m_settings.workers);
     start(m_passwordPool, m_settings.passwordWorkers);
     start(m_streamPool, m_settings.streamWorkers);
@@ -132,6 +132,7 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
     const std::lock_guard lock(pool.mutex);
     Calls &queue = pool.queueOf(workerPool);
     call->queuedSince.start();
+    call->wakeUps = parkedOf(*call).wakeUps;
     if (takesTurns(workerPool)) {
         insertInTurn(queue, call);
         if (std::ssize(queue) > (isPassword ? m_settings.passwordQueue : m_settings.normalQueue)) {
@@ -233,7 +234,9 @@ void Dispatcher::perform(Call &call) const
     }
     // The only catch in a worker thread. No exception may end the process.
     try {
-        call.response = call.task.work();
+        const auto &mayHaveResult = call.response.wait.mayHaveResult;
+        if (!call.isWoken || !mayHaveResult || mayHaveResult())
+            call.response = call.task.work();
     } catch (const std::exception &error) {
         call.response = m_translate(error, call.task.requestId);
     }
@@ -270,7 +273,13 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
         if (!call->deadline)
             call->deadline = now + wait;
         if (now < *call->deadline) {
-            (isStream ? m_parkedStreams : m_parked).push_back(call);
+            Parked &parked = parkedOf(*call);
+            // A call that ran during a wake-up may have missed its reason.
+            call->isWoken = call->wakeUps != parked.wakeUps;
+            if (call->isWoken)
+                enqueue(call);
+            else
+                parked.calls.push_back(call);
             return;
         }
     }
@@ -292,16 +301,24 @@ void Dispatcher::gatherWakes()
 {
     QTimer::singleShot(wakeGathering, this, [this] {
         m_wakePosted = false;
-        runParked(m_parked);
+        runParked(m_parked, true);
     });
     if (!m_streamWake.isActive())
         m_streamWake.start(streamWakeGathering);
 }
 
-void Dispatcher::runParked(Calls &parked)
+Dispatcher::Parked &Dispatcher::parkedOf(const Call &call)
+{
+    return call.task.workerPool == WorkerPool::Stream ? m_parkedStreams : m_parked;
+}
+
+void Dispatcher::runParked(Parked &parked, bool isWakeUp)
 {
     const auto now = std::chrono::steady_clock::now();
-    for (const std::shared_ptr<Call> &call : std::exchange(parked, {})) {
+    if (isWakeUp)
+        ++parked.wakeUps;
+    for (const std::shared_ptr<Call> &call : std::exchange(parked.calls, {})) {
+        call->isWoken = isWakeUp;
         const bool isOver = now >= call->deadline.value() || call->task.isGone();
         if (isOver)
             call->task.done(std::move(call->response));
@@ -314,7 +331,7 @@ void Dispatcher::releaseParked()
 {
     // Streams may still park: their connections end them.
     m_parksNoMore = true;
-    for (Calls *calls : {&m_parked, &m_parkedStreams}) {
+    for (Calls *calls : {&m_parked.calls, &m_parkedStreams.calls}) {
         for (const std::shared_ptr<Call> &call : std::exchange(*calls, {}))
             call->task.done(std::move(call->response));
     }

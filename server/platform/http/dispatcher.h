@@ -104,7 +104,7 @@ public:
 
     [[nodiscard]] qsizetype parked() const
     {
-        return static_cast<qsizetype>(m_parked.size() + m_parkedStreams.size());
+        return static_cast<qsizetype>(m_parked.calls.size() + m_parkedStreams.calls.size());
     }
 
 Q_SIGNALS:
@@ -123,9 +123,19 @@ private:
         std::optional<std::chrono::steady_clock::time_point> deadline;
         /// Last response of the handler. A parked call gets it if the wait ends without a result.
         Response response;
+        /// Parked::wakeUps when the call was last queued.
+        quint64 wakeUps = 0;
+        /// It is queued because of a wake-up, not because its time has come.
+        bool isWoken = false;
     };
 
     using Calls = std::deque<std::shared_ptr<Call>>;
+
+    struct Parked
+    {
+        Calls calls;
+        quint64 wakeUps = 0;
+    };
 
     struct Pool
     {
@@ -161,7 +171,8 @@ private:
     void takeFinished();
     void gatherWakes();
     void finish(const std::shared_ptr<Call> &call);
-    void runParked(Calls &parked);
+    [[nodiscard]] Parked &parkedOf(const Call &call);
+    void runParked(Parked &parked, bool isWakeUp);
 
     WorkerSettings m_settings;
     ExceptionTranslator m_translate;
@@ -171,8 +182,8 @@ private:
     mutable Pool m_streamPool;
     std::mutex m_finishedMutex;
     Calls m_finished;
-    Calls m_parked;
-    Calls m_parkedStreams;
+    Parked m_parked;
+    Parked m_parkedStreams;
     bool m_parksNoMore = false;
     QTimer m_retry;
     QTimer m_shed;

@@ -3,6 +3,7 @@
 #include "server/platform/http/stream_source.h"
 
 #include <chrono>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -20,6 +21,9 @@ constexpr int clientClosed = 499;
 struct Wait
 {
     std::chrono::milliseconds timeout{0};
+    /// A cheap test that runs on a worker after a wake-up. If it returns false, the handler does not
+    /// run. It still runs every WorkerSettings::parkedRetry.
+    std::function<bool()> mayHaveResult = {};
 };
 
 struct Response

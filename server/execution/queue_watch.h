@@ -1,0 +1,36 @@
+// Tells the claims that wait whether a commit may have brought work for their agent. One read of the
+// database serves all of them. Each would otherwise search the queue after every commit.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <atomic>
+#include <mutex>
+
+#include <QSet>
+#include <QUuid>
+
+namespace sb::services {
+
+class QueueWatch
+{
+public:
+    explicit QueueWatch(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Reports a commit on this server or another one. Safe from any thread and never blocks.
+    void noteChange() { ++m_changes; }
+
+    /// Only the claim decides whether the agent gets a job. Safe from any thread. Throws
+    /// StorageError.
+    [[nodiscard]] bool mayHaveWork(const QUuid &agentId);
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    std::atomic<quint64> m_changes = 1;
+
+    std::mutex m_mutex;
+    quint64 m_seenChanges = 0;
+    QSet<QUuid> m_agents;
+};
+
+} // namespace sb::services
