@@ -1,6 +1,7 @@
 #include "server/events/event_feed.h"
 
 #include "server/audit/audit_stream_repository.h"
+#include "server/requests/access_request_repository.h"
 
 #include <algorithm>
 
@@ -19,10 +20,29 @@ constexpr int maxBacklog = 10'000;
 /// Shortest time between two reads when no change was reported. Listeners poll every 2 s.
 constexpr std::chrono::milliseconds freshness{1000};
 
-template <typename T> T valueOf(core::Result<T> result)
+/// Returns at most `limit` events after the position.
+EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
 {
-    // Read-only transactions return no errors.
-    return std::move(result.value());
+    const EventPosition horizon = storage::audit_stream::horizon(tx);
+    std::vector<domain::ChangeEvent> page = storage::audit_stream::listChanges(tx, after, limit);
+    QSet<QUuid> ids;
+    for (const domain::ChangeEvent &event : page) {
+        if (event.accessRequest)
+            ids.insert(*event.accessRequest);
+    }
+    const auto requests = storage::requests::findMany(tx, ids);
+
+    // A full page can end before the horizon.
+    EventBatch batch{.upTo = std::ssize(page) < limit ? std::max(after, horizon) : after};
+    for (domain::ChangeEvent &change : page) {
+        FeedEvent event{std::move(change)};
+        if (const auto request = requests.find(event.accessRequest.value_or(QUuid()));
+            request != requests.end())
+            event.audience = domain::audienceOf(*request);
+        batch.upTo = std::max(batch.upTo, event.position);
+        batch.events.push_back(std::make_shared<const FeedEvent>(std::move(event)));
+    }
+    return batch;
 }
 
 } // namespace
@@ -48,35 +68,22 @@ void EventFeed::refresh()
 /// Returns whether there may be more events.
 bool EventFeed::readPage()
 {
-    auto [horizon, page] = valueOf(m_unitOfWork.read(
-        [&](Transaction &tx)
-            -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
-            const EventPosition reached = storage::audit_stream::horizon(tx);
-            return std::pair(reached, storage::audit_stream::listChanges(tx, m_end, pageOfRefresh));
-        }));
-    for (domain::ChangeEvent &event : page)
-        m_events.push_back(std::make_shared<const domain::ChangeEvent>(std::move(event)));
-    const bool isFull = std::ssize(page) == pageOfRefresh;
-    if (!page.empty())
-        m_end = std::max(m_end, m_events.back()->position);
-    // A full page can end before the horizon.
-    if (!isFull)
-        m_end = std::max(m_end, horizon);
+    const EventBatch page =
+        m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, m_end, pageOfRefresh); });
+    m_events.insert(m_events.end(), page.events.begin(), page.events.end());
+    m_end = page.upTo;
     while (m_events.size() > maxInMemory) {
         m_begin = m_events.front()->position;
         m_events.pop_front();
     }
-    return isFull;
+    return std::ssize(page.events) == pageOfRefresh;
 }
 
 /// Restarts with an empty memory. Clients with an older position are served by separate reads.
 void EventFeed::beginAnew()
 {
     // If the read fails, the memory stays as it is.
-    const EventPosition now =
-        valueOf(m_unitOfWork.readOnce([&](Transaction &tx) -> core::Result<EventPosition> {
-            return storage::audit_stream::horizon(tx);
-        }));
+    const EventPosition now = m_unitOfWork.readOnce(storage::audit_stream::horizon);
     m_events.clear();
     m_begin = m_end = now;
 }
@@ -100,19 +107,7 @@ EventBatch EventFeed::listAfter(EventPosition after, int limit)
         }
     }
     // This client resumes at an old position. Read for it separately, without blocking the others.
-    EventBatch batch;
-    auto [horizon, page] = valueOf(m_unitOfWork.read(
-        [&](Transaction &tx)
-            -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
-            const EventPosition reached = storage::audit_stream::horizon(tx);
-            return std::pair(reached, storage::audit_stream::listChanges(tx, after, limit));
-        }));
-    batch.upTo = std::max(after, std::ssize(page) < limit ? horizon : page.back().position);
-    if (!page.empty())
-        batch.upTo = std::max(batch.upTo, page.back().position);
-    for (domain::ChangeEvent &event : page)
-        batch.events.push_back(std::make_shared<const domain::ChangeEvent>(std::move(event)));
-    return batch;
+    return m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, after, limit); });
 }
 
 EventPosition EventFeed::newest()

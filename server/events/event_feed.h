@@ -4,6 +4,7 @@
 
 #include "server/audit/change_event.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/request_permissions.h"
 
 #include <atomic>
 #include <chrono>
@@ -14,7 +15,13 @@
 
 namespace sb::services {
 
-using SharedEvent = std::shared_ptr<const domain::ChangeEvent>;
+struct FeedEvent : domain::ChangeEvent
+{
+    /// Of `accessRequest`, when the event was read. Listeners skip the events of other teams with it.
+    std::optional<domain::RequestAudience> audience = {};
+};
+
+using SharedEvent = std::shared_ptr<const FeedEvent>;
 
 struct EventBatch
 {

@@ -17,6 +17,17 @@ namespace {
 constexpr int batchSize = 200;
 constexpr std::chrono::seconds checkInterval{12};
 
+/// Returns whether the event can be visible to the identity, or can have changed its rights. A request
+/// without a store can get one, and with it further viewers.
+bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
+{
+    if (event.audience)
+        return domain::maySee(identity, *event.audience) || !event.audience->place.storeId;
+    const QString &resource = event.audit.resource;
+    const bool isOfDiscovery = resource.startsWith(u"job:") || resource.startsWith(u"cluster:");
+    return !isOfDiscovery || domain::mayHear(identity, event);
+}
+
 } // namespace
 
 EventListener::EventListener(ListenerParts parts, domain::Caller identity,
@@ -29,14 +40,18 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
 {
     const EventBatch batch = m_parts.feed.listAfter(m_position, batchSize);
     const auto now = std::chrono::steady_clock::now();
-    if (!batch.events.empty() || now - m_checked >= checkInterval) {
+    // Most events are about the requests of other teams. They cost no call to the database.
+    const bool isConcerned = std::ranges::any_of(
+        batch.events, [&](const SharedEvent &event) { return mayConcern(m_identity, *event); });
+    std::vector<SharedEvent> visible;
+    if (isConcerned || now - m_checked >= checkInterval) {
         auto identity = m_parts.authentication.renewed(m_identity);
         if (!identity)
             return failure(identity);
         m_identity = std::move(*identity);
         m_checked = now;
+        visible = visibleOf(batch.events);
     }
-    auto visible = visibleOf(batch.events);
     m_position = batch.upTo;
     m_isBehind = batch.events.size() == batchSize;
     return visible;
@@ -47,7 +62,7 @@ std::vector<SharedEvent> EventListener::visibleOf(const std::vector<SharedEvent>
     QSet<QUuid> asked;
     QSet<QUuid> rollouts;
     for (const SharedEvent &event : events) {
-        if (event->accessRequest)
+        if (event->accessRequest && mayConcern(m_identity, *event))
             (domain::isAboutRollout(event->audit) ? rollouts : asked).insert(*event->accessRequest);
     }
     const QSet<QUuid> seen = visibleAmong(asked, viewerOf(m_identity));
@@ -68,11 +83,8 @@ QSet<QUuid> EventListener::visibleAmong(const QSet<QUuid> &requests,
 {
     if (requests.isEmpty())
         return {};
-    return m_parts.unitOfWork
-        .read([&](Transaction &tx) -> Result<QSet<QUuid>> {
-            return storage::requests::visibleAmong(tx, requests, viewer);
-        })
-        .value();
+    return m_parts.unitOfWork.readOnce(
+        [&](Transaction &tx) { return storage::requests::visibleAmong(tx, requests, viewer); });
 }
 
 } // namespace sb::services

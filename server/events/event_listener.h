@@ -28,9 +28,9 @@ public:
     EventListener(ListenerParts parts, domain::Caller identity,
                   std::optional<domain::EventPosition> after);
 
-    /// Returns the new events that the client may see, oldest first. The list can be empty. Every
-    /// batch with events checks the identity again, and so does a call at least every 12 s. Returns
-    /// Unauthenticated when the identity is no longer valid.
+    /// Returns the new events that the client may see, oldest first. The list can be empty. The
+    /// identity is checked again before events are returned, after each event that may have changed
+    /// its rights, and at least every 12 s. Returns Unauthenticated when the identity is no longer valid.
     [[nodiscard]] core::Result<std::vector<SharedEvent>> listNew();
 
     /// Every event up to this position was delivered or is not visible to this client.

@@ -272,6 +272,18 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
     return found;
 }
 
+QHash<QUuid, domain::AccessRequest> requests::findMany(Transaction &tx, const QSet<QUuid> &ids)
+{
+    static const QString findRequests = selectRequest + u"WHERE r.id = ANY (?::uuid[])"_s;
+
+    QHash<QUuid, domain::AccessRequest> found;
+    if (ids.isEmpty())
+        return found;
+    for (const Row &row : tx.query(findRequests, {arrayOf(ids)}))
+        found.insert(row.uuid("id"_L1), storedRequestFrom(row));
+    return found;
+}
+
 QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, const QSet<QUuid> &ids)
 {
     static const QString findRequests = u"SELECT "_s + allColumns + u", r.key_results, "_s +

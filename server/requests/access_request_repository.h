@@ -116,6 +116,7 @@ namespace requests {
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
 
+[[nodiscard]] QHash<QUuid, domain::AccessRequest> findMany(Transaction &tx, const QSet<QUuid> &ids);
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findWithVotes(Transaction &tx,
                                                                 const QSet<QUuid> &ids);
 /// Returns the request with its votes, and all that its warnings need. One SELECT.

@@ -13,15 +13,29 @@ bool seesOwnRequests(const Caller &user)
            user.mayUse(model::permissions::secretApprove);
 }
 
-bool maySee(const Caller &user, const AccessRequest &request)
+RequestAudience audienceOf(const AccessRequest &request)
+{
+    return {.requesterId = request.requesterId,
+            .place = placeOf(request),
+            .emergencyRoleId = request.snapshot.emergencyRoleId,
+            .isPending = request.isPending(),
+            .emergencyUserId =
+                request.emergency ? std::optional(request.emergency->userId) : std::nullopt};
+}
+
+bool maySee(const Caller &user, const RequestAudience &request)
 {
     const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
-    return isUser &&
-           ((user.id == request.requesterId && seesOwnRequests(user)) ||
-            user.holdsGlobally(model::permissions::requestReadAll) ||
-            holdsFor(user, model::permissions::secretApprove, placeOf(request)) ||
-            ((request.isPending() || (request.emergency && request.emergency->userId == user.id)) &&
-             holdsEmergencyRole(user, request)));
+    return isUser && ((user.id == request.requesterId && seesOwnRequests(user)) ||
+                      user.holdsGlobally(model::permissions::requestReadAll) ||
+                      holdsFor(user, model::permissions::secretApprove, request.place) ||
+                      ((request.isPending || request.emergencyUserId == user.id) &&
+                       holdsEmergencyRole(user, request.emergencyRoleId, request.place)));
+}
+
+bool maySee(const Caller &user, const AccessRequest &request)
+{
+    return maySee(user, audienceOf(request));
 }
 
 void hideUndo(const Caller &user, api::AccessRequest &request)

@@ -11,9 +11,23 @@ namespace sb::domain {
 /// False for an API token whose permissions have nothing to do with requests.
 bool seesOwnRequests(const Caller &user);
 
+/// The part of a request that decides who may see it.
+struct RequestAudience
+{
+    QUuid requesterId = {};
+    ScopeTarget place = {};
+    std::optional<QUuid> emergencyRoleId = {};
+    bool isPending = false;
+    /// Who has approved it in an emergency.
+    std::optional<QUuid> emergencyUserId = {};
+};
+
+RequestAudience audienceOf(const AccessRequest &request);
+
 /// Returns whether the user may see the request. The requester may. So may a holder of
 /// request.read_all, or of a secret.approve that covers the request. A holder of its emergency role
 /// may while it is pending, or after using it. Routes return 404 for all others.
+bool maySee(const Caller &user, const RequestAudience &request);
 bool maySee(const Caller &user, const AccessRequest &request);
 
 /// Fails with 403 missing_permission unless a secret.request grant of the user covers the place.

@@ -18,12 +18,17 @@ bool hasPersonalLogin(const Caller &actor)
     return actor.kind == IdentityKind::Person && !actor.tokenId;
 }
 
-bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request)
+bool holdsEmergencyRole(const Caller &actor, const std::optional<QUuid> &roleId,
+                        const ScopeTarget &place)
 {
     return hasPersonalLogin(actor) && std::ranges::any_of(actor.grants, [&](const Grant &grant) {
-               return grant.roleId == request.snapshot.emergencyRoleId &&
-                      scopeCovers(grant.scope, placeOf(request));
+               return grant.roleId == roleId && scopeCovers(grant.scope, place);
            });
+}
+
+bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request)
+{
+    return holdsEmergencyRole(actor, request.snapshot.emergencyRoleId, placeOf(request));
 }
 
 core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest &request)

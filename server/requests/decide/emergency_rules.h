@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/platform/common/caller.h"
+#include "server/platform/common/scope_match.h"
 #include "server/requests/access_request.h"
 #include "shared/core/result.h"
 
@@ -12,6 +13,8 @@ namespace sb::domain {
 [[nodiscard]] bool hasPersonalLogin(const Caller &actor);
 
 /// Returns whether a person with a login has a grant of the emergency role that covers the request.
+[[nodiscard]] bool holdsEmergencyRole(const Caller &actor, const std::optional<QUuid> &roleId,
+                                      const ScopeTarget &place);
 [[nodiscard]] bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request);
 
 /// Fails with NotEligible or NotPending.
