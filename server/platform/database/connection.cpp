@@ -166,7 +166,10 @@ int Connection::announcedBackend() const
 void Connection::ensureOpen()
 {
     const auto age = std::chrono::steady_clock::now() - m_openedAt;
-    if (!isLost() && !m_isReadOnly && age < m_options.connectionLifetime)
+    // Each combination of a list's filters is a statement of its own.
+    constexpr std::size_t maxPrepared = 1000;
+    if (!isLost() && !m_isReadOnly && age < m_options.connectionLifetime &&
+        m_prepared.size() < maxPrepared)
         return;
     close();
     open();

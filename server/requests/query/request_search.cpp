@@ -124,66 +124,56 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     return reaches;
 }
 
-/// Condition for a row `r` of access_requests. `valuesOf` returns its parameters.
-///
-/// IS NOT DISTINCT FROM would express the mount in one condition. The planner expects it to match
-/// one row in 200, but it matches nearly every row. The result is a scan of the whole table.
-const QString isInReach = uR"((
-        (?::uuid IS NULL OR r.id BETWEEN ?::uuid AND ?::uuid)
-        AND (?::uuid IS NULL OR r.requester_id = ?::uuid)
-        AND (?::text IS NULL OR r.status = ?::text)
-        AND (?::text IS NULL OR r.type = ?::text)
-        AND (?::uuid IS NULL OR r.project_id = ?::uuid)
-        AND (?::text IS NULL OR r.environment = ?::text)
-        AND (?::text IS NULL OR r.environment_type = ?::text)
-        AND (?::text IS NULL OR r.target_provider_type = ?::text)
-        AND (?::text IS NULL OR starts_with(r.effective_ref, ?::text))
-        AND (?::text IS NULL OR r.store_id IS NULL AND r.cluster_name = ?::text
-             OR r.store_id IN (SELECT store_id FROM store_names WHERE name = ?::text))
-        AND (?::boolean OR r.kv_mount IS NULL OR r.is_default_mount OR (?::boolean AND r.is_owned))
-        AND (?::text IS NULL OR r.kv_mount = ?::text)
-        AND (?::bigint IS NULL OR r.created_at >= sb_ts(?::bigint))
-        AND (?::bigint IS NULL OR r.created_at < sb_ts(?::bigint))))"_s;
+/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not set
+/// adds nothing, so it costs PostgreSQL nothing.
+struct Conditions
+{
+    QString sql = u"true"_s;
+    std::vector<SqlValue> values = {};
 
-std::vector<SqlValue> valuesOf(const Reach &reach)
+    void add(const QString &condition, const std::vector<SqlValue> &itsValues = {})
+    {
+        sql += u" AND ("_s + condition + u')';
+        values.insert(values.end(), itsValues.begin(), itsValues.end());
+    }
+
+    template <typename T> void addIfSet(const QString &condition, const std::optional<T> &value)
+    {
+        if (value)
+            add(condition, {*value});
+    }
+};
+
+/// Returns the conditions for a row `r` of access_requests that a search and a count share.
+Conditions conditionsOf(const Reach &reach)
 {
     const RequestFilter &filter = reach.filter;
-    const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
-    const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
-    return {firstId,
-            firstId,
-            lastId,
-            filter.requesterId,
-            filter.requesterId,
-            filter.status,
-            filter.status,
-            filter.type,
-            filter.type,
-            filter.projectId,
-            filter.projectId,
-            filter.environment,
-            filter.environment,
-            reach.environmentType,
-            reach.environmentType,
-            reach.providerType,
-            reach.providerType,
-            reach.refPrefix,
-            reach.refPrefix,
-            reach.clusterName,
-            reach.clusterName,
-            reach.clusterName,
-            reach.anyMount || reach.kvMount,
-            reach.ownedMounts,
-            reach.kvMount,
-            reach.kvMount,
-            filter.since,
-            filter.since,
-            filter.until,
-            filter.until};
+    Conditions all;
+    if (filter.ids)
+        all.add(u"r.id BETWEEN ? AND ?"_s, {filter.ids->first, filter.ids->last});
+    all.addIfSet(u"r.requester_id = ?"_s, filter.requesterId);
+    all.addIfSet(u"r.status = ?"_s, filter.status);
+    all.addIfSet(u"r.type = ?"_s, filter.type);
+    all.addIfSet(u"r.project_id = ?"_s, filter.projectId);
+    all.addIfSet(u"r.environment = ?"_s, filter.environment);
+    all.addIfSet(u"r.environment_type = ?"_s, reach.environmentType);
+    all.addIfSet(u"r.target_provider_type = ?"_s, reach.providerType);
+    all.addIfSet(u"starts_with(r.effective_ref, ?)"_s, reach.refPrefix);
+    if (reach.clusterName)
+        all.add(
+            u"r.store_id IS NULL AND r.cluster_name = ? OR r.store_id IN (SELECT store_id FROM store_names WHERE name = ?)"_s,
+            {*reach.clusterName, *reach.clusterName});
+    all.addIfSet(u"r.kv_mount = ?"_s, reach.kvMount);
+    if (!reach.anyMount && !reach.kvMount)
+        all.add(u"r.kv_mount IS NULL OR r.is_default_mount OR (? AND r.is_owned)"_s,
+                {reach.ownedMounts});
+    all.addIfSet(u"r.created_at >= sb_ts(?)"_s, filter.since);
+    all.addIfSet(u"r.created_at < sb_ts(?)"_s, filter.until);
+    return all;
 }
 
 /// No store answers to the name of a request that has none yet, so the text has that name.
-const QString textOfRequest = searchedText(u":letters"_s, u":folded"_s, uR"(
+const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
     lower(concat_ws(' ', concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
                     CASE WHEN r.store_id IS NULL THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
                                                              replace(replace(r.effective_ref, '%', '%25'), ':', '%3A')) END,
@@ -191,83 +181,106 @@ const QString textOfRequest = searchedText(u":letters"_s, u":folded"_s, uR"(
 
 /// `mayDecideCondition` implies this condition, which costs far less. An inbox therefore pays
 /// little for the requests that wait for a role which the viewer lacks.
-const QString mayWaitForViewer = uR"((
-        r.approver_role_id IS NULL OR r.further_groups <> '[]'
-        OR r.approver_role_id = ANY (ARRAY(SELECT role_id FROM held_roles WHERE user_id = :viewer::uuid))))"_s;
+const QString mayWaitForViewer = uR"(
+    r.approver_role_id IS NULL OR r.further_groups <> '[]'
+    OR r.approver_role_id = ANY (ARRAY(SELECT role_id FROM held_roles WHERE user_id = ?)))"_s;
 
-/// `tables` has `r`. The rows are sorted by `time` and `id`.
-///
-/// The right to decide is part of `is_match`, which PostgreSQL computes after sorting. So it stops
-/// when the page is full, instead of checking all pending requests. The subquery hides from
-/// the planner that :most is huge then. It would sort all of them instead of following an index.
-QString searchStatement(const QString &tables, const QString &time, const QString &id)
+const QString hasRunningAccess = u"r.id = ANY (ARRAY(SELECT request_id FROM running_accesses))"_s;
+
+const QString viewerMayUseEmergency = uR"(
+    CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
+        SELECT FROM held_roles g WHERE g.user_id = ? AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r))
+        AND (r.order_agent_id IS NULL OR sb_may_use_emergency(r, ?)) END)"_s;
+
+/// Returns the conditions for the requests that a search looks at.
+Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
 {
-    return uR"(
-        SELECT id, sb_us(at) AS at, is_match, place = :most AS is_last
-        FROM (SELECT *, row_number() OVER (ORDER BY at DESC, id DESC) AS place FROM (
-            SELECT %3 AS id, %2 AS at, (:words::jsonb IS NULL OR %7 LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(:words::jsonb)))
-                    OR :typed::jsonb IS NOT NULL AND %7 LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(:typed::jsonb))))
-                   AND (:provider::text IS NULL OR r.target_provider_type = :provider AND (r.store_id = :store::uuid) IS NOT FALSE)
-                   AND (NOT :decides::boolean OR %5) AS is_match
-            FROM %1
-            WHERE %4
-              AND (:after::bigint IS NULL OR (%2, %3) < (sb_ts(:after), ?::uuid))
-              AND (NOT :decides OR %8)
-              AND (:secret::uuid IS NULL OR r.secret_id = :secret)
-              AND (NOT ?::boolean OR r.status IN ('pending', 'approved') OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-              AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
-              AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
-              AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, :viewer::uuid)))
-              AND (NOT ?::boolean OR CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
-                   SELECT FROM held_roles g WHERE g.user_id = :viewer AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r))
-                   AND (r.order_agent_id IS NULL OR sb_may_use_emergency(r, :viewer)) END)
-              AND (NOT ?::boolean OR %6)
-            ORDER BY 2 DESC, 1 DESC
-            LIMIT CASE WHEN :decides THEN (SELECT :most::bigint) ELSE :most END) AS newest) AS numbered
-        WHERE is_match OR place = :most
-        ORDER BY numbered.at DESC, id DESC
-        LIMIT ?)"_s.arg(tables, time, id, isInReach, mayDecideCondition, maySeeCondition,
-                        textOfRequest, mayWaitForViewer);
+    const RequestFilter &filter = reach.filter;
+    Conditions all = conditionsOf(reach);
+    if (filter.decidedByMe)
+        all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
+    if (filter.mayDecide)
+        all.add(mayWaitForViewer, {viewer.userId});
+    all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
+    if (filter.isOpen)
+        all.add(u"r.status IN ('pending', 'approved') OR "_s + hasRunningAccess);
+    if (filter.runningAccess)
+        all.add(hasRunningAccess);
+    if (filter.toReview)
+        all.add(
+            u"r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL))"_s);
+    if (reach.mayReview)
+        all.add(u"r.is_emergency AND sb_may_review(r, ?)"_s, {viewer.userId});
+    if (filter.mayUseEmergency)
+        all.add(viewerMayUseEmergency, {viewer.userId, viewer.userId});
+    if (reach.checksEachRow)
+        all.add(maySeeCondition, {viewer.readAll, viewer.userId, jsonText(viewer.approveScopes)});
+    return all;
+}
+
+/// Returns the conditions that PostgreSQL checks after sorting. So it stops when the page is full,
+/// instead of checking all pending requests.
+Conditions matchesOf(const RequestViewer &viewer, const RequestFilter &filter)
+{
+    static const QString hasWords =
+        textOfRequest + u" LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))"_s;
+
+    Conditions all;
+    if (!filter.words.isEmpty()) {
+        const WordSearch wanted = wordSearchFor(filter.words);
+        const CaseTable &letters = wanted.letters;
+        QString either = hasWords;
+        std::vector<SqlValue> values{letters.from, letters.to, jsonText(wanted.patterns)};
+        if (!filter.typedWords.isEmpty()) {
+            either += u" OR "_s + hasWords;
+            values.insert(values.end(), {letters.from, letters.to,
+                                         jsonText(wordSearchFor(filter.typedWords).patterns)});
+        }
+        all.add(either, values);
+    }
+    if (filter.typeInName)
+        all.add(u"r.target_provider_type = ? AND (r.store_id = ?::uuid) IS NOT FALSE"_s,
+                {*filter.typeInName, filter.storeInName});
+    if (filter.mayDecide)
+        all.add(mayDecideCondition, {viewer.canVote, viewer.userId, viewer.userId});
+    return all;
 }
 
 /// Looks at `most` requests at most.
 std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, const Reach &reach,
                               const domain::PageRequest &page, int most)
 {
-    static const QString byCreation =
-        searchStatement(u"access_requests r"_s, u"r.created_at"_s, u"r.id"_s);
-    static const QString byOwnVote = searchStatement(
-        u"access_requests r JOIN approvals own ON own.request_id = r.id AND own.approver_id = :viewer::uuid"_s,
-        u"own.created_at"_s, u"own.request_id"_s);
+    static const QString pattern = uR"(
+        SELECT id, sb_us(at) AS at, is_match, place
+        FROM (SELECT *, row_number() OVER (ORDER BY at DESC, id DESC) AS place
+              FROM (SELECT %1, %2 FROM %3 WHERE %4 ORDER BY 1 DESC, 2 DESC LIMIT %5) AS newest (at, id, is_match)) AS numbered
+        WHERE is_match OR place = ?
+        ORDER BY numbered.at DESC, id DESC
+        LIMIT ?)"_s;
 
     const RequestFilter &filter = reach.filter;
-    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
-    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    const WordSearch wanted = wordSearchFor(filter.words);
-    const auto words =
-        filter.words.isEmpty() ? std::nullopt : std::optional(jsonText(wanted.patterns));
-    const auto typedWords =
-        filter.typedWords.isEmpty()
-            ? std::nullopt
-            : std::optional(jsonText(wordSearchFor(filter.typedWords).patterns));
-    std::vector<SqlValue> values = valuesOf(reach);
-    values.insert(values.begin(), {viewer.canVote, viewer.userId, viewer.userId});
-    values.insert(values.end(),
-                  {afterId, filter.isOpen, filter.runningAccess, filter.toReview, reach.mayReview,
-                   filter.mayUseEmergency, reach.checksEachRow, viewer.readAll, viewer.userId,
-                   jsonText(viewer.approveScopes), page.limit + 1});
-    values.insert(values.end(), {SqlValue("most", most), SqlValue("decides", filter.mayDecide),
-                                 SqlValue("words", words), SqlValue("typed", typedWords),
-                                 SqlValue("after", afterTime), SqlValue("secret", filter.secretId),
-                                 SqlValue("viewer", viewer.userId)});
-    values.insert(values.end(),
-                  {SqlValue("letters", wanted.letters.from), SqlValue("folded", wanted.letters.to),
-                   SqlValue("provider", filter.typeInName), SqlValue("store", filter.storeInName)});
+    const QString order =
+        filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
+    const QString tables =
+        filter.decidedByMe ? u"access_requests r, approvals own"_s : u"access_requests r"_s;
+    // The subquery hides from the planner that an inbox has no limit. It would sort all pending
+    // requests instead of following an index.
+    const QString limit = filter.mayDecide ? u"(SELECT ?::bigint)"_s : u"?"_s;
+    const Conditions matches = matchesOf(viewer, filter);
+    Conditions candidates = candidatesOf(viewer, reach);
+    if (page.after)
+        candidates.add(u"(%1) < (sb_ts(?), ?::uuid)"_s.arg(order),
+                       {page.after->time, page.after->id});
+
+    std::vector<SqlValue> values = matches.values;
+    values.insert(values.end(), candidates.values.begin(), candidates.values.end());
+    values.insert(values.end(), {most, most, page.limit + 1});
     std::vector<Candidate> found;
-    for (const Row &row : tx.query(filter.decidedByMe ? byOwnVote : byCreation, values))
+    for (const Row &row :
+         tx.query(pattern.arg(order, matches.sql, tables, candidates.sql, limit), values))
         found.push_back({.place = {.time = row.time("at"_L1), .id = row.uuid("id"_L1)},
                          .isMatch = row.flag("is_match"_L1),
-                         .isLast = row.flag("is_last"_L1)});
+                         .isLast = row.integer("place"_L1) == most});
     return found;
 }
 
@@ -365,9 +378,9 @@ std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &vi
     // Unlike a search, one statement checks every reach, so that no request counts twice.
     QStringList reaches;
     for (const Reach &reach : reachesOf(viewer, filter)) {
-        reaches.append(isInReach);
-        for (const SqlValue &value : valuesOf(reach))
-            values.push_back(value);
+        const Conditions conditions = conditionsOf(reach);
+        reaches.append(conditions.sql);
+        values.insert(values.end(), conditions.values.begin(), conditions.values.end());
     }
     if (reaches.isEmpty())
         return {};
