@@ -41,7 +41,7 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
             storage::requests::lock(tx, id) ? storage::requests::open(tx, id) : std::nullopt;
         if (!opened || !domain::maySee(call.actor, opened->request))
             return notVisible(u"request");
-        const domain::ReminderFacts facts = query.reminderFacts(tx, id);
+        const domain::ReminderFacts facts = query.reminderFacts(tx, opened->request);
         auto may = checkIsWaitingRequester(call.actor, *opened);
         if (may)
             may = domain::checkMayTell(opened->request, facts, event);
@@ -52,7 +52,8 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
         auto details = query.details(tx, call, id);
         if (!details)
             return failure(details);
-        details->reminders = domain::remindersOf(opened->request, query.reminderFacts(tx, id));
+        details->reminders =
+            domain::remindersOf(opened->request, query.reminderFacts(tx, opened->request));
         return Audited<AccessRequest>(
             std::move(*details),
             requestEvent(action, id, {{u"message_count"_s, static_cast<qint64>(channels.size())}}));

@@ -31,6 +31,24 @@ const QString byName = uR"(
     ORDER BY display_name, u.id
     LIMIT ?)"_s;
 
+/// %1 gives the people who may get a mail, and %2 limits their number. The subquery hides :mails
+/// from the planner, which would otherwise plan each call anew.
+const QString findAddressees = uR"(
+    SELECT to_jsonb(ARRAY(
+               SELECT channel FROM (
+                   (SELECT (SELECT 'email:' || email FROM users WHERE id = voter) FROM %1 AS candidate (voter)
+                    WHERE (SELECT :mails::boolean) AND voter <> r.requester_id AND sb_waits_for(r, voter)
+                    LIMIT %2)
+                   UNION SELECT jsonb_array_elements_text(r.notification_channels)) AS told (channel)
+               WHERE channel NOT IN ('email:requester', 'email:approvers') AND NOT starts_with(channel, 'webhook:')
+                 AND (:mails::boolean OR NOT starts_with(channel, 'email:'))
+               EXCEPT SELECT channel FROM gone_channels)) AS approvers, sent.reminded_at, sent.called_at
+    FROM access_requests r CROSS JOIN LATERAL (
+        SELECT max(o.created_at) FILTER (WHERE o.event = 'reminded') AS reminded_at,
+               max(o.created_at) FILTER (WHERE o.event = 'emergency_called') AS called_at
+        FROM notification_outbox o WHERE o.request_id = r.id AND o.created_at > now() - interval '1 hour') AS sent
+    WHERE r.id = :id)"_s;
+
 QString idText(const QUuid &id)
 {
     return id.toString(QUuid::WithoutBraces);
@@ -123,39 +141,35 @@ QStringList voters::emergencyApprovers(Transaction &tx, const domain::AccessRequ
     return names;
 }
 
-domain::ReminderFacts voters::reminderFacts(Transaction &tx, const QUuid &requestId,
-                                            bool hasMailServer)
+domain::ReminderFacts voters::reminderFacts(Transaction &tx, const domain::AccessRequest &request,
+                                            bool hasMailServer, Approvers wanted)
 {
-    // The subquery hides :mails from the planner, which would otherwise plan each call anew.
-    static const QString findFacts = uR"(
-        SELECT to_jsonb(ARRAY(
-                   SELECT channel FROM (
-                       SELECT (SELECT 'email:' || email FROM users WHERE id = voter) FROM sb_some_approvers(r, 50) AS voter
-                       WHERE (SELECT :mails::boolean) AND voter <> r.requester_id AND sb_waits_for(r, voter)
-                       UNION SELECT jsonb_array_elements_text(r.notification_channels)) AS told (channel)
-                   WHERE channel NOT IN ('email:requester', 'email:approvers') AND NOT starts_with(channel, 'webhook:')
-                     AND (:mails::boolean OR NOT starts_with(channel, 'email:'))
-                   EXCEPT SELECT channel FROM gone_channels)) AS approvers,
-               holders.names, CASE WHEN :mails THEN holders.channels END AS on_call, sent.reminded_at, sent.called_at
-        FROM access_requests r
-        CROSS JOIN LATERAL (
-            SELECT jsonb_agg(name ORDER BY name) AS names, jsonb_agg('email:' || email) AS channels
-            FROM (SELECT coalesce(nullif(u.display_name, ''), u.email) AS name, u.email
-                  FROM sb_role_holders(r, r.emergency_role_id) h CROSS JOIN LATERAL (SELECT * FROM users WHERE id = h.user_id OFFSET 0) AS u
-                  WHERE r.emergency_role_id IS NOT NULL AND u.id <> r.requester_id AND sb_may_use_emergency(r, u.id)
-                  ORDER BY 1 LIMIT 50) AS holder) AS holders
-        CROSS JOIN LATERAL (
-            SELECT max(o.created_at) FILTER (WHERE o.event = 'reminded') AS reminded_at,
-                   max(o.created_at) FILTER (WHERE o.event = 'emergency_called') AS called_at
-            FROM notification_outbox o WHERE o.request_id = r.id AND o.created_at > now() - interval '1 hour') AS sent
-        WHERE r.id = ?)"_s;
+    static const QString findAll = findAddressees.arg(u"sb_some_approvers(r, 50)"_s, u"ALL"_s);
+    static const QString findOne = findAddressees.arg(u"sb_role_holders(r, NULL)"_s, u"1"_s);
+    static const QString listHolders = uR"(
+        SELECT coalesce(nullif(u.display_name, ''), u.email) AS name, u.email
+        FROM access_requests r CROSS JOIN sb_role_holders(r, r.emergency_role_id) h
+        CROSS JOIN LATERAL (SELECT * FROM users WHERE id = h.user_id OFFSET 0) AS u
+        WHERE r.id = ? AND u.id <> r.requester_id AND sb_may_use_emergency(r, u.id)
+        ORDER BY 1 LIMIT 50)"_s;
 
-    const Row row = tx.queryRow(findFacts, {{"mails", hasMailServer}, requestId}).value();
-    return {.approvers = {.channels = row.textList("approvers"_L1),
-                          .toldAt = row.optionalTime("reminded_at"_L1)},
-            .onCall = {.channels = row.textList("on_call"_L1),
-                       .toldAt = row.optionalTime("called_at"_L1)},
-            .holders = row.textList("names"_L1)};
+    domain::ReminderFacts facts;
+    if (hasMailServer || !request.snapshot.notificationChannels.isEmpty()) {
+        const Row row = tx.queryRow(wanted == Approvers::All ? findAll : findOne,
+                                    {{"mails", hasMailServer}, {"id", request.id}})
+                            .value();
+        facts.approvers = {.channels = row.textList("approvers"_L1),
+                           .toldAt = row.optionalTime("reminded_at"_L1)};
+        facts.onCall.toldAt = row.optionalTime("called_at"_L1);
+    }
+    if (!request.snapshot.emergencyRoleId)
+        return facts;
+    for (const Row &row : tx.query(listHolders, {request.id})) {
+        facts.holders.append(row.text("name"_L1));
+        if (hasMailServer)
+            facts.onCall.channels.append(u"email:"_s + row.text("email"_L1));
+    }
+    return facts;
 }
 
 } // namespace sb::storage

@@ -31,10 +31,15 @@ eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
 /// need not be stored.
 [[nodiscard]] QStringList emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
                                              int limit);
+
+/// To show that a reminder would reach somebody, one approver is enough.
+enum class Approvers { One, All };
+
 /// Returns whom the requester could remind or call now. Mails go out whatever the channels of the
 /// workflow are.
-[[nodiscard]] domain::ReminderFacts reminderFacts(Transaction &tx, const QUuid &requestId,
-                                                  bool hasMailServer);
+[[nodiscard]] domain::ReminderFacts reminderFacts(Transaction &tx,
+                                                  const domain::AccessRequest &request,
+                                                  bool hasMailServer, Approvers wanted);
 
 } // namespace voters
 

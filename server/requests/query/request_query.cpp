@@ -135,8 +135,11 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
         request->history.reset();
     if (request->isPending() && request->requesterId == call.actor.id &&
         domain::checkActsAsRequester(call.actor))
-        request->reminders = m_unitOfWork.readOnce(
-            [&](Transaction &tx) { return domain::remindersOf(*request, reminderFacts(tx, id)); });
+        request->reminders = m_unitOfWork.readOnce([&](Transaction &tx) {
+            return domain::remindersOf(
+                *request, storage::voters::reminderFacts(tx, *request, m_hasMailServer,
+                                                         storage::voters::Approvers::One));
+        });
     return api::AccessRequest(std::move(*request));
 }
 
@@ -167,9 +170,11 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     return complete(std::move(*opened), call.actor);
 }
 
-domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx, const QUuid &id) const
+domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,
+                                                  const AccessRequest &request) const
 {
-    return storage::voters::reminderFacts(tx, id, m_hasMailServer);
+    return storage::voters::reminderFacts(tx, request, m_hasMailServer,
+                                          storage::voters::Approvers::All);
 }
 
 AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain::Caller &caller)

@@ -33,7 +33,7 @@ public:
             storage::RequestExtras extras = storage::RequestExtras::None) const;
 
     [[nodiscard]] domain::ReminderFacts reminderFacts(storage::Transaction &tx,
-                                                      const QUuid &id) const;
+                                                      const domain::AccessRequest &request) const;
     /// Adds what an open request would do with its keys, and the warnings for its voters.
     static void addWarnings(storage::OpenedRequest &opened, domain::KeySight sight);
 
