@@ -11,9 +11,9 @@
 #include <vector>
 
 #include <QJsonArray>
+#include <QSet>
 #include <QString>
 #include <QStringList>
-#include <QSet>
 #include <QUuid>
 
 namespace sb::storage {

@@ -17,7 +17,8 @@ namespace sb::services {
 
 struct FeedEvent : domain::ChangeEvent
 {
-    /// Of `accessRequest`, when the event was read. Listeners skip the events of other teams with it.
+    /// Of `accessRequest`, when the event was read. Listeners skip the events of other teams with
+    /// it.
     std::optional<domain::RequestAudience> audience = {};
 };
 

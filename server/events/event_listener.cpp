@@ -17,8 +17,8 @@ namespace {
 constexpr int batchSize = 200;
 constexpr std::chrono::seconds checkInterval{12};
 
-/// Returns whether the event can be visible to the identity, or can have changed its rights. A request
-/// without a store can get one, and with it further viewers.
+/// Returns whether the event can be visible to the identity, or can have changed its rights. A
+/// request without a store can get one, and with it further viewers.
 bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
 {
     if (event.audience)

@@ -30,7 +30,8 @@ public:
 
     /// Returns the new events that the client may see, oldest first. The list can be empty. The
     /// identity is checked again before events are returned, after each event that may have changed
-    /// its rights, and at least every 12 s. Returns Unauthenticated when the identity is no longer valid.
+    /// its rights, and at least every 12 s. Returns Unauthenticated when the identity is no longer
+    /// valid.
     [[nodiscard]] core::Result<std::vector<SharedEvent>> listNew();
 
     /// Every event up to this position was delivered or is not visible to this client.

@@ -1,5 +1,5 @@
-// Tells the claims that wait whether a commit may have brought work for their agent. One read of the
-// database serves all of them. Each would otherwise search the queue after every commit.
+// Tells the claims that wait whether a commit may have brought work for their agent. One read of
+// the database serves all of them. Each would otherwise search the queue after every commit.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"

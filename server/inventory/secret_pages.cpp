@@ -95,7 +95,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
                                       now);
     details.historyNote = historyNoteFor(caller, storage::reports::archivedBefore(tx));
 
-    const auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     details.changeApprovalText = domain::approvalText(
         domain::resolvePolicy(policies, workflows, place, api::RequestType::Patch));
     details.readApprovalText = domain::approvalText(

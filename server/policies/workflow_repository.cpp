@@ -39,22 +39,24 @@ std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
     return workflows;
 }
 
-} // namespace
-
-PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
+/// Each row is either a workflow of `workflows` or a policy of `policies`.
+QString selectRules(const QString &workflows, const QString &policies)
 {
-    // Each row is either a workflow or a policy. Subqueries would read all roles for each of them.
-    static const QString listBoth = u"SELECT "_s + columnsOf<Workflow>(u"w"_s) + uR"(,
+    // Subqueries would read all roles for each row.
+    return u"SELECT "_s + columnsOf<Workflow>(u"w"_s) + uR"(,
                approver.name AS approver_role_name, emergency.name AS emergency_role_name,
                p.id AS policy_id, p.name AS policy_name, p.selector, p.workflow_id, p.priority,
                p.enabled AS policy_enabled, p.created_at AS policy_created_at
-        FROM workflow_definitions w
+        FROM %1 w
         LEFT JOIN roles approver ON approver.id = w.approver_role_id
         LEFT JOIN roles emergency ON emergency.id = w.emergency_role_id
-        FULL JOIN policy_rules p ON false)"_s;
+        FULL JOIN %2 p ON false)"_s.arg(workflows, policies);
+}
 
+PoliciesAndWorkflows rulesFrom(const std::vector<Row> &rows)
+{
     PoliciesAndWorkflows found;
-    for (const Row &row : tx.query(listBoth)) {
+    for (const Row &row : rows) {
         if (!row.isNull("id"_L1)) {
             found.workflows.push_back(workflowFrom(row));
             continue;
@@ -69,6 +71,32 @@ PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
         readColumn(row, "policy_created_at"_L1, policy.createdAt);
     }
     return found;
+}
+
+} // namespace
+
+PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
+{
+    static const QString listAll = selectRules(u"workflow_definitions"_s, u"policy_rules"_s);
+
+    return rulesFrom(tx.query(listAll));
+}
+
+PoliciesAndWorkflows workflows::listWithPoliciesFor(Transaction &tx,
+                                                    const domain::ScopeTarget &place)
+{
+    static const QString listSome = uR"(
+        WITH candidates AS MATERIALIZED (
+            SELECT * FROM policy_rules WHERE sb_lookup_key(selector) COLLATE "C" = ANY ((SELECT sb_lookup_keys(?, ?, ?::jsonb))::text[])) )"_s +
+                                    selectRules(uR"((
+            SELECT * FROM workflow_definitions WHERE is_default OR id = ANY (ARRAY(SELECT workflow_id FROM candidates))))"_s,
+                                                u"candidates"_s);
+
+    const QStringList names = place.storeId
+                                  ? place.storeNames
+                                  : QStringList{place.location.clusterName.value_or(QString())};
+    return rulesFrom(
+        tx.query(listSome, {place.projectId, place.location.effectiveRef, jsonText(names)}));
 }
 
 std::vector<Workflow> workflows::list(Transaction &tx)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/platform/common/key_page.h"
+#include "server/platform/common/scope_match.h"
 #include "server/platform/database/transaction.h"
 #include "shared/api/policy.h"
 #include "shared/api/workflow.h"
@@ -23,6 +24,10 @@ namespace workflows {
 
 /// In no order.
 [[nodiscard]] PoliciesAndWorkflows listWithPolicies(Transaction &tx);
+/// Leaves out the policies for other projects, folders and stores, and the workflows that only they
+/// use. domain::resolvePolicy chooses the same rules for the place, but considers fewer.
+[[nodiscard]] PoliciesAndWorkflows listWithPoliciesFor(Transaction &tx,
+                                                       const domain::ScopeTarget &place);
 /// Lists all workflows, including disabled ones, by name. Each has the name of its approver
 /// role.
 [[nodiscard]] std::vector<api::Workflow> list(Transaction &tx);

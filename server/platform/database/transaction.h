@@ -61,7 +61,8 @@ public:
 
     /// Runs one statement and returns all rows. Each `?` takes the next value without a name. A
     /// value that occurs twice is written `:status`, and given as `{"status", value}`.
-    /// Throws StorageError. `sql` must contain no values, because its prepared form is cached by text.
+    /// Throws StorageError. `sql` must contain no values, because its prepared form is cached by
+    /// text.
     std::vector<Row> query(const QString &sql, std::initializer_list<SqlValue> values = {});
     std::vector<Row> query(const QString &sql, std::span<const SqlValue> values);
     /// Returns the first row, if there is one.

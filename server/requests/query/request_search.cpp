@@ -124,8 +124,8 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     return reaches;
 }
 
-/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not set
-/// adds nothing, so it costs PostgreSQL nothing.
+/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not
+/// set adds nothing, so it costs PostgreSQL nothing.
 struct Conditions
 {
     QString sql = u"true"_s;

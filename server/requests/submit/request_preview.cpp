@@ -68,7 +68,7 @@ void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestTyp
 {
     preview.isProduction =
         place.environmentType && *place.environmentType == api::EnvironmentType::Prod;
-    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     const auto rules = domain::resolvePolicy(std::move(policies), workflows, place, type);
     if (!rules.workflow)
         return;

@@ -365,7 +365,7 @@ QString attemptText(const Submission &submission)
 
 domain::Resolution rulesAt(Transaction &tx, const domain::ScopeTarget &place, RequestType type)
 {
-    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
     return domain::resolvePolicy(std::move(policies), workflows, place, type);
 }
 
@@ -538,11 +538,14 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
                                  [](const domain::ScopeTarget &) { return true; });
     if (!found)
         return failure(found);
-    return ResolvedSubmission{.place = found->place,
-                              .resolution = rulesAt(tx, found->place, submission.type),
-                              .lockingAgentId = domain::lockingAgentOf(found->locks),
-                              .isOutsideLocks = !domain::checkIsInLocks(
-                                  found->locks, found->place.location, submission.type)};
+    // A simulation tells of each policy why it does not apply.
+    const auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    return ResolvedSubmission{
+        .place = found->place,
+        .resolution = domain::resolvePolicy(policies, workflows, found->place, submission.type),
+        .lockingAgentId = domain::lockingAgentOf(found->locks),
+        .isOutsideLocks =
+            !domain::checkIsInLocks(found->locks, found->place.location, submission.type)};
 }
 
 Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::CallContext &call,

@@ -316,7 +316,7 @@ bool missesItsRule(storage::Transaction &tx, const NamedSecret &named, const Sco
     if (!place)
         return false;
     place->storeNames += context.unknownNames;
-    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, *place);
     const auto policy =
         domain::resolvePolicy(std::move(policies), workflows, *place, named.type).policy;
     return policy && domain::missesPolicy(bare, *policy);
