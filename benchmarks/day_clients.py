@@ -1,0 +1,368 @@
+"""Makes the calls of our clients, at the moments at which they make them. Each class names the sources that it follows."""
+
+import abc
+import asyncio
+import contextlib
+import json
+import re
+import time
+import urllib.parse
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from company_rows import KEYS
+from day_calls import Client, Failed, Traffic
+from large_company import REQUESTS, Agent, Person, Secret, Team
+from load import Headers, encode, post
+
+WAITING = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true&limit=1000"
+EMERGENCIES = REQUESTS + "?may_use_emergency=true"
+REQUEST_OF_EVENT = re.compile(rb'"request_id":"([0-9a-f-]{36})"')
+CLAIM = "POST agents/{id}/jobs/claim, held"
+MAX_TO_NOTIFY = 50
+# The defaults of SB_CLAIM_CONCURRENCY and SB_CLAIM_INTERVAL.
+JOBS_AT_ONCE = 4
+CLAIM_PAUSE_SECONDS = 5
+
+Load = Callable[[], Awaitable[object]]
+
+
+def rest_after(load_seconds: float) -> float:
+    """The rule of resources/web/reloads.js and console/session/change_follower.cpp."""
+    return min(max(10 * (load_seconds - 0.05), 1), 10)
+
+
+def is_open(request: bytes) -> bool:
+    return json.loads(request)["status"] in ("pending", "approved")
+
+
+def first_id(rows: bytes) -> str:
+    """Parses only the first row, because a long list would stop the event loop. Returns nothing for an empty list."""
+    start = rows[1:65536].decode(errors="ignore")
+    return str(json.JSONDecoder().raw_decode(start)[0]["id"]) if start.startswith("{") else ""
+
+
+async def every(seconds: float, first_after: float, load: Load) -> None:
+    await asyncio.sleep(first_after)
+    while True:
+        with contextlib.suppress(Failed):
+            await load()
+        await asyncio.sleep(seconds)
+
+
+class Reloader:
+    """Loads one part of a window. All that happens during a load or a rest leads to one more load."""
+
+    def __init__(self, traffic: Traffic, load: Load, rest: Callable[[float], float] = rest_after, pause: float = 0):
+        """`pause` is the shortest time between two loads, and the rest after a load that the person has caused."""
+        self.stale = asyncio.Event()
+        self.acted = asyncio.Event()
+        # True during a load and a rest.
+        self.is_waiting = False
+        traffic.start(self.run(load, rest, pause))
+
+    def after_change(self) -> None:
+        self.stale.set()
+
+    def after_action(self) -> None:
+        self.stale.set()
+        self.acted.set()
+
+    async def run(self, load: Load, rest: Callable[[float], float], pause: float) -> None:
+        while await self.stale.wait():
+            is_for_action = self.acted.is_set()
+            self.stale.clear()
+            self.acted.clear()
+            self.is_waiting = True
+            began = time.monotonic()
+            with contextlib.suppress(Failed):
+                await load()
+            seconds = pause if is_for_action else rest(time.monotonic() - began)
+            if seconds:
+                await asyncio.sleep(pause)
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(seconds - pause):
+                        await self.acted.wait()
+            self.is_waiting = False
+
+
+def without_rest(traffic: Traffic, load: Load) -> Reloader:
+    return Reloader(traffic, load, lambda _: 0)
+
+
+class Inbox(abc.ABC):
+    """A visible window with the list of waiting requests, and one request beside it."""
+
+    def __init__(self, traffic: Traffic, person: Person, headers: Headers, reach: str):
+        self.traffic = traffic
+        self.person = person
+        self.headers = headers
+        # How much of the company the person sees. The lists of each reach have their own row in the results.
+        self.reach = reach
+        self.client = Client(traffic)
+        self.shown = ""
+        # The requests that the person has decided, until they end.
+        self.followed: set[str] = set()
+        # The last list as JSON, and the moment at which its load began.
+        self.rows = b""
+        self.rows_asked_at = 0.0
+        self.loaded = asyncio.Condition()
+
+    @abc.abstractmethod
+    def start_timers(self, phase: float) -> None:
+        """`phase` is from 0 to 1, so that the timers of the windows do not fire together."""
+
+    @abc.abstractmethod
+    def hear(self, event: bytes) -> None:
+        """`event` is empty when the stream has opened."""
+
+    @abc.abstractmethod
+    async def load_shown(self) -> None:
+        ...
+
+    @abc.abstractmethod
+    def after_vote(self) -> None:
+        ...
+
+    async def open(self, phase: float) -> None:
+        self.traffic.start(every(1, 0, self.listen))
+        self.start_timers(phase)
+        await self.wait_for(lambda: bool(self.rows))
+
+    async def listen(self) -> None:
+        async for event in self.client.events(encode("GET", "/api/v1/events", self.headers)):
+            self.hear(event)
+
+    async def get(self, path: str, kind: str = "") -> bytes:
+        return await self.client.send(encode("GET", path, self.headers), kind)
+
+    async def get_emergencies(self, query: str) -> None:
+        await self.get(EMERGENCIES + query, f"GET requests for an emergency, {self.reach}")
+
+    async def check_followed(self, request_id: str) -> None:
+        if not is_open(await self.get(f"{REQUESTS}/{request_id}")):
+            self.followed.discard(request_id)
+
+    async def load_rows(self) -> None:
+        asked_at = time.monotonic()
+        rows = await self.get(WAITING, f"GET requests that wait, {self.reach}")
+        self.shown = self.shown or first_id(rows)
+        self.rows, self.rows_asked_at = rows, asked_at
+        async with self.loaded:
+            self.loaded.notify_all()
+
+    async def wait_for(self, condition: Callable[[], bool]) -> None:
+        async with self.loaded:
+            await self.loaded.wait_for(condition)
+
+    async def wait_until_listed(self, request_id: str) -> None:
+        await self.wait_for(lambda: request_id.encode() in self.rows)
+
+    async def wait_until_gone(self, request_id: str, decided_at: float) -> None:
+        # An older list may lack the request because that list is older than the request, too.
+        await self.wait_for(lambda: self.rows_asked_at > decided_at and request_id.encode() not in self.rows)
+
+    async def show(self, request_id: str) -> None:
+        self.shown = request_id
+        await self.load_shown()
+
+    async def approve(self, request_id: str, earlier_approvals: int) -> None:
+        body = {"approver_id": self.person.id, "comment": "", "approve_count": earlier_approvals}
+        await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body))
+        self.followed.add(request_id)
+        self.after_vote()
+
+
+class BrowserInbox(Inbox):
+    """Follows main.js, inbox.js, request_page.js and notices.js in resources/web, on a wide screen."""
+
+    def __init__(self, traffic: Traffic, person: Person, reach: str):
+        token = person.headers["Authorization"].removeprefix("Bearer ")
+        super().__init__(traffic, person, {"Cookie": "__Host-sb=" + token, "X-Secret-Broker": "1", "Sec-Fetch-Site": "same-origin"}, reach)
+        self.page = Reloader(traffic, self.load_shown, pause=0.25)
+        self.parts = [self.page, Reloader(traffic, self.load_notices, pause=0.25), Reloader(traffic, self.load_inbox, pause=0.25)]
+        self.awaits_keys = False
+
+    def start_timers(self, phase: float) -> None:
+        async def tick() -> None:
+            self.hear(b"")
+
+        self.traffic.start(every(30, 30 * phase, tick))
+
+    def hear(self, event: bytes) -> None:
+        if not event or REQUEST_OF_EVENT.search(event):
+            for part in self.parts:
+                part.after_change()
+
+    def after_vote(self) -> None:
+        for part in self.parts:
+            part.after_action()
+
+    async def load_inbox(self) -> None:
+        await asyncio.gather(self.load_rows(), self.get_emergencies("&with_summary=true&limit=1000"), self.get("/api/v1/wanted-values"))
+
+    async def load_notices(self) -> None:
+        await asyncio.gather(*map(self.check_followed, self.followed))
+
+    async def load_shown(self) -> None:
+        if not self.shown:
+            return
+        path = f"{REQUESTS}/{self.shown}"
+        request = json.loads(await self.get(path))
+        names_approvers = request["status"] == "pending" and "quorum" not in request
+        await asyncio.gather(self.get(path + "/timeline"), *([self.get(path + "/explain")] if names_approvers else []))
+        if request.get("key_changes", {}).get("is_refreshing") and not self.awaits_keys:
+            self.awaits_keys = True
+            self.traffic.start(self.reload_soon())
+
+    async def reload_soon(self) -> None:
+        await asyncio.sleep(1.5)
+        self.awaits_keys = False
+        self.page.after_action()
+
+
+class ConsoleInbox(Inbox):
+    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail and request_watch in console/."""
+
+    def __init__(self, traffic: Traffic, person: Person, reach: str):
+        super().__init__(traffic, person, person.headers, reach)
+        self.list = Reloader(traffic, self.load_list)
+        self.banner = Reloader(traffic, lambda: self.get("/api/v1/wanted-values"))
+        self.details = without_rest(traffic, self.load_shown)
+        self.emergencies = without_rest(traffic, lambda: self.get_emergencies("&limit=1"))
+        self.gathering = without_rest(traffic, self.gather_events)
+        # The IDs of the requests that are to be fetched, in their order.
+        self.to_notify: dict[str, None] = {}
+        self.to_watch: dict[str, None] = {}
+        self.notifier = without_rest(traffic, lambda: self.fetch_each(self.to_notify))
+        self.watch = without_rest(traffic, lambda: self.fetch_each(self.to_watch))
+        self.as_actor = f'"actor":"user:{person.id}"'.encode()
+
+    def start_timers(self, phase: float) -> None:
+        self.traffic.start(every(61, 61 * phase, self.gather_events))
+        self.traffic.start(every(60, 60 * phase, lambda: self.get("/api/v1/users/me")))
+
+    def hear(self, event: bytes) -> None:
+        if not self.gathering.is_waiting:
+            self.gathering.after_change()
+        if not (found := REQUEST_OF_EVENT.search(event)):
+            return
+        request_id = found[1].decode()
+        if self.as_actor not in event and len(self.to_notify) < MAX_TO_NOTIFY:
+            self.to_notify[request_id] = None
+            self.notifier.after_change()
+        if request_id in self.followed:
+            self.to_watch[request_id] = None
+            self.watch.after_change()
+        if request_id == self.shown and self.list.is_waiting:
+            self.details.after_change()
+
+    async def gather_events(self) -> None:
+        await asyncio.sleep(0.12)
+        self.list.after_change()
+        self.banner.after_change()
+
+    def after_vote(self) -> None:
+        self.to_watch |= dict.fromkeys(self.followed)
+        self.watch.after_change()
+        self.list.after_action()
+        self.details.after_change()
+
+    async def fetch_each(self, due: dict[str, None]) -> None:
+        while due:
+            request_id = next(iter(due))
+            del due[request_id]
+            await (self.check_followed(request_id) if due is self.to_watch else self.get(f"{REQUESTS}/{request_id}"))
+
+    async def load_list(self) -> None:
+        await self.load_rows()
+        if self.shown.encode() not in self.rows:
+            self.shown = first_id(self.rows)
+        self.details.after_change()
+        self.emergencies.after_change()
+
+    async def load_shown(self) -> None:
+        if self.shown:
+            path = f"{REQUESTS}/{self.shown}"
+            await asyncio.gather(self.get(path), self.get(path + "/timeline?limit=1000"), self.get(path + "/explain"))
+
+
+class RunningAgent:
+    """Follows agent/app/agent.cpp. Its store answers at once."""
+
+    def __init__(self, traffic: Traffic, agent: Agent):
+        self.traffic = traffic
+        self.agent = agent
+        self.client = Client(traffic)
+        self.room = asyncio.Semaphore(JOBS_AT_ONCE)
+        # When the job of each request has arrived, and whether it is completed.
+        self.claimed_at: dict[str, float] = {}
+        self.completed: dict[str, asyncio.Event] = {}
+
+    def start(self, phase: float) -> None:
+        self.traffic.start(every(30, 30 * phase, lambda: self.client.send(self.agent.heartbeat())))
+        self.traffic.start(every(1, CLAIM_PAUSE_SECONDS * phase, self.claim_jobs))
+
+    async def claim_jobs(self) -> None:
+        while True:
+            # Waits until the agent may run another job.
+            async with self.room:
+                began = time.monotonic()
+                body = await self.client.send(self.agent.claim(), CLAIM)
+            if body:
+                await self.room.acquire()
+                self.traffic.start(self.work(json.loads(body))).add_done_callback(lambda _: self.room.release())
+            elif time.monotonic() - began < 1:
+                await asyncio.sleep(CLAIM_PAUSE_SECONDS)
+
+    async def work(self, job: dict[str, Any]) -> None:
+        request_id = job["payload"].get("request_id")
+        if request_id:
+            self.claimed_at.setdefault(request_id, time.monotonic())
+        calls = self.agent.work(job)
+        with contextlib.suppress(StopIteration):
+            call = next(calls)
+            while True:
+                call = calls.send(await self.client.send(call))
+        if request_id:
+            self.completion_of(request_id).set()
+
+    def completion_of(self, request_id: str) -> asyncio.Event:
+        return self.completed.setdefault(request_id, asyncio.Event())
+
+
+class Sbctl(Client):
+    """One command of a developer at a terminal. Follows named_targets, request_targets and awaited_read in cli/requests."""
+
+    def __init__(self, traffic: Traffic, team: Team, person: Person):
+        super().__init__(traffic)
+        self.team = team
+        self.person = person
+
+    async def get(self, path: str) -> bytes:
+        return await self.send(encode("GET", path, self.person.headers))
+
+    async def submit(self, secret: Secret, is_read: bool) -> str:
+        """Returns the ID of the request."""
+        await self.get("/api/v1/secret-names?" + urllib.parse.urlencode({"secret_name": f"{self.team.agent.store}:{secret.ref}"}))
+        await self.get("/api/v1/users/me")
+        draft = {**self.team.target(secret), "type": "read" if is_read else "patch", "target_keys": KEYS[:1 if is_read else 3]}
+        await self.send(encode("POST", REQUESTS + "/preview", self.person.headers, draft))
+        call = self.team.read(self.person, secret) if is_read else self.team.change(self.person, secret)
+        return str(json.loads(await self.send(call))["id"])
+
+    async def is_executed(self, request_id: str) -> bool:
+        return bool(json.loads(await self.get(f"{REQUESTS}/{request_id}"))["status"] == "executed")
+
+    async def wait_and_reveal(self, request_id: str) -> bool:
+        """Returns whether a value has arrived."""
+        path = f"{REQUESTS}/{request_id}"
+        pause = 0.1
+        await asyncio.sleep(pause)
+        while is_open(await self.get(path)):
+            pause = min(2 * pause, 1)
+            await asyncio.sleep(pause)
+        wraps = json.loads(await self.get(path + "/wraps"))
+        for wrap in wraps:
+            await self.send(post(f"{path}/wraps/{wrap['id']}/consume", self.person.headers, None))
+        return bool(wraps)
