@@ -44,12 +44,12 @@ endif()
 
 # The tests of pages, which use manual_pages.py.
 if(NOT SB_SANITIZE)
-    file(GLOB page_tests CONFIGURE_DEPENDS test_page_*.py)
+    file(GLOB_RECURSE page_tests CONFIGURE_DEPENDS test_page_*.py)
     foreach(file IN LISTS page_tests)
         cmake_path(GET file STEM test)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${file})
         set_tests_properties(${test} PROPERTIES TIMEOUT 600
-            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
     endforeach()
 endif()
 

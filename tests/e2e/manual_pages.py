@@ -16,7 +16,7 @@ Each shown line must be a whole line of the real output, in the same order. The 
 - A date, a time of day, and an age such as `4 min ago` stand for any other.
 - `[y/N] y` at the end answers that question with yes. `[y/N]` alone answers with no.
 
-The build finds each file tests/e2e/test_page_*.py. A test of a page looks like this:
+The build finds each file tests/e2e/pages/test_page_*.py, and puts tests/e2e into PYTHONPATH. A test of a page looks like this:
 
     class Requests(PageTest):
         def test_the_page(self):
