@@ -283,6 +283,8 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
         std::clamp(m_config.databaseMaxConnections - otherConnections -
                        (m_config.gitops.enabled ? 1 : 0) - (m_services->oidcLogin.isOn() ? 1 : 0),
                    1, maxWorkers);
+    if (m_config.waitingCallsRetry)
+        options.workers.parkedRetry = *m_config.waitingCallsRetry;
     options.pipeline = [&pipeline = m_services->pipeline](http::Request &request) {
         return pipeline.handle(request);
     };

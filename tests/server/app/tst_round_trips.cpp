@@ -3,6 +3,7 @@
 #include "server/platform/http/router.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/executed_change.h"
+#include "tests/support/broker/metric_value.h"
 
 #include <algorithm>
 #include <chrono>
@@ -12,7 +13,6 @@
 
 #include <QDeadlineTimer>
 #include <QJsonObject>
-#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -131,14 +131,12 @@ private Q_SLOTS:
     void cleanupTestCase() { m_fixture.reset(); }
 
 private:
-    int waits();
-
     /// Returns how often the call waited.
     template <typename Call> int during(const Call &call)
     {
-        const int before = waits();
+        const int before = test::roundTripsOf(*m_fixture);
         call();
-        return waits() - before;
+        return test::roundTripsOf(*m_fixture) - before;
     }
 
     /// Returns how often the call waits when nothing else does.
@@ -154,14 +152,6 @@ private:
     std::unique_ptr<BrokerFixture> m_fixture;
     QHash<QByteArray, QString> m_ids;
 };
-
-int TestRoundTrips::waits()
-{
-    static const QRegularExpression line(u"^sb_database_round_trips_total (\\d+)"_s,
-                                         QRegularExpression::MultilineOption);
-    const Reply metrics = m_fixture->http->send({.method = "GET", .path = u"/metrics"_s});
-    return line.match(QString::fromUtf8(metrics.body)).captured(1).toInt();
-}
 
 void TestRoundTrips::initTestCase()
 {
@@ -240,7 +230,12 @@ void TestRoundTrips::oneRequestInEachState()
         QCOMPARE(waited, trips);
     };
     const QString pending = submitted.object().value("id"_L1).toString();
-    // The requester learns whom they can remind.
+    // Without a mail server, channels and an emergency role, a reminder would reach nobody.
+    expect(pending, u"developer"_s, 2);
+    // With a channel, the requester learns whether they can remind.
+    m_fixture->sql(
+        R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a"]' WHERE id = ')" +
+        pending.toLatin1() + "'");
     expect(pending, u"developer"_s, 3);
     // Who may decide gets the history, too.
     expect(pending, u"admin"_s, 2);

@@ -2,7 +2,12 @@
 #include "server/platform/transactions/audit_event_repository.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
+#include "tests/support/broker/metric_value.h"
 #include "tests/support/services/own_cluster.h"
+
+#include <algorithm>
+#include <limits>
+#include <vector>
 
 #include <QDeadlineTimer>
 #include <QJsonDocument>
@@ -41,6 +46,32 @@ api::AuditEvent aRow(const QString &action)
     return {.actor = u"system"_s, .action = action, .resource = u"agent:x"_s};
 }
 
+/// The user `outside` approves for another team. The requests have a store, because a request
+/// without one may concern anybody.
+struct TwoTeamsFixture : BrokerFixture
+{
+    // The count of calls is a write of its own.
+    TwoTeamsFixture()
+        : BrokerFixture([](config::ServerConfig &config) { config.requestsPerMinute = 0; })
+    {
+        grant(addUser(u"outside"_s), u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
+        (void)asAgent(mintAgent(), "POST", u"/heartbeat"_s,
+                      R"({"stores":[{"provider_type":"file"}]})");
+        // A login makes every listener check its rights.
+        for (const QString &name : {u"developer"_s, u"approver"_s, u"outside"_s})
+            (void)tokenOf(name);
+    }
+};
+
+bool hearsOf(EventReader &reader, const QString &requestId)
+{
+    while (const auto event = reader.next()) {
+        if (event->data.value("request_id"_L1).toString() == requestId)
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 class TestEvents : public QObject
@@ -60,6 +91,9 @@ private Q_SLOTS:
     void nothingOvertakesALongTransaction();
     void aLostSessionEndsTheStream();
     void aLostGrantEndsTheHearing();
+    void otherTeamsCostNoRoundTrips();
+    void aNewGrantCountsAtOnce();
+    void aLogoutEndsAStreamThatHearsNothing();
     void tokensMayListen();
     void whatCannotBeContinuedIsReset();
     void strangersAreRefused();
@@ -258,6 +292,60 @@ void TestEvents::aLostGrantEndsTheHearing()
     const auto event = reader.next();
     QVERIFY(event);
     QCOMPARE(event->data.value("request_id"_L1).toString(), id);
+}
+
+void TestEvents::otherTeamsCostNoRoundTrips()
+{
+    constexpr int bystanders = 15;
+    TwoTeamsFixture fixture;
+    EventReader inside = listen(fixture, u"approver"_s);
+    QVERIFY(inside.isOpen());
+    // The lowest of three counts leaves out the periodic check of each login.
+    const auto countRequest = [&](int streams, int &lowest) {
+        for (int round = 0; round < 3; ++round) {
+            QVERIFY(test::awaitWaitingCalls(fixture, streams));
+            const int before = test::roundTripsOf(fixture);
+            QVERIFY(hearsOf(inside, fixture.submitRead()));
+            QVERIFY(test::awaitWaitingCalls(fixture, streams));
+            lowest = std::min(lowest, test::roundTripsOf(fixture) - before);
+        }
+    };
+    int alone = std::numeric_limits<int>::max();
+    int amongOthers = alone;
+    countRequest(1, alone);
+    std::vector<EventReader> others;
+    for (int number = 0; number < bystanders; ++number) {
+        others.push_back(listen(fixture, u"outside"_s));
+        QVERIFY(others.back().isOpen());
+    }
+    countRequest(1 + bystanders, amongOthers);
+    QVERIFY2(alone > 0 && amongOthers - alone < bystanders,
+             qPrintable(u"%1 instead of %2"_s.arg(amongOthers).arg(alone)));
+}
+
+void TestEvents::aNewGrantCountsAtOnce()
+{
+    TwoTeamsFixture fixture;
+    EventReader reader = listen(fixture, u"outside"_s);
+    QVERIFY(reader.isOpen());
+    const QString grant = fixture.value(R"(
+        SELECT jsonb_build_object('user_id', u.id, 'role_id', r.id, 'scope', '{"secret_ref_prefix":"app/"}'::jsonb)
+        FROM users u, roles r WHERE u.email = 'outside@example.org' AND r.name = 'approver')");
+    QCOMPARE(fixture.post(u"/api/v1/user-roles"_s, u"admin"_s, grant.toUtf8()).status, 201);
+    QVERIFY(hearsOf(reader, fixture.submitRead()));
+    QCOMPARE(fixture.count("access_requests WHERE store_id IS NOT NULL"), 1);
+}
+
+void TestEvents::aLogoutEndsAStreamThatHearsNothing()
+{
+    TwoTeamsFixture fixture;
+    EventReader reader = listen(fixture, u"outside"_s);
+    QVERIFY(reader.isOpen());
+    (void)fixture.submitRead();
+    QCOMPARE(fixture.post(u"/api/v1/auth/logout"_s, u"outside"_s, "").status, 204);
+    // The periodic check would come after 12 s.
+    QVERIFY(reader.hasEnded(8000));
+    QVERIFY(!reader.next(0));
 }
 
 void TestEvents::tokensMayListen()

@@ -433,7 +433,9 @@ private Q_SLOTS:
         });
         checkFew("whom a reminder reaches", 1, [&](Transaction &tx) {
             return static_cast<std::size_t>(
-                storage::voters::reminderFacts(tx, pending, true).approvers.channels.size());
+                storage::voters::reminderFacts(tx, storage::requests::find(tx, pending).value(),
+                                               true, storage::voters::Approvers::All)
+                    .approvers.channels.size());
         });
 
         const auto change = [&](const QByteArray &columns) {
@@ -497,7 +499,8 @@ private Q_SLOTS:
                 storage::requests::open(tx, order, storage::RequestExtras::ForRequester).value();
             QVERIFY(!opened.warnings.isQuorumReachable);
             QCOMPARE(storage::voters::eligible(tx, order, 50).size(), 2U);
-            const auto told = storage::voters::reminderFacts(tx, order, true);
+            const auto told = storage::voters::reminderFacts(tx, opened.request, true,
+                                                             storage::voters::Approvers::All);
             QCOMPARE(told.approvers.channels.size(), 2);
             QCOMPARE(told.holders, QStringList{u"staff102@example.org"_s});
             QCOMPARE(

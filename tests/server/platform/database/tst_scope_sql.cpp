@@ -1,6 +1,9 @@
 // The SQL function sb_scope_covers returns the same result as domain/scope_match, for all written
-// cases and thousands of random ones.
+// cases and thousands of random ones. The lookup keys miss no grant or policy that applies.
 #include "server/platform/common/scope_match.h"
+#include "server/policies/policy_resolution.h"
+#include "server/policies/workflow_repository.h"
+#include "shared/api/provider_types.h"
 #include "tests/support/services/postgres_fixture.h"
 
 #include <algorithm>
@@ -17,9 +20,9 @@ using test::PostgresFixture;
 
 namespace {
 
-QByteArray literal(const QJsonObject &object)
+QByteArray literal(const auto &json)
 {
-    const QByteArray text = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    const QByteArray text = QJsonDocument(json).toJson(QJsonDocument::Compact);
     return "'" + QByteArray(text).replace("'", "''") + "'";
 }
 
@@ -83,6 +86,14 @@ private:
     std::mt19937 m_random;
 };
 
+Chance seededChance()
+{
+    const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
+    const unsigned seed = given ? given : std::random_device()();
+    qInfo("SB_TEST_SEED=%u", seed);
+    return Chance(seed);
+}
+
 const QString project = u"0a000000-0000-4000-8000-00000000000b"_s;
 
 QJsonObject randomScope(Chance &chance)
@@ -121,6 +132,74 @@ QJsonObject randomPlace(Chance &chance)
             {u"is_default_mount"_s, chance.now(3)}};
 }
 
+/// Returns a text of few different parts, so that one often begins like another. They differ in
+/// case, are not ASCII, or reach the length of a lookup key.
+QString awkwardText(Chance &chance, int parts)
+{
+    const QJsonArray all{u"i"_s, u"I"_s, u"Ä/"_s, u"Σ"_s, u"😀"_s, QString(98, u'x')};
+    QString text;
+    for (int part = 0; part < parts; ++part)
+        text += chance.oneOf(all).toString();
+    return text;
+}
+
+/// Some of these are damaged, like those of `randomScope`.
+QJsonObject awkwardScope(Chance &chance)
+{
+    QJsonObject scope = chance.now(2) ? randomScope(chance) : QJsonObject();
+    if (!chance.now(3))
+        scope.insert(u"secret_ref_prefix"_s, awkwardText(chance, chance.oneOf({1, 2, 3}).toInt()));
+    if (scope.isEmpty() || chance.now(4))
+        scope.insert(u"cluster_name"_s, awkwardText(chance, 2));
+    return scope;
+}
+
+domain::ScopeTarget awkwardPlace(Chance &chance)
+{
+    // Azure ignores the case of names.
+    const QString type = chance.oneOf({u"vault"_s, u"azure-kv"_s}).toString();
+    domain::ScopeTarget place{
+        .projectId = chance.now(2) ? std::optional(QUuid(project)) : std::nullopt,
+        .environment = u"prod"_s,
+        .location = {.providerType = type,
+                     .clusterName =
+                         chance.now(4) ? std::nullopt : std::optional(awkwardText(chance, 2)),
+                     .effectiveRef = api::foldedName(type, awkwardText(chance, 4))}};
+    if (chance.now(2)) {
+        place.storeId = QUuid::createUuid();
+        place.storeNames = {place.location.clusterName.value_or(QString()), awkwardText(chance, 2)};
+    }
+    return place;
+}
+
+/// Adds a policy for each selector, with eight workflows of which one is disabled.
+void addPolicies(const QString &owner, const QJsonArray &selectors)
+{
+    test::runSql(owner, R"(
+        DELETE FROM policy_rules;
+        INSERT INTO workflow_definitions (name, enabled) SELECT 'w' || n, n > 1 FROM generate_series(1, 8) n;
+        INSERT INTO policy_rules (name, selector, priority, workflow_id)
+        SELECT 'p' || n, selector, n % 20, (SELECT id FROM workflow_definitions WHERE name = 'w' || n % 8 + 1)
+        FROM jsonb_array_elements()" +
+                            literal(selectors) + ") WITH ORDINALITY AS given (selector, n)");
+}
+
+/// Returns the names of the policies that match, and last those of the chosen rules.
+QStringList rulesAmong(const storage::PoliciesAndWorkflows &rules, const domain::ScopeTarget &place)
+{
+    QStringList names;
+    for (const api::Policy &policy : rules.policies) {
+        if (domain::selectorMatches(policy.selector, place, api::RequestType::Patch))
+            names.append(policy.name);
+    }
+    names.sort();
+    const domain::Resolution chosen =
+        domain::resolvePolicy(rules.policies, rules.workflows, place, api::RequestType::Patch);
+    names.append(chosen.policy ? chosen.policy->name : QString());
+    names.append(chosen.workflow ? chosen.workflow->name : QString());
+    return names;
+}
+
 } // namespace
 
 class TestScopeSql : public QObject
@@ -145,10 +224,7 @@ private Q_SLOTS:
 
     void randomCases()
     {
-        const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
-        const unsigned seed = given ? given : std::random_device()();
-        qInfo("SB_TEST_SEED=%u", seed);
-        Chance chance(seed);
+        Chance chance = seededChance();
         const QString owner =
             PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
         int covered = 0;
@@ -195,6 +271,54 @@ private Q_SLOTS:
                 "SELECT count(*) FROM sb_role_holders(" + requestAt(place) + ", NULL)";
             QVERIFY2(test::sqlValue(owner, holders).toLongLong() == covering, holders.constData());
         }
+    }
+
+    void holdersOfAnAliasAreFound()
+    {
+        const test::TestDatabase db;
+        const QString owner = PostgresFixture::ownerUrl(db.url);
+        const QString store = test::sqlValue(owner, R"(
+            WITH store AS (INSERT INTO stores (provider_type, name) VALUES ('vault', 'eu') RETURNING id)
+            INSERT INTO store_aliases (provider_type, name, store_id) SELECT 'vault', 'Old', id FROM store RETURNING store_id)");
+        test::runSql(owner, R"(
+            WITH people AS (INSERT INTO users (email, display_name)
+                            SELECT gen_random_uuid() || '@example.org', name FROM unnest('{eu,Old,old,us}'::text[]) AS name RETURNING *)
+            INSERT INTO user_roles (user_id, role_id, scope)
+            SELECT p.id, r.id, jsonb_build_object('cluster_name', p.display_name) FROM people p, roles r WHERE r.name = 'approver')");
+        const QByteArray request = requestAt({{u"provider_type"_s, u"vault"_s},
+                                              {u"cluster_name"_s, u"eu"_s},
+                                              {u"effective_ref"_s, u"a"_s},
+                                              {u"store_id"_s, store}});
+        const QByteArray holders = "SELECT string_agg(u.display_name, ' ' ORDER BY "
+                                   "lower(u.display_name)) FROM sb_role_holders(" +
+                                   request + ", NULL) h JOIN users u ON u.id = h.user_id";
+        QCOMPARE(test::sqlValue(owner, holders), u"eu Old"_s);
+    }
+
+    /// listWithPoliciesFor returns the policies whose key is among the keys of the place. A scope
+    /// that covers a place also matches it as a selector, so this holds for grants, too.
+    void lookupKeysMissNothingThatApplies()
+    {
+        constexpr int places = 300;
+        Chance chance = seededChance();
+        const test::TestDatabase db;
+        QJsonArray selectors;
+        while (selectors.size() < 200)
+            selectors.append(awkwardScope(chance));
+        addPolicies(PostgresFixture::ownerUrl(db.url), selectors);
+
+        storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
+        const storage::PoliciesAndWorkflows all = storage::workflows::listWithPolicies(tx);
+        qsizetype matches = 0;
+        for (int round = 0; round < places; ++round) {
+            const domain::ScopeTarget place = awkwardPlace(chance);
+            const auto some = storage::workflows::listWithPoliciesFor(tx, place);
+            const QStringList expected = rulesAmong(all, place);
+            QCOMPARE(rulesAmong(some, place), expected);
+            QVERIFY(some.policies.size() < all.policies.size() / 2);
+            matches += expected.size() - 2;
+        }
+        QVERIFY2(matches > places, qPrintable(QString::number(matches)));
     }
 
     /// PostgreSQL must inline the function. A real call per row takes ten times as long, and lists

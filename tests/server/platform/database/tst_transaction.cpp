@@ -53,6 +53,7 @@ private Q_SLOTS:
     void aFailedPartCanUndoAll();
     void oneSelectLeavesNothingOpen();
     void aReadSeesOneState();
+    void preparedStatementsDoNotPileUp();
 
 private:
     storage::Connection &connection() { return m_db.database.connection(); }
@@ -270,6 +271,25 @@ void TestTransaction::aReadSeesOneState()
     QCOMPARE(change.execute(insertProject, {u"meanwhile"_s}), 1);
     change.commit();
     QCOMPARE(count(), before);
+}
+
+void TestTransaction::preparedStatementsDoNotPileUp()
+{
+    const auto prepared = [](Transaction &tx) {
+        return tx.queryRow(u"SELECT count(*) AS n FROM pg_prepared_statements"_s)
+            .value()
+            .integer("n"_L1);
+    };
+    {
+        // The limit never ends a transaction.
+        Transaction tx(connection(), Access::ReadOnly);
+        for (int number = 0; number < 1100; ++number)
+            QVERIFY(tx.queryRow(u"SELECT %1 AS n"_s.arg(number)));
+        QVERIFY(prepared(tx) > 1100);
+        tx.commit();
+    }
+    Transaction next(connection(), Access::ReadOnly);
+    QCOMPARE(prepared(next), 1);
 }
 
 QTEST_GUILESS_MAIN(TestTransaction)

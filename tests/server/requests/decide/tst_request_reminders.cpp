@@ -86,6 +86,25 @@ private Q_SLOTS:
             QCOMPARE(fixture.send(verb).status, 200);
     }
 
+    /// A read looks for one approver only. It must pass over those for whom nobody waits.
+    void isOfferedWhileAnyApproverIsLeft()
+    {
+        ReminderFixture fixture(true);
+        fixture.grant(fixture.idOf(requester), u"approver"_s, "{}");
+        fixture.grant(fixture.idOf(u"far"_s), u"approver"_s, R"({"secret_ref_prefix":"x/"})");
+        fixture.approve(fixture.id);
+        QVERIFY(fixture.reminders()[u"may_remind"].toBool());
+        fixture.sql("UPDATE users SET enabled = false WHERE email = 'admin@example.org'");
+        QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
+        QCOMPARE(fixture.send(u"remind"_s).error(), u"wrong_state"_s);
+
+        for (const QString &name : {u"ada"_s, u"ben"_s})
+            fixture.addUser(name, {u"approver"_s});
+        QVERIFY(fixture.reminders()[u"may_remind"].toBool());
+        QCOMPARE(fixture.send(u"remind"_s).status, 200);
+        QCOMPARE(fixture.toldOf("reminded"), u"email:ada email:ben"_s);
+    }
+
     void aCallMarksItsRequestAsUrgent()
     {
         ReminderFixture fixture(true);
@@ -130,8 +149,14 @@ private Q_SLOTS:
         QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
         fixture.sql(
             R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a", "email:a@example.org"]')");
+        QVERIFY(fixture.reminders()[u"may_remind"].toBool());
         QCOMPARE(fixture.send(u"remind"_s).status, 200);
         QCOMPARE(fixture.toldOf("reminded"), u"slack:https://localhost/a"_s);
+
+        // The holders of the emergency role are named without any channel, too.
+        fixture.sql("UPDATE access_requests SET notification_channels = '[]'");
+        QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
+        QVERIFY(fixture.reminders()[u"emergency_text"].toString().startsWith(u"olli can approve"));
     }
 };
 

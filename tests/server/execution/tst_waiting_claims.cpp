@@ -1,0 +1,200 @@
+// Which commits wake an agent that waits for work. The periodic retry is off, so a job that arrives
+// shows a wake-up.
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/broker/metric_value.h"
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <memory>
+#include <vector>
+
+#include <QTcpSocket>
+#include <QTest>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using test::BrokerFixture;
+
+namespace {
+
+const QByteArray fileStore = R"({"stores":[{"provider_type":"file"}]})";
+/// Older agents do not name their stores.
+const QByteArray noStores = "{}";
+
+QByteArray vaultCalled(const QByteArray &name)
+{
+    return R"({"stores":[{"provider_type":"vault","cluster_name":")" + name + "\"}]}";
+}
+
+struct WaitingAgent
+{
+    /// Returns whether the claim is answered with that job.
+    [[nodiscard]] bool gets(const QString &jobId) const
+    {
+        QByteArray answer;
+        return !jobId.isEmpty() && QTest::qWaitFor(
+                                       [&] {
+                                           answer += socket->readAll();
+                                           return answer.contains(jobId.toLatin1());
+                                       },
+                                       20'000);
+    }
+
+    BrokerFixture::BenchAgent login = {};
+    /// The body of its heartbeats and claims.
+    QByteArray stores = {};
+    std::unique_ptr<QTcpSocket> socket = {};
+};
+
+struct WaitingFixture : BrokerFixture
+{
+    WaitingFixture()
+        : BrokerFixture([](config::ServerConfig &config) {
+              config.waitingCallsRetry = 1h;
+              // The count of calls is a write of its own.
+              config.requestsPerMinute = 0;
+          })
+    {}
+
+    WaitingAgent started(const QByteArray &stores)
+    {
+        WaitingAgent one{.login = mintAgent(), .stores = stores};
+        if (asAgent(one.login, "POST", u"/heartbeat"_s, stores).status / 100 != 2)
+            qFatal("the heartbeat has failed");
+        return one;
+    }
+
+    void sendClaim(WaitingAgent &one) const
+    {
+        const QUrl server(application->url());
+        one.socket = std::make_unique<QTcpSocket>();
+        one.socket->connectToHost(server.host(), static_cast<quint16>(server.port()));
+        one.socket->write("POST /api/v1/agents/" + one.login.id.toLatin1() +
+                          "/jobs/claim HTTP/1.1\r\nHost: a\r\nX-Agent-Secret: " + one.login.secret +
+                          "\r\nPrefer: wait=30\r\nContent-Type: application/json\r\n"
+                          "Content-Length: " +
+                          QByteArray::number(one.stores.size()) + "\r\n\r\n" + one.stores);
+    }
+
+    /// Returns the ID of a new discovery of a store of files.
+    QString discover(const QByteArray &agentScope)
+    {
+        const QByteArray body =
+            R"({"job_type":"discover","payload":{"target_provider_type":"file"},"agent_scope":)" +
+            agentScope + '}';
+        return post(u"/api/v1/jobs"_s, u"admin"_s, body).object().value(u"id").toString();
+    }
+
+    QString discoverBy(const WaitingAgent &one)
+    {
+        return discover(R"({"agent_id":")" + one.login.id.toLatin1() + "\"}");
+    }
+
+    /// Returns the ID of the job of a new change.
+    QString approveChange()
+    {
+        const QString request = submitPatch();
+        approve(request);
+        return value("SELECT id FROM sync_jobs WHERE store_id IS NOT NULL AND request_id = '" +
+                     request.toLatin1() + "'");
+    }
+};
+
+} // namespace
+
+class TestWaitingClaims : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void jobsOfOthersCostNoRoundTrips()
+    {
+        constexpr int bystanders = 10;
+        WaitingFixture fixture;
+        WaitingAgent busy = fixture.started(fileStore);
+        std::vector<WaitingAgent> others(bystanders);
+        for (int number = 0; WaitingAgent & other : others)
+            other = fixture.started(vaultCalled("other" + QByteArray::number(++number)));
+
+        // The lowest of three counts leaves out what only happens once, such as connecting.
+        const auto countJob = [&](int waiting, int &lowest) {
+            for (int round = 0; round < 3; ++round) {
+                fixture.sendClaim(busy);
+                QVERIFY(test::awaitWaitingCalls(fixture, waiting + 1));
+                const int before = test::roundTripsOf(fixture);
+                QVERIFY(busy.gets(fixture.discoverBy(busy)));
+                QVERIFY(test::awaitWaitingCalls(fixture, waiting));
+                lowest = std::min(lowest, test::roundTripsOf(fixture) - before);
+            }
+        };
+        int alone = std::numeric_limits<int>::max();
+        int amongOthers = alone;
+        countJob(0, alone);
+        for (WaitingAgent &other : others)
+            fixture.sendClaim(other);
+        countJob(bystanders, amongOthers);
+        // All of them share one read after each commit.
+        QVERIFY2(alone > 0 && amongOthers - alone < bystanders,
+                 qPrintable(u"%1 instead of %2"_s.arg(amongOthers).arg(alone)));
+    }
+
+    void jobOfItsStoreWakesAnAgent()
+    {
+        WaitingFixture fixture;
+        WaitingAgent waiter = fixture.started(fileStore);
+        fixture.sendClaim(waiter);
+        QVERIFY(test::awaitWaitingCalls(fixture, 1));
+        QVERIFY(waiter.gets(fixture.approveChange()));
+    }
+
+    void discoveriesWithoutAStoreWakeAnAgent()
+    {
+        WaitingFixture fixture;
+        WaitingAgent waiter = fixture.started(fileStore);
+        for (const bool isPinned : {true, false}) {
+            fixture.sendClaim(waiter);
+            QVERIFY(test::awaitWaitingCalls(fixture, 1));
+            QVERIFY(waiter.gets(isPinned ? fixture.discoverBy(waiter) : fixture.discover("{}")));
+        }
+    }
+
+    void jobWithoutAStoreWakesAnOlderAgent()
+    {
+        WaitingFixture fixture;
+        WaitingAgent waiter = fixture.started(noStores);
+        fixture.sendClaim(waiter);
+        QVERIFY(test::awaitWaitingCalls(fixture, 1));
+        // A new discovery would wake every agent.
+        const QString job = fixture.value(R"(
+            INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id, created_at)
+            VALUES ('discover', 'vault', 'unknown', '{"target_provider_type":"vault"}', gen_random_uuid(), now() - interval '1 minute')
+            RETURNING id)");
+        // Any audited commit is a wake-up.
+        (void)fixture.mintAgent();
+        QVERIFY(waiter.gets(job));
+    }
+
+    void completionWakesAnAgentForTheNextChange()
+    {
+        WaitingFixture fixture;
+        WaitingAgent first = fixture.started(fileStore);
+        WaitingAgent second = fixture.started(fileStore);
+        const QString earlier = fixture.approveChange();
+        const QString later = fixture.approveChange();
+        fixture.sendClaim(first);
+        QVERIFY(first.gets(earlier));
+        fixture.sendClaim(second);
+        QVERIFY(test::awaitWaitingCalls(fixture, 1));
+        const test::Reply completed = fixture.asAgent(
+            first.login, "POST", u"/jobs/%1/complete"_s.arg(earlier), R"({"status":"succeeded"})");
+        QCOMPARE(completed.status, 204);
+        QVERIFY(second.gets(later));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestWaitingClaims)
+#include "tst_waiting_claims.moc"
