@@ -105,9 +105,9 @@ RULES = f"""
         FROM generate_series(0, :units - 1) n
         UNION ALL VALUES ('dev', 0, 'one approval', 1, NULL::uuid, '[]'::jsonb, '{{}}'::jsonb), ('uat', 0, 'too many', 20, NULL, '[]', '{{}}');
     INSERT INTO workflow_definitions (id, name, min_approvers, approver_role_id, further_groups, emergency_role_id, remind_after_seconds,
-                                      notification_channels)
+                                      max_access_seconds, notification_channels)
         SELECT pg_temp.id('workflow ' || environment, n), name, min_approvers, role_id, further_groups, pg_temp.id('on call', 0), 4 * 3600,
-               '["email:approvers", "email:requester"]'
+               3600, '["email:approvers", "email:requester"]'
         FROM rules;
     INSERT INTO policy_rules (id, name, selector, workflow_id)
         SELECT pg_temp.id('policy ' || environment, n), name, selector || jsonb_build_object('environment_type', environment),
@@ -125,6 +125,8 @@ def store_rows(with_store_ids: bool) -> str:
     return f"""
     INSERT INTO stores (id, provider_type, name, default_mount, default_mount_since, last_discovery_at)
         SELECT pg_temp.id('store', n), 'vault', 'store-' || n, '{MOUNT}', now() - interval '3 years', now() FROM generate_series(0, :stores - 1) n;
+    INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
+        SELECT pg_temp.id('store', n), '{MOUNT}', '', '{{}}', '[]', now() FROM generate_series(0, :stores - 1) n;
     INSERT INTO agents (id, name, scope, scope_providers, secret_hash, public_key, public_key_algorithm, stores)
         SELECT pg_temp.id('agent', n), 'agent ' || n, '{{"provider_type": "vault"}}', '{{vault}}', sha256(lpad(n::text, 43, '0')::bytea),
                sha256(n::text::bytea), 'x25519', jsonb_build_array(jsonb_build_object('provider_type', 'vault', 'cluster_name', 'store-' || n))
@@ -133,7 +135,8 @@ def store_rows(with_store_ids: bool) -> str:
                          keys_known_at{column})
         SELECT pg_temp.id('secret', team * {SECRETS_PER_TEAM} + n), 'store-' || store, 'vault', '{{"kvMount": "{MOUNT}"}}',
                pg_temp.folder(team) || pg_temp.environment(n) || '/secret-' || n, jsonb_build_object('team', 't' || team, 'tier', 'gold'),
-               '1', now() - n * interval '1 day', 'keys', {len(KEYS)}, array_to_string(ARRAY{KEYS}, E'\\n'), now(){value}
+               '1', now() - n * interval '1 day', 'keys', {len(KEYS)}, array_to_string(ARRAY{KEYS}, E'\\n'),
+               now() - interval '1 hour'{value}
         FROM generate_series(0, :teams - 1) team, generate_series(0, {SECRETS_PER_TEAM} - 1) n, LATERAL (SELECT team / {TEAMS_PER_STORE}) s (store);
     """
 

@@ -1,5 +1,6 @@
 """Starts, measures and stops the programs under load."""
 
+import contextlib
 import json
 import os
 import signal
@@ -22,20 +23,23 @@ def fields_of(pid):
         return file.read().rpartition(")")[2].split()
 
 
-def cpu_seconds(pid, with_children=False):
-    """Returns the CPU time of a process, optionally with that of its children, the ended ones too."""
-    fields = fields_of(pid)
-    ticks = int(fields[11]) + int(fields[12])
-    if with_children:
-        ticks += int(fields[13]) + int(fields[14])
-        for other in filter(str.isdigit, os.listdir("/proc")):
-            try:
-                child = fields_of(other)
-            except OSError:
-                continue  # It has just ended.
-            if int(child[1]) == pid:
-                ticks += int(child[11]) + int(child[12])
-    return ticks / TICKS
+def children_of(pid: int) -> list[int]:
+    children = []
+    for other in filter(str.isdigit, os.listdir("/proc")):
+        with contextlib.suppress(OSError):  # It has just ended.
+            if int(fields_of(other)[1]) == pid:
+                children.append(int(other))
+    return children
+
+
+def cpu_seconds(pid: int) -> float:
+    """Returns the CPU time of all threads of a process to the nanosecond, or 0 if it has ended."""
+    # The clock that clock_getcpuclockid(3) returns. Python lacks that function.
+    clock = (~pid << 3) | 2
+    try:
+        return time.clock_gettime(clock)
+    except OSError:
+        return 0
 
 
 def resident_mib(pid):
@@ -62,6 +66,11 @@ def free_port():
     with socket.socket() as one:
         one.bind(("127.0.0.1", 0))
         return one.getsockname()[1]
+
+
+def end(process: subprocess.Popen) -> None:
+    process.send_signal(signal.SIGTERM)
+    process.wait(30)
 
 
 class Server:
@@ -92,9 +101,18 @@ class Server:
         self.users = {user["role"]: user for user in said["users"]}
         self.port = free_port()
         self.url = f"http://127.0.0.1:{self.port}"
-        self.pid = self.launch(["serve"], lambda: listens(self.port), DATABASE_URL=said["database_url"], API_ADDR=f"127.0.0.1:{self.port}")
+        self.environment_of_serve = {"DATABASE_URL": said["database_url"], "API_ADDR": f"127.0.0.1:{self.port}"}
+        self.serve()
         with open(os.path.join(self.directory, "data/postgres/data/postmaster.pid")) as file:
             self.postmaster = int(file.readline())
+
+    def serve(self, **settings: str) -> None:
+        self.pid = self.launch(["serve"], lambda: listens(self.port), **self.environment_of_serve, **settings)
+
+    def restart(self, **settings: str) -> None:
+        """Starts the measured server again, with these settings besides its first ones."""
+        end(self.processes.pop())
+        self.serve(**settings)
 
     def launch(self, arguments, is_ready, **settings):
         """Starts sb-server and waits for it. Returns its PID."""
@@ -111,12 +129,12 @@ class Server:
 
     def cpu_seconds(self):
         """Returns the CPU time of the server and of its PostgreSQL."""
-        return cpu_seconds(self.pid), cpu_seconds(self.postmaster, with_children=True)
+        ended = sum(map(int, fields_of(self.postmaster)[13:15])) / TICKS
+        return cpu_seconds(self.pid), ended + sum(map(cpu_seconds, [self.postmaster, *children_of(self.postmaster)]))
 
     def stop(self):
         for process in reversed(self.processes):
-            process.send_signal(signal.SIGTERM)
-            process.wait(30)
+            end(process)
 
 
 def psql(url, sql):

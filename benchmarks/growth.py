@@ -1,0 +1,163 @@
+"""Compares the CPU time of each daily call in a large company and in one of a tenth of its size. See benchmarks/README.md."""
+
+import argparse
+import contextlib
+import os
+import platform
+import sys
+import time
+from collections.abc import Iterator
+
+from daily_calls import Scene, Story, stories
+from large_company import add_options, large_company
+from load import TIMEOUT_SECONDS
+from processes import RESTING, psql
+from visit import Expect, Samples, Visit
+
+MAX_RATIO = 2
+# For a cost that may grow in line with the company or with the answer.
+SLACK = 1.5
+# Names and counts have more digits in a larger company.
+MAX_SIZE_RATIO = 1.25
+# PostgreSQL may change the plan of a prepared statement at its sixth run.
+WARM_UP_ROUNDS = 6
+# The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
+SETTINGS = RESTING | {"DATABASE_MAX_CONNS": "10"}
+MAILS = "a submission with its mails"
+SUBMISSIONS = 18
+
+# The name of a row, what to expect, and the samples of the small and of the large company.
+Row = tuple[str, Expect, Samples, Samples]
+
+
+def play(story: Story, visits: list[Visit], rounds: int) -> Iterator[Row]:
+    for count in (WARM_UP_ROUNDS, rounds):
+        for visit in visits:
+            visit.begin()
+        for number in range(count):
+            for visit in reversed(visits) if number % 2 else visits:
+                story.play(visit)
+    small, large = visits
+    for step, samples in small.samples.items():
+        yield f"{story.name}: {step}" if step else story.name, story.expect, samples, large.samples[step]
+
+
+def restart(visits: list[Visit], **settings: str) -> None:
+    for visit in visits:
+        visit.company.server.restart(**settings)
+        visit.company.send_heartbeats()
+    for visit in visits:
+        visit.begin()
+        # Every sweeper runs once after a start.
+        visit.cpu_at_rest(0.3)
+
+
+def idle_second(name: str, visits: list[Visit], settings: dict[str, str], seconds: int) -> Row:
+    """Measures both servers at once, while nobody calls."""
+    restart(visits, **settings)
+    before = [visit.company.server.cpu_seconds() for visit in visits]
+    time.sleep(seconds)
+    small, large = Samples(), Samples()
+    for samples, visit, first in zip((small, large), visits, before):
+        samples.add(first, visit.company.server.cpu_seconds(), 0, seconds)
+    return name, Expect.SAME, small, large
+
+
+def mails(visit: Visit) -> Samples:
+    """The size of the answer is the number of mails."""
+    server, sink = visit.company.server, visit.company.mail
+    psql(server.owner, "DELETE FROM notification_outbox")
+    restart([visit], SB_WORKER_NOTIFICATIONS_INTERVAL="200ms")
+    before, earlier = server.cpu_seconds(), sink.count
+    for _ in range(SUBMISSIONS):
+        Scene(visit, "prod").submit(None)
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    count = earlier
+    # Asking the database would add to its time.
+    while count == earlier or count != sink.count:
+        if time.monotonic() > deadline:
+            raise SystemExit("The mails do not arrive.")
+        count = sink.count
+        time.sleep(1)
+    samples = Samples()
+    samples.add(before, server.cpu_seconds(), count - earlier, SUBMISSIONS)
+    return samples
+
+
+def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
+    def is_wanted(name: str) -> bool:
+        return any(word in name for word in options.only)
+
+    heartbeats_at = time.monotonic()
+    for story in stories():
+        if time.monotonic() > heartbeats_at + 60:
+            heartbeats_at = time.monotonic()
+            for visit in visits:
+                visit.company.send_heartbeats()
+        if is_wanted(story.name):
+            yield from play(story, visits, options.rounds)
+    # Mails that wait would blur the rows of the sweepers.
+    for visit in visits:
+        psql(visit.company.server.owner, "DELETE FROM notification_outbox")
+    if is_wanted(name := "an idle second, with only the sweepers that have no setting"):
+        yield idle_second(name, visits, {}, 5)
+    for setting in RESTING:
+        if is_wanted(name := f"an idle second with `{setting}=1s`"):
+            yield idle_second(name, visits, {setting: "1s"}, 3)
+    if is_wanted(MAILS):
+        small, large = map(mails, visits)
+        yield MAILS, Expect.SAME, small, large
+
+
+def judge(expect: Expect, small: Samples, large: Samples, scale: float) -> tuple[float, float, str]:
+    """Returns the ratio of the CPU times, its limit, and what is wrong."""
+    ratio = sum(large.milliseconds()) / sum(small.milliseconds())
+    size_ratio = max(1, large.size()) / max(1, small.size())
+    limit = max(MAX_RATIO, SLACK * {Expect.SEARCH: scale, Expect.WHOLE: size_ratio}.get(expect, 1))
+    if any(each.is_empty != (expect == Expect.EMPTY) for each in (small, large)):
+        return ratio, limit, "not empty" if expect == Expect.EMPTY else "empty"
+    if expect == Expect.SAME and not 1 / MAX_SIZE_RATIO <= size_ratio <= MAX_SIZE_RATIO:
+        return ratio, limit, "unequal answers"
+    return ratio, limit, "missed" if ratio > limit else ""
+
+
+def read_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="benchmarks/run growth")
+    add_options(parser)
+    parser.add_argument("--only", metavar="WORD,…", type=lambda text: text.split(","), default=[""],
+                        help="runs the reads and stories with one of these words in their name")
+    parser.add_argument("--rounds", type=int, default=5)
+    options = parser.parse_args()
+    if options.rounds < 1:
+        parser.error("--rounds must be above 0.")
+    return options
+
+
+def main() -> None:
+    options = read_options()
+    faults = []
+    with contextlib.ExitStack() as stack:
+        small, large = (stack.enter_context(large_company(options.programs, size, options.keep, **SETTINGS))
+                        for size in (options.size / 10, options.size))
+        visits = [Visit(small), Visit(large)]
+        for visit in visits:
+            visit.cpu_at_rest(0.3)
+        print(f"large: PostgreSQL has PID {large.server.postmaster} at {large.server.owner}, sb-server {large.server.pid}", file=sys.stderr)
+        print(f"{os.cpu_count()} cores, {platform.platform()}; CPU time in ms as server + PostgreSQL, medians of {options.rounds} rounds\n"
+              f"small: {small.describe()}\nlarge: {large.describe()}\n\n"
+              "| call | small | large | ratio | limit | answers, bytes | |\n|---|---|---|---|---|---|---|", flush=True)
+        for name, expect, *samples in measure(visits, options):
+            ratio, limit, fault = judge(expect, samples[0], samples[1], len(large.teams) / len(small.teams))
+            times = " | ".join("{:.1f} + {:.1f}".format(*each.milliseconds()) for each in samples)
+            sizes = " / ".join(f"{each.size():,}" for each in samples)
+            print(f"| {name} | {times} | {ratio:.1f} | {limit:.0f} | {sizes} | {fault and f'**{fault}**'} |", flush=True)
+            faults.append(fault)
+    if not faults:
+        raise SystemExit("\nNo call has one of these words in its name.")
+    if any(faults):
+        raise SystemExit(f"\nMissed: {sum(map(bool, faults))} of {len(faults)}.")
+    print(f"\nAll {len(faults)} kept their limit.")
+
+
+if __name__ == "__main__":
+    main()
