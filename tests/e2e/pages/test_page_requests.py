@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""Types the recipes of docs/requests.md, and checks what they claim."""
+
+import unittest
+
+from daily_use import VALUE, DailyUse, entering
+from manual_pages import recipes_of
+
+
+class Requests(DailyUse):
+    def test_the_page(self):
+        self.open_site(dora="developer", ben="approver", ana="")
+        self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old", "OLD_PASSWORD": "older"}, "shop/pay": {"API_KEY": "test"},
+                        "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")
+        for part in (self.change_and_read, self.create_and_remove, self.correct_and_undo, self.timed_access, self.several_at_once,
+                     self.ask_a_colleague, self.change_later):
+            part()
+
+    def change_and_read(self):
+        change, approve, watch = recipes_of("requests", "Change a value")
+        self.follow(change, "dora", entering("PASSWORD"))
+        self.follow(approve, "ben")
+        self.follow(watch, "dora")
+        self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE, "OLD_PASSWORD": "older"})
+        self.follow(*recipes_of("requests", "Read a value"), "dora", [self.approve_when_asked()])
+        self.follow_section("requests", "A secret in a text")
+        self.assertNotIn("rotation", self.type("sbctl show 1f0c9a77"))
+
+    def create_and_remove(self):
+        self.follow_section("requests", "Creating and deleting secrets", "dora")
+        self.carry_out()
+        self.assertEqual(list(self.stored("shop/cache")), ["PASSWORD"])
+        self.carry_out(self.change("shop/cache", "--remove", "PASSWORD"))
+        self.assertEqual(self.stored("shop/cache"), {})
+
+        waiting = self.change("shop/cache", "--generate", "A")
+        self.order_vault("eu", "delete-metadata", "kv/data/shop/cache")
+        self.sbctl("ben", "approve", waiting)
+        self.type(f"sbctl request watch {waiting}", "dora", exit_code=1)
+        self.assertIn("shop/cache", self.type("sbctl secrets --status missing"))
+        self.carry_out(self.change("shop/cache", "--generate", "A"))
+        self.assertEqual(list(self.stored("shop/cache")), ["A"])
+
+        self.follow_section("requests", "Removing keys", "dora")
+        self.carry_out()
+        self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE})
+
+    def correct_and_undo(self):
+        before = self.stored("shop/db")
+        self.replaced["1f0c9a77"] = self.change("shop/db", "--value-stdin", "PASSWORD", typed="typed-only-once")
+        comment, correct = recipes_of("requests", "Asking and correcting")
+        self.follow(comment, "ben")
+        self.follow(correct, "dora")
+        self.carry_out()
+        self.assertEqual(self.stored("shop/db")["PASSWORD"], "typed-only-once")
+        self.follow_section("requests", "Undoing a change", "dora")
+        self.carry_out()
+        self.assertEqual(self.stored("shop/db"), before)
+
+        # Nobody was warned of a value that is newer than the undo.
+        change = self.change("shop/db", "--generate", "PASSWORD")
+        self.carry_out(change)
+        undo = f"sbctl request undo {change} --reason back"
+        self.type(undo, "dora")
+        self.put("shop/db", {**before, "PASSWORD": "newer"})
+        self.sbctl("ben", "approve", self.newest(), "--yes")
+        self.type(f"sbctl request watch {self.newest()}", "dora", exit_code=1)
+        self.assertEqual(self.stored("shop/db")["PASSWORD"], "newer")
+        self.type(f"{undo} --anyway", "dora")
+        self.carry_out()
+        self.assertEqual(self.stored("shop/db"), before)
+
+    def timed_access(self):
+        allow, ask, reveal, end = recipes_of("requests", "Timed access")
+        self.follow(allow)
+        self.follow(ask, "dora")
+        self.carry_out()
+        self.follow(reveal, "dora")
+        self.put("shop/db", {"PASSWORD": "of-that-moment"})
+        self.assertIn("PASSWORD=of-that-moment", self.type(reveal.commands, "dora"))
+        self.follow(end, "dora")
+        self.type(f"! {reveal.commands}", "dora")
+
+    def several_at_once(self):
+        self.type("sbctl project create shop; sbctl environment create shop dev --type dev; "
+                  "sbctl environment set-targets shop/dev --target provider_type=vault,kv_mount=kv,secret_ref_prefix=dev/ --yes")
+        self.replaced["741e50f4"], other = (self.change(secret, "--generate", "A") for secret in ("dev/a", "dev/b"))
+        self.follow_section("requests", "Several requests at once", "ben")
+        self.sbctl("dora", "request", "watch", other)
+
+    def ask_a_colleague(self):
+        ask, enter = recipes_of("requests", "A value that you do not know")
+        self.follow(ask, "dora")
+        self.follow(enter, "ana", entering("API_KEY"))
+        self.carry_out()
+        self.assertEqual(self.stored("shop/pay"), {"API_KEY": VALUE})
+
+    def change_later(self):
+        self.follow_section("requests", "Changing later", "dora")
+        self.assertRegex(self.type(f"sbctl approve {self.newest()} --yes", "ben"), r"An agent writes 1 value on Sat \S+ 22:00 UTC")
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
