@@ -305,7 +305,7 @@ std::vector<Column> requestListColumns()
             {u"TYPE"_s, u"type_text|type"_s},
             {u"STATUS"_s, u"status"_s},
             {u"EMERGENCY"_s, u"to_review_text"_s, Shown::AtTerminal},
-            {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
+            {u"ENV TYPE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
             {u"NOT BEFORE"_s, u"starts_at"_s, Shown::AtTerminal},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
