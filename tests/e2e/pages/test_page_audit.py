@@ -1,0 +1,45 @@
+#!/usr/bin/env python3
+"""Types the recipes of docs/audit.md, and checks what they claim."""
+
+import datetime
+import json
+import re
+import unittest
+
+from daily_use import DailyUse
+from manual_pages import recipes_of, section_of
+
+
+class Audit(DailyUse):
+    def test_the_page(self):
+        self.open_site(dora="developer", ben="approver", ana="auditor")
+        self.add_store({"shop/db": {"PASSWORD": "old"}, "shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, "vault", "eu")
+        self.protect_production()
+        self.reveal("shop/db")
+        self.carry_out(self.change("shop/prod/db", "--value-stdin", "USER", typed="typed"))
+        self.carry_out(self.change("shop/prod/db", "--generate", "USER"))
+        self.reveal("shop/prod/db")
+        waiting = self.change("shop/prod/db", "--generate", "PASSWORD")
+        self.follow_section("audit", "Audit", "ana")
+        self.assertIn(waiting[:8], self.follow(*recipes_of("audit", "Known values"), "ana", exit_code=1))
+
+        for command in re.findall(r"(?m)^\| .*\? \| `(.*?)`", section_of("audit", "An auditor's questions")):
+            self.type(command.replace(":ID", f":{waiting}").replace("ID", waiting), "ana")
+
+        today = datetime.date.today()
+        self.replaced = {"2026-07-01": str(today - datetime.timedelta(2)), "2026-10-01": str(today + datetime.timedelta(2))}
+        self.follow_section("audit", "Reports", "ana")
+        self.assertIn("shop/prod approvers", [row["role"] for row in self.rows_of("access.csv")])
+        self.assertEqual([row["secret"] for row in self.rows_of("requests.csv")], ["shop/prod/db"] * 4)
+        self.assertEqual([row["type"] for row in self.rows_of("requests.csv") if row["revealed_at"]], ["read"])
+
+        self.follow_section("audit", "Export", "ana")
+        with open(f"{self.desk}/audit.ndjson", encoding="utf-8") as file:
+            events = [json.loads(line) for line in file]
+        continued = self.sbctl("ana", "audit", "export", "--cursor", events[-2]["position"])
+        self.assertEqual(json.loads(continued.splitlines()[0]), events[-1])
+        self.follow(recipes_of("audit", "Keep a copy")[0], "ana")
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
