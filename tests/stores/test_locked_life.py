@@ -15,7 +15,7 @@ from openbao import OpenBao, program
 
 with open(f"{os.environ['SB_SOURCE_DIR']}/docs/locked.md", encoding="utf-8") as page:
     PAGE = page.read()
-COMMANDS = re.findall(r"^    (\S.*)", PAGE, re.M)
+COMMANDS = re.findall(r"^    (\S.*)", re.sub(r"(?s)```.*?```", "", PAGE), re.M)
 CARL, ANA = "developer", "approver"
 ANSWERS = {"passphrase": "", "[y/N]": "y", "Value of PASSWORD": "the-new-one", "Repeat": "the-new-one"}
 
@@ -68,6 +68,14 @@ class LockedLife(unittest.TestCase):
         self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), code)
         return shown
 
+    def follow(self, person, beginning):
+        """Types a command, and compares the output below it in the page, where “…” stands for any text."""
+        said = " ".join(self.type(person, beginning).split())
+        shown = re.search(rf"(?m)^    {re.escape(beginning)}.*\n\n```text\n((?s:.*?))```", PAGE)[1]
+        for line in shown.replace("ssh-ed25519 AAAA…", "ssh-ed25519 …").replace("d68d11b5", "…").splitlines():
+            self.assertRegex(said, ".*".join(map(re.escape, " ".join(self.here(line).split()).split("…"))))
+        return said
+
     def newest(self):
         return self.broker.call(CARL, "GET /requests")[0]
 
@@ -85,7 +93,7 @@ class LockedLife(unittest.TestCase):
             "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLUSTER_NAME": "eu", **self.bao.settings()})
 
     def test_the_page(self):
-        carl, ana = (re.search(r"ssh-ed25519 \S+", self.type(person, "sbctl key create"))[0] for person in (CARL, ANA))
+        carl, ana = (re.search(r"ssh-ed25519 \S+", self.follow(person, "sbctl key create"))[0] for person in (CARL, ANA))
         self.words["B6N8…HHw="] = self.type("admin", "sb-agent --print-key").split()[-1]
         self.words["ssh-ed25519 AAAA…"] = ana
         lock = self.here(re.search("```yaml\n(.*?)```", PAGE, re.S)[1]).replace(ana, carl, 1)
@@ -97,11 +105,12 @@ class LockedLife(unittest.TestCase):
         # An order has whole seconds, and must be younger than the journal.
         time.sleep(1)
         for person in (CARL, ANA):
-            self.type(person, "sbctl lock add")
+            self.follow(person, "sbctl lock add")
 
-        self.type(CARL, "sbctl request patch")
-        change = self.newest()["id"][:8]
-        self.assertIn("Executed. The agent has confirmed it.", self.approve_and_watch())
+        self.follow(CARL, "sbctl request patch")
+        change = self.words["d68d11b5"] = self.newest()["id"][:8]
+        self.follow(ANA, "sbctl request approve")
+        self.follow(CARL, "sbctl request watch")
         self.assertEqual(self.stored(), "the-new-one")
         self.type(CARL, "sbctl request read")
         self.approve_and_watch()
@@ -113,7 +122,7 @@ class LockedLife(unittest.TestCase):
         self.assertEqual(self.stored(), "the-old-one")
         for beginning in ("jq -sj 'map(select(.type == \"begun\"))[-1].order", "jq -sj 'map(select(.type == \"begun\"))[-1].sig", "echo"):
             self.type("admin", beginning)
-        self.assertIn("Good", self.type("admin", "ssh-keygen -Y verify"))
+        self.follow("admin", "ssh-keygen -Y verify")
 
         # Ana leaves after she has signed, and before the agent gets to the order.
         self.type(CARL, "sbctl request patch")
