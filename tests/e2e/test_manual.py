@@ -222,7 +222,8 @@ class Manual(TrialTest):
         self.assertRegex(self.type("sb-server doctor"), "ok +messages")
 
     def test_no_approval_for_development(self):
-        commands = "".join(block for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows")
+        commands = "".join(block for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows",
+                                                 "No approval for development")
                            for block in blocks_of("access", heading))
         self.type(commands)
         for secret, status in (("dev/db", "approved"), ("prod/db", "pending"), ("other/db", "pending")):

@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""Types docs/access.md from top to bottom, and makes the requests that its rules are for."""
+
+import re
+import unittest
+
+from manual_pages import PASSWORD, PageTest, recipes_of, section_of
+
+
+class Access(PageTest):
+    def section(self, heading):
+        return self.follow_section("access", heading)
+
+    def ask(self, secret, reason="OPS-1"):
+        return self.sbctl_json("dora", "request", "patch", "vault", secret, "--generate", "NEW", "--reason", reason)["id"]
+
+    def approve(self, request, *people):
+        """Only the last approval lets the agent write."""
+        for person in people:
+            self.assertEqual(self.sbctl_json("dora", "request", "show", request)["status"], "pending")
+            self.sbctl(person, "approve", request)
+        self.sbctl("dora", "request", "watch", request)
+
+    def cannot_approve(self, request, person):
+        self.type(f"! sbctl approve {request}", person)
+
+    def test_the_page(self):
+        self.open_site(ana="", ben="", dora="developer")
+        self.log_in("approver")
+        paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db", "both/db")
+        self.add_store({path: {"OLD": "1"} for path in paths}, provider="vault")
+        for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.times):
+            step()
+
+    def protect(self):
+        self.section("Protect a folder")
+        request = self.ask("crm/prod/a")
+        self.cannot_approve(request, "approver")
+        self.approve(request, "ana", "ben")
+        self.assertIn("NEW", self.stored("crm/prod/a"))
+
+    def roles(self):
+        first = re.search(r"password +(\S+)", self.section("Roles")).group(1)
+        self.sbctl("carl", "login", "carl@example.org", "--password-stdin", typed=first)
+        self.sbctl("carl", "passwd", "--password-stdin", typed=f"{first}\n{PASSWORD}\n")
+        self.sbctl("carl", "login", "carl@example.org", "--password-stdin", typed=PASSWORD)
+        real = {role["name"]: set(role["permissions"]) for role in self.sbctl_json("ada", "role", "list")}
+        rows = dict(re.findall(r"(?m)^\| `(\w+)` \|.*\| (.*) \|$", section_of("access", "Roles")))
+        for role in ("developer", "approver", "auditor"):
+            self.assertEqual(set(re.findall(r"`(.*?)`", rows[role])), real[role])
+
+    def scopes(self):
+        self.section("Projects and environments")
+        self.section("Scopes")
+        self.approve(self.ask("prod/db"), "carl")
+        self.cannot_approve(self.ask("other/db"), "carl")
+        change = "--generate NEW --reason x"
+        self.type(f"sbctl request patch vault crm/prod/b {change}", "ana")
+        outside = f"sbctl request patch vault other/db --project shop {change}"
+        self.type(outside, "ana", exit_code=4)
+        # The reason why the page asks for a prefix.
+        self.sbctl("ada", "grant", "add", "ana@example.org", "developer", "--scope", "project=shop")
+        self.type(outside, "ana")
+
+    def policies(self):
+        for heading in ("Policies and workflows", "Checking your rules", "No approval for development", "Ticket numbers"):
+            self.section(heading)
+        self.sbctl("ada", "grant", "add", "ben@example.org", "sre")
+        self.approve(self.ask("prod/db"), "carl", "ben")
+        self.approve(self.ask("dev/db"))
+        self.assertIn("Name the ticket", self.type("! sbctl change other/db --generate TOKEN --reason SHA-256", "dora"))
+
+    def groups(self):
+        self.section("Several groups")
+        self.type("sbctl grant add ana@example.org team; for each in ana ben carl; do sbctl grant add $each@example.org security; done; "
+                  "sbctl policy create both --workflow team-and-security --match secret_ref_prefix=both/ --yes")
+        self.approve(self.ask("both/db"), "ana", "ben", "carl")
+
+    def absence(self):
+        self.section("Reminders")
+        self.assertEqual(self.sbctl_json("ada", "workflow", "show", "standard")["remind_after_seconds"], 4 * 3600)
+        self.type("sbctl grant remove ana@example.org team; sbctl grant remove ana@example.org security")
+        request = self.ask("other/db")
+        self.cannot_approve(request, "ana")
+        self.section("Grants that end")
+        self.approve(request, "ana")
+
+        prepare, emergency, review = recipes_of("access", "Emergencies")
+        self.follow(prepare)
+        self.replaced["1f0c9a77"] = request = self.ask("prod/db")
+        self.sbctl("carl", "login", "carl@example.org", "--password-stdin", typed=PASSWORD)
+        self.follow(emergency, "carl")
+        self.sbctl("dora", "request", "watch", request)
+        self.type(f"! {review.commands}", "carl")
+        self.assertIn(request[:8], self.sbctl("ben", "inbox"))
+        self.follow(review, "ben")
+        self.assertNotIn(request[:8], self.sbctl("ben", "inbox"))
+
+    def times(self):
+        workflow = self.sbctl_json("ada", "workflow", "show", "standard")
+        rows = re.findall(r"\| (\d+) (day|hour)s? \| `--([\w-]+)`", section_of("access", "How long things last"))
+        self.assertEqual(len(rows), 4)
+        for count, unit, option in rows:
+            self.assertEqual(workflow[f"{option.replace('-', '_')}_seconds"], int(count) * {"day": 86400, "hour": 3600}[unit], option)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
