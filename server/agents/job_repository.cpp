@@ -309,7 +309,9 @@ QSet<QUuid> jobs::agentsToWake(Transaction &tx)
         SELECT DISTINCT unnest(
             CASE WHEN c.scope_agent IS NOT NULL THEN ARRAY[c.scope_agent]
                  WHEN c.store_id IS NOT NULL THEN ARRAY(SELECT agent_id FROM store_agents WHERE store_id = c.store_id)
-                 ELSE ARRAY(SELECT id FROM agents
+                 ELSE ARRAY(SELECT agent_id FROM store_agents WHERE store_id = (SELECT sb_store_called(%type, %name))
+                            UNION ALL
+                            SELECT id FROM agents
                             WHERE linked_stores IS NULL OR c.job_type = 'discover' AND c.created_at > now() - interval '10 seconds')
             END) AS id
         FROM lanes c WHERE c.created_at <= now())"_s);

@@ -44,7 +44,7 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
     const bool isConcerned = std::ranges::any_of(
         batch.events, [&](const SharedEvent &event) { return mayConcern(m_identity, *event); });
     std::vector<SharedEvent> visible;
-    if (isConcerned || now - m_checked >= checkInterval) {
+    if (isConcerned || !m_checked || now - *m_checked >= checkInterval) {
         auto identity = m_parts.authentication.renewed(m_identity);
         if (!identity)
             return failure(identity);

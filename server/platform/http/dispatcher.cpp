@@ -132,7 +132,7 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
     const std::lock_guard lock(pool.mutex);
     Calls &queue = pool.queueOf(workerPool);
     call->queuedSince.start();
-    call->wakeUps = parkedOf(*call).wakeUps;
+    call->rounds = parkedOf(*call).rounds;
     if (takesTurns(workerPool)) {
         insertInTurn(queue, call);
         if (std::ssize(queue) > (isPassword ? m_settings.passwordQueue : m_settings.normalQueue)) {
@@ -274,12 +274,12 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
             call->deadline = now + wait;
         if (now < *call->deadline) {
             Parked &parked = parkedOf(*call);
-            // A call that ran during a wake-up may have missed its reason.
-            call->isWoken = call->wakeUps != parked.wakeUps;
-            if (call->isWoken)
-                enqueue(call);
-            else
+            // A call that ran during a round may have missed its reason.
+            call->isWoken = call->rounds.retries == parked.rounds.retries;
+            if (call->rounds == parked.rounds)
                 parked.calls.push_back(call);
+            else
+                enqueue(call);
             return;
         }
     }
@@ -315,8 +315,7 @@ Dispatcher::Parked &Dispatcher::parkedOf(const Call &call)
 void Dispatcher::runParked(Parked &parked, bool isWakeUp)
 {
     const auto now = std::chrono::steady_clock::now();
-    if (isWakeUp)
-        ++parked.wakeUps;
+    ++(isWakeUp ? parked.rounds.wakeUps : parked.rounds.retries);
     for (const std::shared_ptr<Call> &call : std::exchange(parked.calls, {})) {
         call->isWoken = isWakeUp;
         const bool isOver = now >= call->deadline.value() || call->task.isGone();

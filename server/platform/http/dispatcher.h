@@ -113,6 +113,15 @@ Q_SIGNALS:
     void hasWork();
 
 private:
+    /// Counts how often parked calls have run.
+    struct Rounds
+    {
+        quint64 wakeUps = 0;
+        quint64 retries = 0;
+
+        bool operator==(const Rounds &) const = default;
+    };
+
     struct Call
     {
         Task task;
@@ -123,8 +132,8 @@ private:
         std::optional<std::chrono::steady_clock::time_point> deadline;
         /// Last response of the handler. A parked call gets it if the wait ends without a result.
         Response response;
-        /// Parked::wakeUps when the call was last queued.
-        quint64 wakeUps = 0;
+        /// Those of its parked calls, when the call was last queued.
+        Rounds rounds = {};
         /// It is queued because of a wake-up, not because its time has come.
         bool isWoken = false;
     };
@@ -134,7 +143,7 @@ private:
     struct Parked
     {
         Calls calls;
-        quint64 wakeUps = 0;
+        Rounds rounds;
     };
 
     struct Pool
