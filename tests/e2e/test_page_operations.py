@@ -1,0 +1,84 @@
+#!/usr/bin/env python3
+"""Types recipes of docs/operations.md on a trial. test_manual.py has the restore in place."""
+
+import json
+import os
+import re
+import textwrap
+import unittest
+
+from manual_pages import assert_shows, blocks_of, recipes_of, section_of
+from trial_machine import TrialTest
+
+
+def steps_of(heading):
+    """Returns the commands and the shown lines of the fenced blocks in a numbered list."""
+    found = re.findall(r"(?ms)^   ```sh\n(.*?)^   ```\n(?:   ```text\n(.*?)^   ```)?", section_of("operations", heading))
+    return [(textwrap.dedent(commands), shown.splitlines()) for commands, shown in found]
+
+
+@unittest.skipUnless(os.geteuid() == 0, "needs root, whom PostgreSQL lets in as its administrator")
+class Operations(TrialTest):
+    def follow(self, commands, shown):
+        assert_shows(shown, self.type(commands))
+
+    def ask(self, value):
+        return json.loads(self.type(f"printf '{value}' | command sbctl request patch file app/db --value-stdin PASSWORD --reason new "
+                                    "-o json 2>/dev/null"))["id"]
+
+    def carry_out(self, request, value):
+        self.type(f"sbctl request approve {request}", "ben")
+        self.type(f"timeout 60 sbctl request watch {request}; grep '{value}' $MACHINE/agent/secrets/app/db.json")
+
+    def test_a_new_machine(self):
+        request = self.ask("from before the loss")
+        backup, _, settings = recipes_of("operations", "Backup and restore")
+        self.type("touch /etc/ssl/broker.crt /etc/ssl/broker.key")
+        self.follow(*backup)
+        self.type(f"{settings.commands}mv /var/backups/secret-broker/*.dump backup.dump")
+        self.assertEqual(self.type("stat --format %a settings.tar"), "600\n")
+
+        self.type("systemctl stop sb-agent sb-server; rm -r /etc/secret-broker/* /etc/ssl/* $MACHINE/agent/agent.key")
+        for lost in ("DATABASE secret_broker", "ROLE sb_app", "ROLE sb_owner"):
+            self.sql(f"DROP {lost}")
+
+        (put_back, _), restore, start = steps_of("On a new machine")
+        password = re.search("password='(.+?)'", self.type(put_back)).group(1)
+        create = "runuser -u postgres -- createuser --pwprompt sb_app"
+        # Without a terminal, createuser reads the password from its input.
+        self.replaced = {create: f"printf '%s\\n' '{password}' '{password}' | setsid --wait {create}", "enable --now": "start"}
+        self.follow(*restore)
+        self.follow(*start)
+        self.type("ls /etc/ssl/broker.key; sbctl login ada@example.org")
+        self.carry_out(request, "from before the loss")
+
+    def test_checks_and_rotations(self):
+        self.carry_out(self.ask("first"), "first")
+        self.follow(*recipes_of("operations", "Finding what is wrong")[0])
+        self.follow(*recipes_of("operations", "The database")[0])
+
+        # The steps for SB_JWT_SECRET end no login.
+        old = self.type(". /etc/secret-broker/server.env; printf %s $SB_JWT_SECRET")
+        new = self.type("openssl rand -base64 48").strip()
+        for current, previous in ((old, new), (new, old)):
+            self.append("/etc/secret-broker/server.env", f"SB_JWT_SECRET={current}\nSB_JWT_SECRET_PREVIOUS={previous}\n")
+            self.type("systemctl restart sb-server; sbctl whoami")
+
+        rotate = re.search("`(sbctl agent rotate NAME.*?)`", section_of("operations", "Rotating secrets")).group(1)
+        self.type(f"{rotate.replace('NAME', 'trial')} --grace 0s; mv identity.json /etc/secret-broker/; rm $MACHINE/agent/agent.key; "
+                  "systemctl restart sb-agent")
+        self.carry_out(self.ask("second"), "second")
+
+
+class Tutorial(unittest.TestCase):
+    def test_the_number_of_commands(self):
+        with open(f"{os.environ['SB_SOURCE_DIR']}/docs/tutorial.md", encoding="utf-8") as file:
+            page = file.read()
+        # Step 7 is for Ben and Dora.
+        script = "".join(block for step in re.findall(r"(?m)^## ([1-6]\. .*)", page) for block in blocks_of("tutorial", step))
+        commands = re.sub(r"(?ms)<<'?END'?\n.*?^END$|\|\n", "", script).splitlines()
+        self.assertIn(f"Ada types {len(commands)} commands", page)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
