@@ -209,6 +209,15 @@ class Manual(TrialTest):
         wait_for(lambda: "ada@example.org" in recipients, "Ada gets a mail")
         self.assertRegex(self.type("sb-server doctor"), "ok +messages")
 
+    def test_invitations_by_mail(self):
+        recipients = self.start_mail_server()
+        commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and mail")[0])
+        self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
+        # The trial already has Ben.
+        said = self.type(blocks_of("sign-in", "Invite people")[0].replace("ben@", "bea@"))
+        assert_shows(blocks_of("sign-in", "Invite people", "text")[0].replace("ben@", "bea@").splitlines(), said)
+        self.assertEqual(sorted(recipients), ["bea@example.org", "carl@example.org"])
+
     def test_doctor_names_a_mail_to_an_unknown_mailbox(self):
         self.start_mail_server()
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and mail")[0])
