@@ -1,6 +1,7 @@
 #include "server/requests/query/request_search.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/platform/database/conditions.h"
 #include "server/platform/database/json_text.h"
 #include "server/platform/database/search_patterns.h"
 #include "shared/core/timestamp_text.h"
@@ -123,26 +124,6 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     }
     return reaches;
 }
-
-/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not
-/// set adds nothing, so it costs PostgreSQL nothing.
-struct Conditions
-{
-    QString sql = u"true"_s;
-    std::vector<SqlValue> values = {};
-
-    void add(const QString &condition, const std::vector<SqlValue> &itsValues = {})
-    {
-        sql += u" AND ("_s + condition + u')';
-        values.insert(values.end(), itsValues.begin(), itsValues.end());
-    }
-
-    template <typename T> void addIfSet(const QString &condition, const std::optional<T> &value)
-    {
-        if (value)
-            add(condition, {*value});
-    }
-};
 
 /// Returns the conditions for a row `r` of access_requests that a search and a count share.
 Conditions conditionsOf(const Reach &reach)

@@ -1,7 +1,5 @@
 // A page of a list costs the same whatever the length of the list. With tens of thousands of rows,
-// each list and filter reads about as many rows as it returns, through an index. The test reads
-// PostgreSQL's own counters of the real statements. EXPLAIN would show plans for other parameter
-// values.
+// each list and filter reads about as many rows as it returns, through an index.
 #include "server/agents/agent_repository.h"
 #include "server/agents/job_repository.h"
 #include "server/identity/roles/user_role_repository.h"
@@ -15,7 +13,7 @@
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_search.h"
 #include "server/requests/request_transitions.h"
-#include "tests/support/services/postgres_fixture.h"
+#include "tests/support/services/plan_fixture.h"
 
 #include <utility>
 
@@ -31,7 +29,6 @@ using storage::JobFilter;
 using storage::RequestFilter;
 using storage::RequestViewer;
 using storage::Transaction;
-using test::PostgresFixture;
 
 namespace {
 
@@ -118,99 +115,18 @@ RequestViewer seeingAll()
 
 } // namespace
 
-class TestListPlans : public QObject
+class TestListPlans : public QObject, private test::PlanFixture
 {
     Q_OBJECT
-
-private:
-    std::unique_ptr<test::TestDatabase> m_db;
-    QString m_owner;
-
-    std::int64_t rowsReadSoFar() const
-    {
-        return test::sqlValue(
-                   m_owner,
-                   "SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_user_tables "
-                   "WHERE relname IN ('access_requests', 'sync_jobs', 'audit_events', 'approvals', "
-                   "'secrets', 'users', 'user_roles')")
-            .toLongLong();
-    }
-
-    /// Returns the number of full scans of the tables that grow without limit.
-    std::int64_t wholeScansSoFar() const
-    {
-        return test::sqlValue(m_owner,
-                              "SELECT sum(seq_scan) FROM pg_stat_user_tables WHERE relname IN "
-                              "('access_requests', 'sync_jobs', 'audit_events')")
-            .toLongLong();
-    }
-
-    /// Returns the use count of each index of the large tables as one text.
-    QString indexUseSoFar() const
-    {
-        return test::sqlValue(
-            m_owner,
-            "SELECT string_agg(indexrelname || ' ' || idx_scan, ', ' ORDER BY indexrelname) "
-            "FROM pg_stat_user_indexes WHERE relname IN ('access_requests', 'sync_jobs', "
-            "'audit_events', 'secrets', 'users', 'user_roles')");
-    }
-
-    /// Returns the number of rows of the large tables that one query reads.
-    std::int64_t rowsRead(const std::function<void(Transaction &)> &look) const
-    {
-        const std::int64_t before = rowsReadSoFar();
-        {
-            Transaction tx(m_db->database.connection(), storage::Access::ReadOnly);
-            look(tx);
-            tx.query(u"SELECT pg_stat_force_next_flush()"_s);
-            tx.commit();
-        }
-        // PostgreSQL publishes the counters after it has answered, and before its next statement.
-        Transaction(m_db->database.connection(), storage::Access::ReadOnly).query(u"SELECT 1"_s);
-        return rowsReadSoFar() - before;
-    }
-
-    /// Measures the first and the seventh run. After five runs PostgreSQL may switch to a generic
-    /// plan, which must be as good.
-    void checkFew(const char *name, std::size_t minRows,
-                  const std::function<std::size_t(Transaction &)> &look)
-    {
-        for (int time = 0; time < 7; ++time) {
-            if (time > 0 && time < 6) {
-                // PostgreSQL would otherwise publish these rows with those of the last run.
-                rowsRead([&](Transaction &tx) { look(tx); });
-                continue;
-            }
-            std::size_t shown = 0;
-            const std::int64_t scansBefore = wholeScansSoFar();
-            const QString useBefore = indexUseSoFar();
-            const std::int64_t read = rowsRead([&](Transaction &tx) { shown = look(tx); });
-            QVERIFY2(shown >= minRows,
-                     qPrintable(u"%1 shows %2"_s.arg(QLatin1StringView(name)).arg(shown)));
-            QVERIFY2(read <= maxRowsRead,
-                     qPrintable(u"%1 (time %2) reads %3 rows"_s.arg(QLatin1StringView(name))
-                                    .arg(time)
-                                    .arg(read)));
-            const std::int64_t scans = wholeScansSoFar() - scansBefore;
-            QVERIFY2(
-                scans == 0,
-                qPrintable(
-                    u"%1 (time %2) reads a whole table"_s.arg(QLatin1StringView(name)).arg(time)));
-            QVERIFY2(indexUseSoFar() != useBefore, name);
-        }
-    }
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_db = std::make_unique<test::TestDatabase>();
-        m_owner = PostgresFixture::ownerUrl(m_db->url);
-        // VACUUM cannot run in a transaction, so each statement runs alone.
-        for (const QByteArray &statement : seed().split(';')) {
-            if (!statement.trimmed().isEmpty())
-                test::runSql(m_owner, statement);
-        }
+        fill(seed(), {.large = "access_requests, sync_jobs, audit_events, approvals, secrets, "
+                               "users, user_roles",
+                      .endless = "access_requests, sync_jobs, audit_events",
+                      .maxRowsRead = maxRowsRead});
     }
 
     void theCountersWork()

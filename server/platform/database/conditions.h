@@ -1,0 +1,33 @@
+// The WHERE clause of a list with filters.
+#pragma once
+
+#include "server/platform/database/sql_value.h"
+
+#include <optional>
+#include <vector>
+
+#include <QString>
+
+namespace sb::storage {
+
+/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not
+/// set adds nothing, so it costs PostgreSQL nothing.
+struct Conditions
+{
+    QString sql = QStringLiteral("true");
+    std::vector<SqlValue> values = {};
+
+    void add(const QString &condition, const std::vector<SqlValue> &itsValues = {})
+    {
+        sql += QStringLiteral(" AND (") + condition + u')';
+        values.insert(values.end(), itsValues.begin(), itsValues.end());
+    }
+
+    template <typename T> void addIfSet(const QString &condition, const std::optional<T> &value)
+    {
+        if (value)
+            add(condition, {*value});
+    }
+};
+
+} // namespace sb::storage
