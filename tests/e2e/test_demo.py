@@ -13,6 +13,7 @@ import urllib.parse
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import programs  # noqa: E402  pylint: disable=wrong-import-position
+from released_server import free_port  # noqa: E402  pylint: disable=wrong-import-position
 
 DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
 
@@ -20,8 +21,8 @@ DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
 class Demo(programs.ProgramTest):
     def start_demo(self):
         """Returns the process, and what it prints until everything runs."""
-        environment = {name: value for name, value in os.environ.items() if name not in ("DISPLAY", "WAYLAND_DISPLAY")}
-        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": "127.0.0.1:0"}
+        environment = {name: value for name, value in os.environ.items() if name not in ("DISPLAY", "WAYLAND_DISPLAY", "SB_PUBLIC_URL")}
+        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{free_port()}"}
         # What an earlier run has left must not get in the way.
         os.makedirs(f"{self.folder}/demo/company/secrets")
         demo = subprocess.Popen([DEMO], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
@@ -47,6 +48,7 @@ class Demo(programs.ProgramTest):
         self.assertCountEqual([user["email"] for user in users], [f"{person}@example.org" for person in people])
         for user in users:
             self.assertRegex(user["display_name"], r"^[A-Z]\w+ [A-Z]\w+$")
+        self.assertIn(f"{self.url}/invitation", self.sbctl("ada", "user", "invite", "newcomer@example.org"))
 
         places = {secret["secret_ref"].rpartition("/")[0] for secret in self.sbctl_json("dora", "secret", "list")["items"]}
         self.assertEqual(places, {"shop/prod", "shop/staging", "billing/prod", "billing/staging"})

@@ -120,8 +120,15 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.see(u"Somebody has changed the secret since."_s);
     person.type(u"Justification"_s, u"still in use"_s);
     person.look(u"undo-dialog"_s);
+    person.browser.evaluate(uR"(
+        const real = fetch;
+        window.fetch = (url, options) => {
+            if (url.href.endsWith('/undo') && options.body) window.sentUndo = JSON.parse(options.body);
+            return real(url, options);
+        };)"_s);
     person.press(u"Request undo"_s);
     person.see(u"asks to undo a change of"_s);
+    person.expect(u"window.sentUndo?.overwrite_newer === true"_s);
     person.look(u"undo"_s);
     const QString first = newest();
     person.press(u"Correct…"_s);

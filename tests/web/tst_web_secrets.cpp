@@ -218,6 +218,38 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-902'"), 4);
     }
 
+    void leavingTheFormStopsItsSending()
+    {
+        test::Visitor &person =
+            visit(u"developer"_s, u"/new?secret=%1&key=PASSWORD&secret=%2&key=PASSWORD"_s.arg(
+                                      m_vault->idOf(u"shop/staging/service-16"_s),
+                                      m_vault->idOf(u"shop/staging/service-17"_s)));
+        person.type(u"Justification"_s, u"OPS-903"_s);
+        person.expect(u"all('[name=value]').length === 2 && "_s + typeOwnValues);
+        // The first request waits until the person has left.
+        person.browser.evaluate(uR"(
+            const real = fetch;
+            const held = new Promise((resolve) => window.release = resolve);
+            window.leftForm = document.querySelector('.several');
+            window.sentCount = 0;
+            window.fetch = async (url, options) => {
+                if (url.href.endsWith('/requests') && options.method === 'POST') {
+                    ++window.sentCount;
+                    await held;
+                }
+                return real(url, options);
+            };)"_s);
+        person.press(u"Create 2 requests"_s);
+        person.expect(u"window.sentCount === 1"_s);
+        person.press(u"Secrets"_s);
+        person.press(u"Leave page"_s);
+        person.expect(u"!window.leftForm.isConnected"_s);
+        person.browser.evaluate(u"window.release()"_s);
+        // The form thaws when its sending has ended.
+        person.expect(u"!window.leftForm.querySelector('[inert]') && window.sentCount === 1"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-903'"), 1);
+    }
+
     void aSecretBeginsWithItsKeysAndItsAlarmEnds()
     {
         const QString page = u"/secrets/"_s + m_vault->idOf(u"billing/service-11"_s);
