@@ -91,6 +91,16 @@ QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &g
     return object;
 }
 
+/// At a terminal, a note says that it is no finding, and does not break inside a word.
+void printWrappedNote(const QString &text)
+{
+    const auto width = terminalWidth();
+    if (!width)
+        return printNote(text);
+    const QString indent(u"sbctl: "_s.size(), u' ');
+    printNote(wrapped(u"Note: "_s + text, *width - cellsOf(indent)).join(u'\n' + indent));
+}
+
 /// Names the policies without a finding that only one person can approve. That is no mistake, so it
 /// does not change the exit code.
 void noteLonelyApprovers(Session &session, const QJsonArray &findings)
@@ -114,18 +124,10 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
             continue;
         const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
         if (people.size() == 1)
-            printNote(harmless(
+            printWrappedNote(harmless(
                 u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
                     .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
-}
-
-/// Like the findings above it, a note does not break inside a word at a terminal.
-void printWrappedNote(const QString &text)
-{
-    const auto width = terminalWidth();
-    const QString indent(u"sbctl: "_s.size(), u' ');
-    printNote(width ? wrapped(text, *width - cellsOf(indent)).join(u'\n' + indent) : text);
 }
 
 /// Names rules that have gained reach or cover nothing, and workflows that tell nobody. That need
@@ -144,9 +146,13 @@ int lint(Session &session, const Invocation &)
 {
     session.requireLogin();
     const auto findings = session.get(contract::pathOf(routes::policiesLint));
-    const int shown = session.showList(
-        findings.value,
-        {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
+    const bool hasNone = findings.value.toArray().isEmpty();
+    if (hasNone && !isForPrograms(session))
+        print(u"Found no mistakes."_s);
+    else
+        (void)session.showList(
+            findings.value,
+            {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
     try {
         noteLonelyApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
@@ -157,7 +163,7 @@ int lint(Session &session, const Invocation &)
     } catch (const Stop &) {
         printNote(u"Could not check which rules have gained reach, or cover nothing."_s);
     }
-    return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
+    return hasNone ? exit_codes::done : exit_codes::refused;
 }
 
 int simulate(Session &session, const Invocation &given)

@@ -47,7 +47,8 @@ int setTargets(Session &session, const Invocation &given)
     replaceRule(session, given, contract::pathOf(routes::environmentTargets, {environment.id()}),
                 {{u"targets"_s, targets}}, environment.entityTag);
     return reportChange(session,
-                        u"Updated the targets of environment “%1”."_s.arg(environment.name()),
+                        u"Updated the targets of environment “%1”."_s.arg(
+                            environment.nameAsTyped(given.argument(environmentName))),
                         environment.id(), u"updated"_s);
 }
 
@@ -62,7 +63,7 @@ int setType(Session &session, const Invocation &given)
                 {{u"type"_s, type}}, environment.entityTag);
     return reportChange(session,
                         u"Environment “%1” now has the type %2. It applies to new requests."_s.arg(
-                            environment.name(), type),
+                            environment.nameAsTyped(given.argument(environmentName)), type),
                         environment.id(), u"updated"_s);
 }
 
@@ -130,9 +131,9 @@ int setWatch(Session &session, const Invocation &given)
     warn(written.value("warnings"_L1));
     const auto watch = parsed<api::Environment>(written).watch;
     return reportChange(session,
-                        u"Environment “%1” is %2"_s.arg(environment.name(),
-                                                        watch ? u"watched. "_s + watchText(*watch)
-                                                              : u"not watched."_s),
+                        u"Environment “%1” is %2"_s.arg(
+                            environment.nameAsTyped(given.argument(environmentName)),
+                            watch ? u"watched. "_s + watchText(*watch) : u"not watched."_s),
                         environment.id(), u"updated"_s);
 }
 

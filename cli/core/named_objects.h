@@ -22,6 +22,12 @@ struct NamedObject
     [[nodiscard]] QString id() const { return object.value(QLatin1String("id")).toString(); }
 
     [[nodiscard]] QString name() const { return object.value(QLatin1String("name")).toString(); }
+
+    /// Returns the name with its project, such as `shop/prod`, if the user has typed both.
+    [[nodiscard]] QString nameAsTyped(const QString &typed) const
+    {
+        return typed.endsWith(QString(u'/' + name())) ? typed : name();
+    }
 };
 
 /// One kind of object: its routes, and how users name it.

@@ -196,8 +196,8 @@ Command deleting(const Subject &subject, const QString &help)
                 const QStringList shown =
                     confirmChange(session, subject, given, "DELETE"_ba, path, {});
                 warnOfChange(deleteObject(session, subject.routes, found), shown);
-                return reportChange(session,
-                                    u"Deleted %1 “%2”."_s.arg(subject.routes.noun, found.name()),
+                const QString name = found.nameAsTyped(given.argument(subject.argument));
+                return reportChange(session, u"Deleted %1 “%2”."_s.arg(subject.routes.noun, name),
                                     found.id(), u"deleted"_s);
             }};
 }

@@ -110,6 +110,11 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     return texts.join(u", "_s);
 }
 
+QString withUnnamedStoreInWords(const QString &resource)
+{
+    return resource == "cluster:"_L1 ? u"store without a name"_s : resource;
+}
+
 QString ReadableText::ofText(const QString &name, const QString &text)
 {
     if (isTime(name)) {
@@ -125,7 +130,7 @@ QString ReadableText::ofText(const QString &name, const QString &text)
     const QString kind = text.section(u':', 0, 0);
     const QString id = text.section(u':', 1);
     if (!core::uuidFromText(id))
-        return text;
+        return name == "resource"_L1 ? withUnnamedStoreInWords(text) : text;
     return name == "resource"_L1 ? kind + u':' + ofId(kind, id) : ofId(kind, id);
 }
 

@@ -19,6 +19,10 @@ namespace sb::cli {
     return id.first(std::min(length, id.size()));
 }
 
+/// The resource of an event about a store is `cluster:NAME`, and the name may be empty. Returns
+/// words for that case, and any other resource as it is.
+[[nodiscard]] QString withUnnamedStoreInWords(const QString &resource);
+
 /// Returns the text for programs: times and ids as the server sent them.
 [[nodiscard]] QString plainText(const QJsonValue &value);
 

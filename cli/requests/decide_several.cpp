@@ -17,6 +17,7 @@
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace sb::cli {
 
@@ -196,8 +197,12 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
     // because a long order would push them off the screen.
     const bool asks = (namesKeys || (needsLook && !request.isSigned())) &&
                       !given.has(withoutQuestion) && canAsk();
+    // At a terminal, the question and the result name the request. The question cuts a long title.
+    if (const QString title = requestTitle(request);
+        !terminalWidth() || title != shortTitle(request))
+        texts.prepend(u"Request "_s + title);
     QStringList rows;
-    for (const QString &line : QStringList{u"Request "_s + requestTitle(request)} + texts)
+    for (const QString &line : std::as_const(texts))
         rows += markedRows(line, terminalWidth());
     (asks ? print : printError)(rows.join(u'\n'));
     if (asks && !askYesNo(shortTitle(request) + u". Approve it anyway?"_s, Usual::No))

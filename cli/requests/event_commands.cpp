@@ -33,14 +33,19 @@ void show(const ChangeNotice &notice, OutputForm form)
     const QString actor = display.isEmpty() ? event.value("actor"_L1).toString() : display;
     QString at = event.value("at"_L1).toString();
     QString resource = event.value("resource"_L1).toString();
+    QString outcome;
     if (terminalWidth()) {
         const auto time = core::timestampFromText(at);
         at = time ? localTime(*time) : at;
         const QString id = resource.section(u':', 1);
         if (core::uuidFromText(id))
             resource = resource.section(u':', 0, 0) + u':' + shortenedId(id);
+        resource = withUnnamedStoreInWords(resource);
+        const QString state = event.value("data"_L1)["target"_L1].toString();
+        if (notice.type == "request.transition"_L1 && !state.isEmpty())
+            outcome = u"  now "_s + state;
     }
-    print(harmless(u"%1  %2  %3  %4"_s.arg(at, notice.type, resource, actor)));
+    print(harmless(u"%1  %2  %3  %4%5"_s.arg(at, notice.type, resource, actor, outcome)));
 }
 
 int follow(Session &session, const Invocation &given)

@@ -38,6 +38,12 @@ QString nameWithPlace(const Invocation &given, const QString &name)
     return parts == typed ? name.trimmed() : api::writeSecretName(parts);
 }
 
+/// The server cannot tell that sbctl has put --store in front of the name.
+void dropAdviceAboutColon(core::Error &error)
+{
+    error.message = error.message.section(u" If the colon is part of the path"_s, 0, 0);
+}
+
 } // namespace
 
 RequestTargets namedTargets(Session &session, const Invocation &given,
@@ -56,6 +62,11 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
             stop(
                 u"This server is too old for names of secrets. Give the type of the store and the path to “sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
                 exit_codes::refused);
+        if (!answer && given.has(u"--store"_s)) {
+            client::ApiError refusal = answer.error();
+            dropAdviceAboutColon(refusal.error);
+            throw Stop{session.complain(refusal)};
+        }
         const api::ResolvedSecret secret = session.orStop(std::move(answer));
         // With a lock file, the server's name could hide where a value goes.
         RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,

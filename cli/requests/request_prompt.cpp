@@ -127,6 +127,7 @@ private:
             m_meant = confirmPlain({lock::typedLocationOf(m_draft)}, m_meant);
         const api::RequestPreview preview =
             m_isPatch ? previewBeforeValues(m_session, m_draft, m_endOfWait) : previewWith({});
+        stopAtRefusedPath(preview);
         checkHasLock(preview, m_draft);
         // With a lock file, only what the person has chosen may say where a value goes.
         m_name = preview.secretName.isEmpty() || !ownLocks().empty() ? m_draft.targetSecretRef

@@ -68,8 +68,9 @@ QStringList secretWarnings(const api::RequestPreview &preview)
 {
     const QStringList texts =
         api::warningLines({.warnings = preview.warnings, .warningTexts = preview.warningTexts});
-    // keyDoubts() and checkHasLock() say more about these.
-    static const QStringList toldElsewhere{u"similar_key"_s, u"absent_key"_s, u"not_in_lock"_s};
+    // keyDoubts(), checkHasLock() and stopAtRefusedPath() say more about these.
+    static const QStringList toldElsewhere{u"similar_key"_s, u"absent_key"_s, u"not_in_lock"_s,
+                                           u"invalid_target"_s};
     QStringList lines;
     for (qsizetype at = 0; at < preview.warnings.size(); ++at) {
         if (!toldElsewhere.contains(preview.warnings[at]))
@@ -78,12 +79,19 @@ QStringList secretWarnings(const api::RequestPreview &preview)
     return lines;
 }
 
+void stopAtRefusedPath(const api::RequestPreview &preview)
+{
+    if (const qsizetype at = preview.warnings.indexOf("invalid_target"_L1); at >= 0)
+        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + u" (invalid_target)"_s,
+             exit_codes::refused);
+}
+
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys)
 {
     const bool isPatch = type == api::RequestType::Patch;
-    const bool asks =
-        canAsk() && !isForPrograms(session) && !given.has(withoutQuestionOption().name);
+    const bool isForPerson = canAsk() && !isForPrograms(session);
+    const bool asks = isForPerson && !given.has(withoutQuestionOption().name);
     // A script waits for no agent. It learns of misspelt keys from the request.
     const QDeadlineTimer end =
         asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
@@ -95,6 +103,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         const api::RequestPreview preview = fetchPreview(
             session, previewDraftOf(target.draft, type, keys, given.options.value(u"--remove"_s)),
             end);
+        // Also with --yes, because the reason and the values are still asked for.
+        if (isForPerson)
+            stopAtRefusedPath(preview);
         QStringList warnings = isPatch ? changeWarnings(target, preview) : secretWarnings(preview);
         if (asks) {
             checkHasLock(preview, target.draft);

@@ -30,6 +30,9 @@ using RequestTargets = std::vector<RequestTarget>;
 /// Returns the warnings about the secret itself, as harmless lines.
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
 
+/// Ends the command if the server would refuse the path. Call it before any question.
+void stopAtRefusedPath(const api::RequestPreview &preview);
+
 /// Warns of a secret that a change creates or that was changed outside, and of keys that look
 /// misspelt. At a terminal, ends the command unless the person goes on. Then asks for the reason.
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,

@@ -216,6 +216,23 @@ QString actionsText(const AccessRequest &request)
     return actions.join(u", "_s);
 }
 
+/// The server names any role that lets a person approve. If the workflow asks for one role, the
+/// person counts through that role.
+QJsonArray approversForPeople(const QJsonValue &explanation)
+{
+    const QJsonValue workflow = explanation[u"workflow"];
+    const QString role = workflow[u"approver_role_name"].toString();
+    const bool isOnlyRole = !role.isEmpty() && workflow[u"further_groups"].toArray().isEmpty();
+    QJsonArray people;
+    for (const QJsonValue each : explanation[u"eligible_approvers"].toArray()) {
+        QJsonObject person = each.toObject();
+        if (isOnlyRole)
+            person.insert(u"via_role"_s, role);
+        people.append(person);
+    }
+    return people;
+}
+
 /// Cuts the keys and the secret to `cells` each.
 QString titleWithin(const AccessRequest &told, int cells)
 {
@@ -507,7 +524,8 @@ int showExplanation(Session &session, const QJsonValue &explanation)
         explanation[u"considered"],
         {{u"POLICY"_s, u"name"_s}, {u"PRIORITY"_s, u"priority"_s}, {u"OUTCOME"_s, u"outcome"_s}});
     print({});
-    const QJsonValue approvers = explanation[u"eligible_approvers"];
+    const QJsonValue approvers = terminalWidth() ? QJsonValue(approversForPeople(explanation))
+                                                 : explanation[u"eligible_approvers"];
     if (terminalWidth() && approvers.toArray().isEmpty()) {
         print(u"Nobody can approve it now."_s);
         return shown;

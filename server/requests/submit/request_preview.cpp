@@ -13,7 +13,9 @@
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/submit/name_resolution.h"
 #include "server/requests/submit/secret_place.h"
+#include "shared/api/store_rules.h"
 #include "shared/api/word_list.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
@@ -50,6 +52,28 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
             .warnings = request.warnings,
             .warningTexts = request.warningTexts,
             .warningLevels = request.warningLevels};
+}
+
+/// Returns why the submission would refuse the path, or nothing.
+QString refusalOfPath(Transaction &tx, const domain::Caller &caller, const SecretPlace &found,
+                      api::RequestType type)
+{
+    const domain::Location &where = found.place.location;
+    QString fault = api::validateStoreName(where.providerType, where.effectiveRef);
+    if (!fault.isEmpty() || type != api::RequestType::Patch)
+        return fault;
+    if (const auto meant = checkPathIsNoName(tx, caller, found); !meant)
+        return core::textOf(meant.error());
+    return api::validateNameToChange(where.providerType, where.effectiveRef);
+}
+
+void warnOfRefusedPath(const QString &refusal, api::RequestPreview &preview)
+{
+    if (refusal.isEmpty())
+        return;
+    preview.warnings.prepend(u"invalid_target"_s);
+    preview.warningLevels.prepend(u"danger"_s);
+    preview.warningTexts.prepend(domain::withDoubledBraces(refusal));
 }
 
 /// The submission would be refused, but only after its values have been entered and sent.
@@ -149,6 +173,7 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                       {.isUnseen = storage::secret_pages::isUnseen(
                                            tx, found->place.storeId, found->place.location)});
         }
+        warnOfRefusedPath(refusalOfPath(tx, call.actor, *found, draft.type), preview.value);
         warnOfLocks(*found, draft.type, preview.value);
         preview.value.secretId = found->secretId;
         preview.value.secretName = storage::secret_names::load(tx).nameOf(found->place.location);

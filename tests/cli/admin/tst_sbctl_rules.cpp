@@ -300,6 +300,8 @@ void TestSbctlRules::gainsOfReachAreNotes()
     QCOMPARE(noted.exitCode, 0);
     QVERIFY2(noted.error.contains("The policy “mounted” (kv_mount “kv”) now also applies"),
              noted.error.constData());
+    VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"policy lint"_s),
+                 u"(?s)Found no mistakes\\..*Note: The policy “mounted”"_s);
     test::runSql(database, "UPDATE stores SET is_forgotten = true, default_mount = NULL, "
                            "default_mount_since = NULL WHERE provider_type = 'vault'");
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"mounted"_s}).exitCode, 0);
@@ -315,6 +317,18 @@ void TestSbctlRules::namesApprovers()
         roles.append(person[u"via_role"].toString());
     QVERIFY2(roles.contains(u"approver"_s), qPrintable(roles.join(u' ')));
     QCOMPARE(admin({u"policy"_s, u"approvers"_s, u"nothing"_s}).exitCode, 5);
+
+    const QString email = m_fixture->programs.loginOf(u"approver"_s).first;
+    for (const QString &line :
+         {u"role create sre --permission secret.approve"_s, u"grant add %1 sre"_s.arg(email),
+          u"workflow create sre --approver-role sre"_s,
+          u"policy create sre --workflow sre --match secret_ref_prefix=sre/ --priority 900"_s})
+        QCOMPARE(m_fixture->runLine(u"admin"_s, line).exitCode, 0);
+    const QString simulate = u"policy simulate file sre/db"_s;
+    VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, simulate), u"THROUGH\\s+.+  sre"_s);
+    VERIFY_MATCH(QString::fromUtf8(m_fixture->runLine(u"admin"_s, simulate).out),
+                 u"THROUGH\\s+.+  approver"_s);
+    QCOMPARE(admin({u"policy"_s, u"delete"_s, u"sre"_s}).exitCode, 0);
 }
 
 void TestSbctlRules::projects()
@@ -352,7 +366,11 @@ void TestSbctlRules::environments()
     shown({u"environment"_s, u"set-type"_s, u"shop/prod"_s, u"--type"_s, u"uat"_s});
     QCOMPARE(admin({u"environment"_s, u"list"_s, u"-o"_s, u"json"_s}).json()[0][u"type"], u"uat"_s);
     QCOMPARE(admin({u"environment"_s, u"delete"_s, u"shop/dev"_s}).exitCode, 5);
-    QCOMPARE(admin({u"environment"_s, u"delete"_s, u"shop/prod"_s}).exitCode, 0);
+    for (const QString &change :
+         {u"set-targets shop/prod --target none --yes"_s, u"set-type shop/prod --type uat --yes"_s,
+          u"delete shop/prod --yes"_s})
+        VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"environment "_s + change),
+                     u"nvironment “shop/prod”"_s);
 }
 
 void TestSbctlRules::wrongWords()

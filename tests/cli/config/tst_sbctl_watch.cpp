@@ -113,7 +113,7 @@ private Q_SLOTS:
             QCOMPARE(admin(set + wrong).exitCode, 2);
         QCOMPARE(m_fixture->runLine(u"developer"_s, set + u"--off"_s).exitCode, 4);
         QCOMPARE(watch()[u"max_age_seconds"], 90 * 86'400);
-        VERIFY_MATCH(shown(set + u"--off"_s), u"is not watched"_s);
+        VERIFY_MATCH(shown(set + u"--off"_s), u"“shop/prod” is not watched"_s);
         QVERIFY(watch().isUndefined());
     }
 };

@@ -10,6 +10,7 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 using namespace sb::test;
@@ -120,6 +121,14 @@ private Q_SLOTS:
                      u"TOKEN +absent"_s);
     }
 
+    void anUnknownStoreGetsAdviceOnlyAboutATypedColon()
+    {
+        const QString change = u"change --generate K --reason x "_s;
+        VERIFY_MATCH(developer(change + u"shop/db --store typo"_s).ending(),
+                     u"^1 sbctl: There is no store “typo”\\. \\(invalid_target\\)"_s);
+        VERIFY_MATCH(developer(change + u"typo:shop/db"_s).ending(), u"“typo”.* as %3A"_s);
+    }
+
     void theFormOffersAndChecksKeys()
     {
         const auto form = open(u"developer"_s, u"request"_s);
@@ -201,6 +210,7 @@ private Q_SLOTS:
         const auto refused = open(u"approver"_s, u"request approve "_s + id);
         QVERIFY2(refused->has("one letter from") && refused->has("Approve it anyway?"),
                  refused->shown());
+        QCOMPARE(QByteArray(refused->shown()).count(id.first(8).toLatin1()), 1);
         refused->type("\n");
         QCOMPARE(refused->exitCode(), 1);
         VERIFY_MATCH(m_fixture->shownBy(u"approver"_s, u"request approve --yes "_s + id),
@@ -406,8 +416,24 @@ private Q_SLOTS:
                                   {u"SB_VAULT_ADDR"_s, vault.url().toString()},
                                   {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(vault.token())},
                                   {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s}});
+        const QByteArray trail = admin(u"audit export"_s).out.trimmed();
+        const QString position =
+            QJsonDocument::fromJson(trail.split('\n').last())[u"position"].toString();
+        const auto events = open(u"admin"_s, u"events --last-id "_s + position);
         QCOMPARE(admin(u"job discover vault --wait"_s).exitCode, 0);
+        QVERIFY2(events->has("discovery.upsert  store without a name  "), events->shown());
+        VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action discovery.upsert"_s),
+                     u"store with"_s);
+        for (const auto &[path, why] : {std::pair(u"kv/shop/db"_s, "To change the existing secret"),
+                                        std::pair(u"shop/a%41"_s, "A name in Vault must not")}) {
+            const auto refused = open(u"developer"_s, u"request patch vault --key K "_s + path);
+            QVERIFY2(refused->has(why), refused->shown());
+            QCOMPARE(refused->exitCode(), 1);
+            QVERIFY2(!refused->has("anyway?", 0) && !refused->has("Value of", 0), refused->shown());
+        }
         const QString change = carryOut(u"patch vault shop/db --generate K"_s);
+        const auto own = open(u"developer"_s, u"events --last-id "_s + position);
+        QVERIFY2(own->has("  system  now executed"), own->shown());
         // The agent undoes only a version from the time of the change, and the fake has one time.
         const QByteArray written =
             R"({"data":{"data":)" + vault.content("kv/data/shop/db") +
