@@ -82,7 +82,7 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
                r.access_request_id, r.min_approvers = 0 AND r.access_request_id IS NULL AS no_approver,
                v.has_own OR m.user_id = r.requester_id AS self_approved,
                m.emergency_by, m.reason AS emergency_reason, m.reviewed_by, m.reviewed_at, m.review_comment, r.store_id, )"_s +
-                                        secret_names::column() + uR"(
+                                        secret_names::column(u"r.store_id"_s) + uR"(
         FROM (SELECT * FROM access_requests
               WHERE (:project::uuid IS NULL OR project_id = :project) AND (:type::text IS NULL OR environment_type = :type)
                 AND (:since::bigint IS NULL OR created_at >= sb_ts(:since))

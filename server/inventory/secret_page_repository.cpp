@@ -32,16 +32,16 @@ domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
 
 std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
 {
-    static const QString findSecret = uR"(
+    static const QString findSecret =
+        uR"(
         SELECT s.id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, s.labels, s.version,
                CASE WHEN s.missing_at IS NOT NULL THEN 'missing' ELSE s.status END AS state,
                CASE WHEN s.status <> 'unknown' THEN s.last_seen_at END AS last_seen_at,
                s.changed_at, s.changed_outside_at, s.outside_changes, sb_secret_facts(s.id, NULL) AS facts,
                s.store_id, sb_store_names(s.store_id) AS store_names,
                s.kv_mount = (SELECT default_mount FROM stores WHERE id = s.store_id) AS is_in_default_mount, )"_s +
-                                      secretDateColumns + u',' + hasWaitingChange +
-                                      u"AS change_waits, "_s + secret_names::column() +
-                                      u"FROM secrets s WHERE s.id = sb_secret_id(?)"_s;
+        secretDateColumns + u',' + hasWaitingChange + u"AS change_waits, "_s +
+        secret_names::column(u"s.store_id"_s) + u"FROM secrets s WHERE s.id = sb_secret_id(?)"_s;
 
     const auto row = tx.queryRow(findSecret, {id});
     if (!row)

@@ -22,14 +22,10 @@ std::vector<QUuid> secretIdsIn(const std::vector<Row> &rows)
 
 } // namespace
 
-QString secret_names::column()
+QString secret_names::column(const QString &storeId)
 {
-    return uR"(
-        CASE WHEN row_number() OVER () = 1 THEN (
-            SELECT json_agg(named_store) FROM (
-                SELECT st.id, st.provider_type, st.name, coalesce(st.default_mount, '') AS default_mount, st.is_forgotten,
-                       ARRAY(SELECT former.name FROM store_aliases former WHERE former.store_id = st.id) AS aliases
-                FROM stores st) AS named_store) END AS named_stores )"_s;
+    return u" CASE WHEN row_number() OVER () = 1 THEN sb_naming_stores(array_agg(%1) OVER ()) END AS named_stores "_s
+        .arg(storeId);
 }
 
 api::SecretNames secret_names::from(std::span<const Row> rows)
@@ -40,11 +36,11 @@ api::SecretNames secret_names::from(std::span<const Row> rows)
     return api::SecretNames(std::move(stores));
 }
 
-api::SecretNames secret_names::load(Transaction &tx)
+api::SecretNames secret_names::load(Transaction &tx, const std::optional<QUuid> &storeId)
 {
-    static const QString listStores = u"SELECT"_s + column();
+    static const QString listStores = u"SELECT sb_naming_stores(ARRAY[?::uuid]) AS named_stores"_s;
 
-    return from(tx.query(listStores));
+    return from(tx.query(listStores, {storeId}));
 }
 
 QString secret_names::ofRequest(const api::SecretNames &names, const Row &row)

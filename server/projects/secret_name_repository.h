@@ -11,12 +11,14 @@ namespace sb::storage {
 
 namespace secret_names {
 
-/// One statement, for any number of names.
-[[nodiscard]] api::SecretNames load(Transaction &tx);
+/// One statement, for any number of names. With a store, the result only writes the names of
+/// secrets in that store, and does not grow with the number of others.
+[[nodiscard]] api::SecretNames load(Transaction &tx, const std::optional<QUuid> &storeId = {});
 
-/// Returns a column that saves that statement. Only one row has a value, so the SELECT that it
-/// stands in must have no LIMIT. It cannot have FOR UPDATE either.
-[[nodiscard]] QString column();
+/// Returns a column that saves that statement, for the stores that the SQL `storeId` gives for the
+/// rows. Only one row has a value, so the SELECT that it stands in must have no LIMIT. It cannot
+/// have FOR UPDATE either.
+[[nodiscard]] QString column(const QString &storeId);
 /// Reads that column.
 [[nodiscard]] api::SecretNames from(std::span<const Row> rows);
 

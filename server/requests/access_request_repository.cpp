@@ -128,7 +128,8 @@ const QString voteGroupsColumn = uR"(
 /// Returns a statement without its condition. `columns` must have the quorum.
 QString openStatement(RequestExtras extras, const QString &columns)
 {
-    return u"SELECT "_s + allColumns + u", "_s + secret_names::column() + u", "_s + columns +
+    return u"SELECT "_s + allColumns + u", "_s + secret_names::column(u"r.store_id"_s) + u", "_s +
+           columns +
            uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
                (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
            request_warnings::columns(extras) + fromRequests + request_warnings::joinSameSecrets;
@@ -139,8 +140,10 @@ QString openOneStatement(RequestExtras extras)
     const QString votes = extras == RequestExtras::ForRequester
                               ? u"NULL AS votes, NULL AS vote_groups"_s
                               : votesColumn + u", "_s + voteGroupsColumn;
-    return openStatement(extras, quorumColumn + u", r.key_results, "_s + votes) +
-           u"WHERE r.id = ?"_s;
+    // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
+    return u"SELECT * FROM ("_s +
+           openStatement(extras, quorumColumn + u", r.key_results, "_s + votes) +
+           u"WHERE r.id = ?) AS opened"_s;
 }
 
 OpenedRequest openedFrom(const Row &row, RequestExtras extras, const api::SecretNames &names)
@@ -345,7 +348,7 @@ QHash<QUuid, RequestSubject> requests::subjectsOf(Transaction &tx, const QSet<QU
 {
     static const QString listSubjects =
         u"SELECT r.id, r.secret_id, r.effective_ref, r.target_provider_type AS provider_type, r.cluster_name, r.kv_mount, r.store_id, "_s +
-        secret_names::column() + u", "_s + requesterName + fromRequests +
+        secret_names::column(u"r.store_id"_s) + u", "_s + requesterName + fromRequests +
         u"WHERE r.id = ANY (?::uuid[]) AND "_s + maySeeCondition;
 
     QHash<QUuid, RequestSubject> subjects;
@@ -390,7 +393,7 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
         u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review, "_s +
-        secret_names::column() + fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
+        secret_names::column(u"r.store_id"_s) + fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
         ORDER BY CASE WHEN ?::boolean THEN array_position(:ids::uuid[], r.id) END, r.created_at DESC, r.id DESC)"_s;
 
     const domain::Page<QUuid> found = searchRequests(tx, viewer, filter, page);

@@ -176,7 +176,8 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
         warnOfRefusedPath(refusalOfPath(tx, call.actor, *found, draft.type), preview.value);
         warnOfLocks(*found, draft.type, preview.value);
         preview.value.secretId = found->secretId;
-        preview.value.secretName = storage::secret_names::load(tx).nameOf(found->place.location);
+        preview.value.secretName =
+            storage::secret_names::load(tx, found->place.storeId).nameOf(found->place.location);
         preview.value.isLocked = found->isLocked;
         const auto named =
             draft.projectId || draft.environment ? namedPlace(tx, call.actor, *sent, draft) : found;

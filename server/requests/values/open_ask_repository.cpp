@@ -43,7 +43,8 @@ void open_asks::insert(Transaction &tx, const api::AccessRequest &request)
 std::vector<api::WantedValue> open_asks::listFor(Transaction &tx, const QUuid &userId)
 {
     static const QString listWanted =
-        u"SELECT wanted.*, "_s + secret_names::column() + u"FROM ("_s + selectWanted +
+        u"SELECT wanted.*, "_s + secret_names::column(u"wanted.store_id"_s) + u"FROM ("_s +
+        selectWanted +
         uR"( AND a.user_id = ? ORDER BY r.created_at, r.id, a.key_name LIMIT 1000) AS wanted
         ORDER BY created_at, request_id, key_name)"_s;
 

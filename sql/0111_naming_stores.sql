@@ -1,0 +1,15 @@
+-- The name of a secret depends on its store, on the stores that could be mistaken for it, and on whether there is any second store
+-- (shared/api/secret_name.h). Returns those for the given stores. A NULL among them stands for all stores.
+CREATE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan AS $$ DECLARE
+    ids uuid[];
+BEGIN
+    IF array_position(wanted, NULL) IS NULL THEN
+        ids := ARRAY(SELECT n.store_id FROM store_names n
+                     WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
+                     UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2));
+    END IF;
+    RETURN (SELECT json_agg(named) FROM (
+                SELECT s.id, s.provider_type, s.name, coalesce(s.default_mount, '') AS default_mount, s.is_forgotten,
+                       ARRAY(SELECT former.name FROM store_aliases former WHERE former.store_id = s.id) AS aliases
+                FROM stores s WHERE (s.id = ANY (ids)) IS NOT FALSE) AS named);
+END $$;
