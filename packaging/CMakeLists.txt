@@ -98,12 +98,14 @@ endfunction()
 sb_generate(changelog.gz DEPENDS ${changelog} COMMAND gzip -9nc ${changelog})
 # The pages link to each other, so each of these packages has all of them. Only the console's page
 # goes into the console's package.
-file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
-list(REMOVE_ITEM pages ${PROJECT_SOURCE_DIR}/docs/console.md)
-foreach(page README.md SECURITY.md)
-    sb_generate(${page} DEPENDS ${PROJECT_SOURCE_DIR}/${page} ${generate}/packed_page.py
-        COMMAND ${Python3_EXECUTABLE} ${generate}/packed_page.py ${PROJECT_SOURCE_DIR}/${page})
-    list(APPEND pages ${CMAKE_CURRENT_BINARY_DIR}/${page})
+file(GLOB page_sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
+list(REMOVE_ITEM page_sources docs/console.md)
+set(pages)
+foreach(page README.md SECURITY.md ${page_sources})
+    cmake_path(GET page FILENAME page_name)
+    sb_generate(${page_name} DEPENDS ${PROJECT_SOURCE_DIR}/${page} ${generate}/packed_page.py
+        COMMAND ${Python3_EXECUTABLE} ${generate}/packed_page.py ${PROJECT_SOURCE_DIR} ${page})
+    list(APPEND pages ${CMAKE_CURRENT_BINARY_DIR}/${page_name})
 endforeach()
 foreach(component IN LISTS SB_PROGRAMS)
     if(NOT component STREQUAL "console")

@@ -1,20 +1,25 @@
 #!/usr/bin/env python3
-"""packed_page.py FILE: prints a page of the top folder for the packages, where it lies beside the pages of docs/.
+"""packed_page.py ROOT PAGE: prints a page of the sources for the packages, where README.md and SECURITY.md lie beside the pages of docs/.
 
-Pictures are left out, and links to what the packages lack become text.
+Links to what the packages lack become text, and such pictures are left out.
 """
 
+import posixpath
 import re
 import sys
+
+ROOT, PAGE = sys.argv[1:]
 
 
 def packed(link: "re.Match[str]") -> str:
     picture, text, target = link.groups()
-    if picture:
-        return ""
-    is_packed = re.match(r"#|https?:|SECURITY\.md|CHANGELOG\.md|docs/(?!console\.md)", target)
-    return f"[{text}]({target.removeprefix('docs/')})" if is_packed else text
+    if re.match(r"#|https?:", target):
+        return link.group()
+    path = posixpath.normpath(posixpath.join(posixpath.dirname(PAGE), target))
+    if re.match(r"(README|SECURITY|CHANGELOG)\.md|docs/(?!console\.md|images/console-)", path):
+        return f"{picture}[{text}]({path.removeprefix('docs/')})"
+    return "" if picture else text
 
 
-with open(sys.argv[1], encoding="utf-8") as page:
+with open(f"{ROOT}/{PAGE}", encoding="utf-8") as page:
     sys.stdout.buffer.write(re.sub(r"(!?)\[([^]]*)\]\(([^)]+)\)", packed, page.read()).encode())
