@@ -27,7 +27,7 @@ class Access(PageTest):
     def test_the_page(self):
         self.open_site(ana="", ben="", dora="developer")
         self.log_in("approver")
-        paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db", "both/db")
+        paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db")
         self.add_store({path: {"OLD": "1"} for path in paths}, provider="vault")
         for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.times):
             step()
@@ -72,22 +72,30 @@ class Access(PageTest):
 
     def groups(self):
         self.section("Several groups")
-        self.type("sbctl grant add ana@example.org team; for each in ana ben carl; do sbctl grant add $each@example.org security; done; "
-                  "sbctl policy create both --workflow team-and-security --match secret_ref_prefix=both/ --yes")
-        self.approve(self.ask("both/db"), "ana", "ben", "carl")
+        self.approve(self.ask("crm/prod/c"), "ana", "carl")
+        # The policy for production has a lower priority, and two of the folder's approvers are not enough.
+        request = self.ask("crm/prod/d")
+        self.sbctl("ana", "approve", request)
+        self.type(f"sbctl approve {request}", "ben", exit_code=None)
+        self.approve(request, "carl")
+        again = "sbctl protect crm/prod/ --approver ben@example.org --yes --approvals"
+        self.assertIn("1 of crm/prod approvers + 1 of security", self.type(f"{again} 1"))
+        self.assertIn("changed by hand", self.type(f"{again} 2", exit_code=6))
 
     def absence(self):
         self.section("Reminders")
         self.assertEqual(self.sbctl_json("ada", "workflow", "show", "standard")["remind_after_seconds"], 4 * 3600)
-        self.type("sbctl grant remove ana@example.org team; sbctl grant remove ana@example.org security")
         request = self.ask("other/db")
         self.cannot_approve(request, "ana")
         self.section("Grants that end")
         self.approve(request, "ana")
 
         prepare, emergency, review = recipes_of("access", "Emergencies")
+        # Nothing was set up when this request was made.
+        early = self.ask("prod/db")
         self.follow(prepare)
-        self.replaced["1f0c9a77"] = request = self.ask("prod/db")
+        self.assertEqual(self.sbctl_json("carl", "request", "list", "--emergency"), [])
+        self.replaced["1f0c9a77"] = request = self.sbctl_json("dora", "request", "correct", early)["id"]
         self.sbctl("carl", "login", "carl@example.org", "--password-stdin", typed=PASSWORD)
         self.follow(emergency, "carl")
         self.sbctl("dora", "request", "watch", request)

@@ -56,7 +56,7 @@ class Agents(PageTest):
         self.add_store({"shop/db": old, "only/us": old}, name="prod-us")
         self.put("shop/db", old, "prod-eu")
         self.type("sbctl job discover file --store prod-eu")
-        for command in recipes_of("agents", "Which store gets a request")[0].commands.splitlines():
+        for command in recipes_of("secrets", "The name of a secret")[0].commands.replace("eu", "prod-eu").splitlines():
             self.put("shop/db", old, "prod-eu")
             self.carry_out(self.type(f"{command} --reason new --yes", answers=VALUE))
             self.assertEqual([self.stored("shop/db", store) for store in ("prod-eu", "prod-us")], [{"PASSWORD": "new"}, old])

@@ -109,6 +109,14 @@ class Pipelines(Site):
             self.assertNotIn(value, said)
             self.assertIn(value, self.follow_section("pipelines", "If the login fails"))
 
+        self.put("ci/deploy", {"TOKEN": "the-token"})
+        self.type("sbctl job discover vault --wait")
+        self.follow_section("pipelines", "A job that reads unattended")
+        self.write_script("deploy", 'echo "deploy has $TOKEN"')
+        step = blocks_of("pipelines", "A job that reads unattended", "yaml")[0].partition("run: ")[2]
+        said = self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={self.id_token(issuer, **claims)}\n{step}", "GitHub")
+        self.assertIn("deploy has the-token", said)
+
         self.type("sbctl token revoke ci@example.org --all")
         self.follow_section("pipelines", "GitLab")
         self.run_job("GitLab", self.id_token("https://gitlab.com", project_id="42", ref="main", ref_protected="true"))
