@@ -1,14 +1,18 @@
-"""The calls that measure.py compares. All data is created through the API, so it fits every version of the schema."""
+"""The calls that measure.py compares. The small company is created through the API, so it fits every version of the schema."""
 
 import base64
+import contextlib
 import itertools
 import json
 import os
+import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
+from typing import Any, Generic, TypeVar
 
+from large_company import LargeCompany, large_company
 from load import CONNECTIONS, Caller, Headers, encode, post, send, send_all, senders
-from processes import Server, psql
+from processes import RESTING, Server, psql
 
 SECRETS = 1000
 CROWD = 8000
@@ -24,6 +28,7 @@ class Company:
     """A project whose environment claims the secrets of a store, and an agent that has discovered them."""
 
     def __init__(self, server: Server):
+        self.server = server
         self.port = server.port
         self.database = server.owner
         self.admin, self.developer, self.approver = map(server.login, ("admin", "developer", "approver"))
@@ -69,6 +74,36 @@ class Company:
         return itertools.cycle([encode("GET", f"{REQUESTS}/{each}", self.developer) for each in self.submit(count)])
 
 
+@dataclass(frozen=True)
+class Setup:
+    """The folder of an sb-server, and the size and the folder of its large company."""
+
+    programs: str
+    size: float
+    keep: str
+
+
+@contextlib.contextmanager
+def running(programs: str) -> Iterator[Server]:
+    with tempfile.TemporaryDirectory(prefix="sb-bench-") as directory:
+        server = Server(programs, directory)
+        try:
+            yield server
+        finally:
+            server.stop()
+
+
+@contextlib.contextmanager
+def small(setup: Setup) -> Iterator[Company]:
+    with running(setup.programs) as server:
+        yield Company(server)
+
+
+def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
+    # These cases depend on the people and the open requests, so a short history will do. Sweepers would blur their few calls.
+    return large_company(setup.programs, setup.size, os.path.join(setup.keep, "short-history"), requests_per_team=100, **RESTING)
+
+
 def rounds_of(calls: Iterator[bytes]) -> Round:
     return lambda count: senders(itertools.islice(calls, count))
 
@@ -89,10 +124,14 @@ def read_in_crowd(company: Company, total: int) -> Round:
     return rounds_of(company.reads(CROWD // 20))
 
 
-def list_requests(company: Company, total: int) -> Round:
+def list_requests(company: Company, total: int, query: str = "") -> Round:
     company.submit(SECRETS)
     company.analyze()
-    return rounds_of(itertools.repeat(encode("GET", REQUESTS + "?limit=50", company.developer)))
+    return rounds_of(itertools.repeat(encode("GET", REQUESTS + "?limit=50" + query, company.developer)))
+
+
+def list_with_summaries(company: Company, total: int) -> Round:
+    return list_requests(company, total, "&with_summary=true")
 
 
 def submit(company: Company, total: int) -> Round:
@@ -131,24 +170,73 @@ def claim_and_complete(company: Company, total: int) -> Round:
     return agents
 
 
+def changes_in(company: LargeCompany, environment: str) -> Iterator[bytes]:
+    """Returns submissions of all teams in turn."""
+    return (team.change(team.developers[0], team.secrets[environment][turn % len(team.secrets[environment])])
+            for turn in itertools.count() for team in company.teams)
+
+
+def repeated_list(company: LargeCompany, headers: Headers, query: str, length: int) -> Round:
+    call = encode("GET", f"{REQUESTS}?{query}", headers)
+    if (found := len(send(company.port, call))) != length:
+        raise SystemExit(f"{query} has {found} requests instead of {length}.")
+    return rounds_of(itertools.repeat(call))
+
+
+def submit_for_nobody(company: LargeCompany, total: int) -> Round:
+    changes = changes_in(company, "uat")
+    if "quorum_unreachable" not in send(company.port, next(changes))["warnings"]:
+        raise SystemExit("The request in uat lacks the warning that nobody can approve it.")
+    return rounds_of(changes)
+
+
+def read_with_mail(company: LargeCompany, total: int) -> Round:
+    request = send(company.port, next(changes_in(company, "dev")))
+    return rounds_of(itertools.repeat(encode("GET", f"{REQUESTS}/{request['id']}", company.teams[0].developers[0].headers)))
+
+
+def list_with_two_groups(company: LargeCompany, total: int) -> Round:
+    # Without a role, the first group is everybody who may approve.
+    psql(company.server.owner, "UPDATE workflow_definitions SET approver_role_id = NULL")
+    team = company.teams[-1]
+    send_all(company.port, (team.change(team.developers[0], secret) for secret in team.secrets["prod"][-10:]))
+    return repeated_list(company, team.developers[0].headers, "status=pending&limit=10", 10)
+
+
+def empty_inbox(company: LargeCompany, total: int) -> Round:
+    psql(company.server.owner, "UPDATE access_requests SET further_groups = '[]' WHERE status = 'pending'; VACUUM ANALYZE access_requests")
+    return repeated_list(company, company.staff["security"].headers, "may_decide=true&with_reviews=true&with_summary=true&limit=1000", 0)
+
+
+AnyCompany = TypeVar("AnyCompany", Company, LargeCompany)
+
+
 @dataclass(frozen=True)
-class Case:
+class Case(Generic[AnyCompany]):
     name: str
     title: str
-    # The lowest accepted ratio of calls per second.
+    # The lowest accepted ratio of the baseline's CPU time to ours.
     floor: float
     # About the calls per second on 2 cores. It sets the number of calls in a round.
     rate: int
-    prepare: Callable[[Company, int], Round]
+    start: Callable[[Setup], contextlib.AbstractContextManager[AnyCompany]]
+    prepare: Callable[[AnyCompany, int], Round]
     # If set, the baseline is the measured server itself, with this data.
-    prepare_baseline: Callable[[Company, int], Round] | None = None
+    prepare_baseline: Callable[[AnyCompany, int], Round] | None = None
+    # For a baseline that is too slow for the same number of calls.
+    baseline_rate: int | None = None
 
 
-CASES = [
-    Case("read", "a pending patch by ID", 2.2, 1500, read),
-    Case("submit", "submit a patch with 3 values", 1.5, 500, submit),
-    Case("approve", "approve a patch", 1.4, 400, approve),
-    Case("list", "list of 50 requests", 1.2, 700, list_requests),
-    Case("claim", "claim and complete a job", 1.1, 400, claim_and_complete),
-    Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, read_in_crowd, read),
+CASES: list[Case[Any]] = [
+    Case("read", "a pending patch by ID", 1.2, 1500, small, read),
+    Case("submit", "submit a patch with 3 values", 0.9, 500, small, submit),
+    Case("approve", "approve a patch", 0.9, 400, small, approve),
+    Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
+    Case("summaries", "list of 50 requests with summaries", 1.05, 200, small, list_with_summaries),
+    Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),
+    Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, small, read_in_crowd, read),
+    Case("large-nobody", "submit when nobody can approve", 10, 100, large, submit_for_nobody, baseline_rate=8),
+    Case("large-read", "the requester's read, with a mail server", 5, 200, large, read_with_mail, baseline_rate=16),
+    Case("large-groups", "list of 10 requests with two groups", 5, 100, large, list_with_two_groups, baseline_rate=8),
+    Case("large-inbox", "an empty inbox beside the requests for another role", 10, 100, large, empty_inbox, baseline_rate=8),
 ]

@@ -141,7 +141,7 @@ def store_rows(with_store_ids: bool) -> str:
     """
 
 
-def history_rows(with_store_ids: bool) -> str:
+def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
     """Two years of work, oldest first. The teams take turns, and each does the same in its turn."""
     column, value = (", store_id", ", pg_temp.id('store', store)") if with_store_ids else ("", "")
     return f"""
@@ -151,9 +151,9 @@ def history_rows(with_store_ids: bool) -> str:
                pg_temp.id('secret', team * {SECRETS_PER_TEAM} + secret) AS secret_id,
                pg_temp.folder(team) || environment || '/secret-' || secret AS ref, 'KEY_' || turn % 9 AS key,
                status = 'executed' AND turn % 250 = 7 AS is_emergency,
-               now() - (:teams * {REQUESTS_PER_TEAM} - n) * (interval '730 days' / (:teams * {REQUESTS_PER_TEAM})) AS at
-        FROM generate_series(0, :teams * {REQUESTS_PER_TEAM} - 1) n,
-        LATERAL (SELECT n / :teams, n / :teams >= {REQUESTS_PER_TEAM - PENDING_PER_TEAM}) a (turn, is_pending),
+               now() - (:teams * {requests_per_team} - n) * (interval '730 days' / (:teams * {requests_per_team})) AS at
+        FROM generate_series(0, :teams * {requests_per_team} - 1) n,
+        LATERAL (SELECT n / :teams, n / :teams >= {requests_per_team - PENDING_PER_TEAM}) a (turn, is_pending),
         -- One request in 101 is for the first secret of the first team.
         LATERAL (SELECT CASE WHEN turn % 101 = 0 THEN 0 ELSE n % :teams END,
                         CASE WHEN turn % 101 = 0 THEN 0 WHEN is_pending THEN 1 + turn % {PENDING_PER_TEAM}
@@ -210,10 +210,10 @@ def history_rows(with_store_ids: bool) -> str:
 
 def has_store_ids(database: str) -> bool:
     """False for the tables of version 0.4.0."""
-    return psql(database, "SELECT to_regclass('store_agents') IS NOT NULL") == "t"
+    return psql(database, "SELECT to_regclass('store_aliases') IS NOT NULL") == "t"
 
 
-def seed(database: str, size: float) -> None:
+def seed(database: str, size: float, requests_per_team: int = REQUESTS_PER_TEAM) -> None:
     """Adds the company to a database. Its owner must be a superuser."""
     stores = stores_at(size)
     teams = stores * TEAMS_PER_STORE
@@ -231,7 +231,7 @@ def seed(database: str, size: float) -> None:
             SELECT indexrelid::regclass::text AS name, pg_get_indexdef(indexrelid) AS definition FROM pg_index
             WHERE indrelid = ANY (ARRAY{LARGE_TABLES}::regclass[]) AND NOT indisunique;
         SELECT 'DROP INDEX ' || name FROM indexes \\gexec
-        {FUNCTIONS}{PEOPLE}{RULES}{store_rows(with_store_ids)}{history_rows(with_store_ids)}
+        {FUNCTIONS}{PEOPLE}{RULES}{store_rows(with_store_ids)}{history_rows(with_store_ids, requests_per_team)}
         SELECT definition FROM indexes \\gexec
         COMMIT;
         DISCARD TEMP;

@@ -268,8 +268,6 @@ def emergency(visit: Visit) -> None:
 def reminder(visit: Visit) -> None:
     scene = Scene(visit, "prod")
     scene.submit(None)
-    # The first reminder is allowed an hour after the submission.
-    psql(visit.company.server.owner, f"UPDATE access_requests SET created_at = now() - interval '2 hours' WHERE id = '{scene.request}'")
     scene.act("remind the approvers", scene.developer, "remind")
     scene.withdraw()
 

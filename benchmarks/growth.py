@@ -7,6 +7,7 @@ import platform
 import sys
 import time
 from collections.abc import Iterator
+from typing import Any
 
 from daily_calls import Scene, Story, stories
 from large_company import add_options, large_company
@@ -22,7 +23,7 @@ MAX_SIZE_RATIO = 1.25
 # PostgreSQL may change the plan of a prepared statement at its sixth run.
 WARM_UP_ROUNDS = 6
 # The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
-SETTINGS = RESTING | {"DATABASE_MAX_CONNS": "10"}
+SETTINGS: dict[str, Any] = RESTING | {"DATABASE_MAX_CONNS": "10"}
 MAILS = "a submission with its mails"
 SUBMISSIONS = 18
 
@@ -52,14 +53,17 @@ def restart(visits: list[Visit], **settings: str) -> None:
         visit.cpu_at_rest(0.3)
 
 
-def idle_second(name: str, visits: list[Visit], settings: dict[str, str], seconds: int) -> Row:
-    """Measures both servers at once, while nobody calls."""
+def idle_second(name: str, visits: list[Visit], settings: dict[str, str], seconds: int, rounds: int) -> Row:
+    """Measures both servers at once, while nobody calls. In a round of so many seconds, each sweeper of this row runs once."""
     restart(visits, **settings)
-    before = [visit.company.server.cpu_seconds() for visit in visits]
-    time.sleep(seconds)
     small, large = Samples(), Samples()
-    for samples, visit, first in zip((small, large), visits, before):
-        samples.add(first, visit.company.server.cpu_seconds(), 0, seconds)
+    for _ in range(rounds):
+        for visit in visits:
+            visit.begin()
+        before = [visit.cpu() for visit in visits]
+        time.sleep(seconds)
+        for samples, visit, first in zip((small, large), visits, before):
+            samples.add(first, visit.cpu(), 0, seconds)
     return name, Expect.SAME, small, large
 
 
@@ -100,10 +104,10 @@ def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
     for visit in visits:
         psql(visit.company.server.owner, "DELETE FROM notification_outbox")
     if is_wanted(name := "an idle second, with only the sweepers that have no setting"):
-        yield idle_second(name, visits, {}, 5)
+        yield idle_second(name, visits, {}, seconds=5, rounds=3)
     for setting in RESTING:
         if is_wanted(name := f"an idle second with `{setting}=1s`"):
-            yield idle_second(name, visits, {setting: "1s"}, 3)
+            yield idle_second(name, visits, {setting: "1s"}, seconds=1, rounds=5)
     if is_wanted(MAILS):
         small, large = map(mails, visits)
         yield MAILS, Expect.SAME, small, large

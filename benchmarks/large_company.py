@@ -162,10 +162,11 @@ def approval(person: Person, request_id: str, earlier_approvals: int = 0) -> byt
 
 
 class LargeCompany:
-    def __init__(self, server: Server, mail: MailSink, size: float):
+    def __init__(self, server: Server, mail: MailSink, size: float, requests_per_team: int):
         self.server = server
         self.port = server.port
         self.mail = mail
+        self.requests_per_team = requests_per_team
         self.agents = [Agent(number) for number in range(rows.stores_at(size))]
         self.teams = [Team(number, self.agents[number // rows.TEAMS_PER_STORE]) for number in range(len(self.agents) * rows.TEAMS_PER_STORE)]
         # By their role for the whole company: admin, approver, auditor and security.
@@ -185,7 +186,7 @@ class LargeCompany:
     def describe(self) -> str:
         teams = len(self.teams)
         return (f"{teams:,} teams, {teams * rows.PEOPLE_PER_TEAM:,} users, {teams * rows.SECRETS_PER_TEAM:,} secrets, "
-                f"{teams * rows.REQUESTS_PER_TEAM:,} requests")
+                f"{teams * self.requests_per_team:,} requests")
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -195,11 +196,11 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--keep", metavar="DIR", help="keeps the seeded data in this folder, and starts from a copy of it")
 
 
-def make_data(programs: str, size: float, directory: str) -> None:
+def make_data(programs: str, size: float, requests_per_team: int, directory: str) -> None:
     began = time.monotonic()
     server = Server(programs, directory)
     try:
-        rows.seed(server.owner, size)
+        rows.seed(server.owner, size, requests_per_team)
     finally:
         server.stop()
     print(f"seeded size {size:g} in {time.monotonic() - began:.0f} s", file=sys.stderr)
@@ -211,8 +212,9 @@ def copy(source: str, target: str) -> None:
 
 
 @contextlib.contextmanager
-def large_company(programs: str, size: float, keep: str | None = None, **settings: str) -> Iterator[LargeCompany]:
-    """Starts a server with these settings and a mail server. A run never changes the data in `keep`."""
+def large_company(programs: str, size: float, keep: str | None = None, *, requests_per_team: int = rows.REQUESTS_PER_TEAM,
+                  **settings: str) -> Iterator[LargeCompany]:
+    """Starts a server with these settings and a mail server. A run never changes the data in `keep`, which has one company of each size."""
     with contextlib.ExitStack() as stack:
         directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="sb-company-"))
         data = os.path.join(directory, "data")
@@ -220,7 +222,7 @@ def large_company(programs: str, size: float, keep: str | None = None, **setting
         if kept and os.path.exists(kept):
             copy(kept, data)
         else:
-            make_data(programs, size, directory)
+            make_data(programs, size, requests_per_team, directory)
             if kept:
                 os.makedirs(os.path.dirname(kept), exist_ok=True)
                 copy(data, kept + ".part")
@@ -229,4 +231,4 @@ def large_company(programs: str, size: float, keep: str | None = None, **setting
         stack.callback(mail.stop)
         server = Server(programs, directory, **mail.settings, **settings)
         stack.callback(server.stop)
-        yield LargeCompany(server, mail, size)
+        yield LargeCompany(server, mail, size, requests_per_team)

@@ -13,24 +13,17 @@ import tempfile
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from typing import Any
 
-from cases import CASES, SECRETS, Case, Company, Round
+from cases import CASES, SECRETS, Case, Company, Round, Setup, changes_in, large, running
+from large_company import add_options
 from load import CONNECTIONS, Caller, drive, encode
 from processes import Server, resident_mib
 
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
 MAX_SLOWDOWN = 2
-
-
-@contextlib.contextmanager
-def running(programs: str) -> Iterator[Server]:
-    with tempfile.TemporaryDirectory(prefix="sb-bench-") as directory:
-        server = Server(programs, directory)
-        try:
-            yield server
-        finally:
-            server.stop()
+MAX_LARGE_SUBMIT_MS = 50
 
 
 @dataclass
@@ -41,34 +34,43 @@ class Side:
     callers: Round
     calls: int
     rates: list[float] = field(default_factory=list)
-    server_cpu: float = 0
-    database_cpu: float = 0
+    # Microseconds for each call, in each round.
+    server_cpu: list[float] = field(default_factory=list)
+    database_cpu: list[float] = field(default_factory=list)
 
     def run_round(self) -> None:
         callers = self.callers(self.calls)
         before = self.server.cpu_seconds()
         self.rates.append(self.calls / drive(self.server.port, callers))
         after = self.server.cpu_seconds()
-        self.server_cpu += after[0] - before[0]
-        self.database_cpu += after[1] - before[1]
+        self.server_cpu.append((after[0] - before[0]) * 1e6 / self.calls)
+        self.database_cpu.append((after[1] - before[1]) * 1e6 / self.calls)
+
+    def costs(self) -> list[float]:
+        return [server + database for server, database in zip(self.server_cpu, self.database_cpu)]
 
     def cells(self) -> str:
-        per_call = 1e6 / (self.calls * len(self.rates))
-        return f"{statistics.median(self.rates):,.0f} | {self.server_cpu * per_call:,.0f} + {self.database_cpu * per_call:,.0f}"
+        return "{:,.0f} | {:,.0f} + {:,.0f}".format(*(statistics.median(each) for each in (self.rates, self.server_cpu, self.database_cpu)))
 
 
-def compare(case: Case, options: argparse.Namespace) -> bool:
+def setup_of(options: argparse.Namespace) -> Setup:
+    return Setup(options.programs, options.size, options.keep)
+
+
+def compare(case: Case[Any], options: argparse.Namespace) -> bool:
     """Prints one row of the table. Returns False if the floor is missed."""
-    # Both servers get the same number of calls, so their tables grow alike.
-    calls = max(CONNECTIONS, round(case.rate * options.seconds))
-    setups = [(options.programs, case.prepare)]
+    setups = [(setup_of(options), case.prepare, case.rate)]
     if not options.alone:
-        setups.append((options.programs, case.prepare_baseline) if case.prepare_baseline else (options.baseline, case.prepare))
+        # The baseline has other tables, so it keeps its own data.
+        other = setup_of(options) if case.prepare_baseline else Setup(options.baseline, options.size, os.path.join(options.keep, "baseline"))
+        setups.append((other, case.prepare_baseline or case.prepare, case.baseline_rate or case.rate))
     with contextlib.ExitStack() as stack:
         sides = []
-        for programs, prepare in setups:
-            server = stack.enter_context(running(programs))
-            sides.append(Side(server, prepare(Company(server), calls * (options.rounds + 1)), calls))
+        for setup, prepare, rate in setups:
+            # With a fixed number of calls, the tables of both servers grow alike.
+            calls = max(CONNECTIONS, round(rate * options.seconds))
+            company = stack.enter_context(case.start(setup))
+            sides.append(Side(company.server, prepare(company, calls * (options.rounds + 1)), calls))
         # A first round opens the connections to the database and prepares the statements.
         for side in sides:
             drive(side.server.port, side.callers(calls))
@@ -82,7 +84,7 @@ def compare(case: Case, options: argparse.Namespace) -> bool:
         print(f"| {case.name} | {case.title} | {sides[0].cells()} | | | | |", flush=True)
         return True
     now, baseline = sides
-    ratios = [ours / theirs for ours, theirs in zip(now.rates, baseline.rates)]
+    ratios = [theirs / ours for ours, theirs in zip(now.costs(), baseline.costs())]
     ratio = round(statistics.median(ratios), 2)
     print(f"| {case.name} | {case.title} | {now.cells()} | {baseline.cells()} | **{ratio:.2f}** ({min(ratios):.2f}–{max(ratios):.2f}) "
           f"| {case.floor}{'' if ratio >= case.floor else ', missed'} |", flush=True)
@@ -97,17 +99,17 @@ def memory(options: argparse.Namespace) -> bool:
     return resident < MAX_MEMORY_MIB
 
 
-def read_p99(port: int, reads: Iterator[bytes], seconds: float) -> float:
-    """Returns the p99 in milliseconds for two users who read patches."""
+def p99(port: int, calls: Iterator[bytes], seconds: float, users: int = 2) -> float:
+    """Returns the p99 in milliseconds for users who make these calls."""
     times = []
     end = time.perf_counter() + seconds
 
     def user() -> Caller:
         while (began := time.perf_counter()) < end:
-            yield next(reads)
+            yield next(calls)
             times.append((time.perf_counter() - began) * 1000)
 
-    drive(port, [user(), user()])
+    drive(port, [user() for _ in range(users)])
     return sorted(times)[int(len(times) * 0.99)]
 
 
@@ -121,14 +123,14 @@ def herd(options: argparse.Namespace) -> bool:
         reads = company.reads(SECRETS)
         claims = [encode("POST", path + "/jobs/claim", headers, {}) for path, headers in (company.add_agent("file") for _ in range(IDLE_AGENTS))]
         company.analyze()
-        read_p99(server.port, reads, options.seconds)
-        alone = read_p99(server.port, reads, seconds)
+        p99(server.port, reads, options.seconds)
+        alone = p99(server.port, reads, seconds)
         callers = [(call for call in itertools.repeat(claim)) for claim in claims]
         agents = multiprocessing.get_context("fork").Process(target=drive, args=(server.port, callers))
         agents.start()
         try:
             time.sleep(2)
-            beside = read_p99(server.port, reads, seconds)
+            beside = p99(server.port, reads, seconds)
             if not agents.is_alive():
                 raise SystemExit("The agents have stopped early.")
         finally:
@@ -139,13 +141,23 @@ def herd(options: argparse.Namespace) -> bool:
     return beside <= alone * MAX_SLOWDOWN
 
 
-CHECKS = {"herd": herd, "memory": memory}
+def large_submit(options: argparse.Namespace) -> bool:
+    """Has no ratio, because the baseline's time depends on the random ID of the first approver that it finds."""
+    with large(setup_of(options)) as company:
+        changes = changes_in(company, "dev")
+        p99(company.port, changes, options.seconds, users=1)
+        took = p99(company.port, changes, options.seconds * options.rounds, users=1)
+    print(f"\np99 of a submission in the large company: **{took:.1f} ms** (limit: {MAX_LARGE_SUBMIT_MS}).", flush=True)
+    return took < MAX_LARGE_SUBMIT_MS
+
+
+CHECKS = {"large-submit": large_submit, "herd": herd, "memory": memory}
 
 
 def read_options() -> argparse.Namespace:
     names = [case.name for case in CASES] + list(CHECKS)
     parser = argparse.ArgumentParser(prog="benchmarks/run")
-    parser.add_argument("--programs", required=True)
+    add_options(parser)
     parser.add_argument("--baseline")
     parser.add_argument("--alone", action="store_true")
     parser.add_argument("--seconds", type=float, default=1)
@@ -168,8 +180,11 @@ def main() -> None:
     if cases:
         print("\n| case | call | calls/s | CPU in µs | baseline, calls/s | baseline, CPU in µs | ratio | floor |\n"
               "|---|---|---|---|---|---|---|---|", flush=True)
-    missed = [case.name for case in cases if not compare(case, options)]
-    missed += [name for name, check in CHECKS.items() if name in options.only and not check(options)]
+    with tempfile.TemporaryDirectory(prefix="sb-seeded-") as seeded:
+        # Each large case starts from a copy of the same data.
+        options.keep = options.keep or seeded
+        missed = [case.name for case in cases if not compare(case, options)]
+        missed += [name for name, check in CHECKS.items() if name in options.only and not check(options)]
     if missed:
         raise SystemExit(f"\nMissed: {', '.join(missed)}.")
     print("\nNo floor was checked." if options.alone else "\nNothing was missed.")

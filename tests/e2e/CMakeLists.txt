@@ -62,6 +62,9 @@ endif()
 add_test(NAME test_spreadsheets COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_spreadsheets.py)
 set_tests_properties(test_spreadsheets PROPERTIES LABELS all-only TIMEOUT 1200 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
+add_test(NAME test_benchmarks COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/benchmarks/test_benchmarks.py)
+set_tests_properties(test_benchmarks PROPERTIES LABELS all-only TIMEOUT 1800 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
 # The long form for `scripts/test --all`.
 add_test(NAME tst_kill_runs_300 COMMAND ${SB_TESTS_DIR}/tst_kill_runs)
 get_test_property(tst_kill_runs ENVIRONMENT environment)

@@ -1,0 +1,70 @@
+"""The benchmarks still fit the tables and the API. They run with the smallest company, and their times decide nothing here."""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+BENCHMARKS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../benchmarks")
+PROGRAMS = os.environ["SB_BINARY_DIR"]
+
+sys.path.insert(0, BENCHMARKS)
+from growth import judge  # noqa: E402
+from visit import Expect, Samples  # noqa: E402
+
+
+class Runs(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        directory = tempfile.TemporaryDirectory(prefix="sb-seeded-")
+        cls.addClassCleanup(directory.cleanup)
+        cls.keep = ["--keep", directory.name]
+
+    def run_to(self, last_line, script, *arguments):
+        """Returns the output of a run that has come as far as its verdict."""
+        done = subprocess.run([sys.executable, "-B", os.path.join(BENCHMARKS, script), "--programs", PROGRAMS, "--size", "0.01", *arguments],
+                              text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertRegex(done.stdout.splitlines()[-1], last_line, done.stdout)
+        return done.stdout
+
+    def test_growth_gets_the_answers_that_it_expects(self):
+        output = self.run_to(r"^(All \d{3} kept|Missed: \d+ of \d{3})", "growth.py", "--rounds", "1", *self.keep)
+        self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
+
+    def test_a_server_is_not_five_times_as_fast_as_itself(self):
+        output = self.run_to(r"^Missed: .*large-nobody, large-read, large-groups, large-inbox", "measure.py", "--baseline", PROGRAMS,
+                             "--only", "summaries,large-nobody,large-read,large-groups,large-inbox,large-submit", "--rounds", "1",
+                             "--seconds", "0.1", *self.keep)
+        self.assertIn("| summaries |", output)
+        self.assertIn("p99 of a submission", output)
+
+    def test_a_day_comes_to_its_end(self):
+        self.assertRegex(self.run_to(r"\S", "day.py", "--seconds", "3", *self.keep), "All limits held|Missed at")
+
+    def test_no_list_is_refused(self):
+        self.assertNotIn("refused", self.run_to(r"(met|missed) the aim", "lists.py", "--calls", "2", *self.keep))
+
+    def test_reports_have_all_rows(self):
+        self.run_to(r"^\| `access -o csv`|^An aim was missed", "reports.py", *self.keep)
+
+    def test_the_company_is_migrated(self):
+        self.run_to(r"^\| all \||missed the aim", "upgrade.py")
+
+
+class Verdicts(unittest.TestCase):
+    def test_a_call_is_judged_by_its_time_and_its_answer(self):
+        # The small company has needed 1 ms for 100 bytes.
+        for expect, milliseconds, size, is_empty, fault in [
+                (Expect.SAME, 2, 110, False, ""), (Expect.SAME, 2.1, 100, False, "missed"), (Expect.SAME, 1, 200, False, "unequal answers"),
+                (Expect.SAME, 1, 100, True, "empty"), (Expect.EMPTY, 1, 100, True, ""), (Expect.EMPTY, 1, 100, False, "not empty"),
+                (Expect.WHOLE, 10, 1000, False, ""), (Expect.WHOLE, 10, 100, False, "missed"),
+                (Expect.SEARCH, 15, 100, False, ""), (Expect.SEARCH, 16, 100, False, "missed")]:
+            with self.subTest(expect=expect, milliseconds=milliseconds, size=size, is_empty=is_empty):
+                small, large = Samples([0.5], [0.5], [100], is_empty), Samples([0.5], [milliseconds - 0.5], [size], is_empty)
+                self.assertEqual(judge(expect, small, large, scale=10)[2], fault)
+
+
+if __name__ == "__main__":
+    unittest.main()
