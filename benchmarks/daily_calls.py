@@ -102,7 +102,7 @@ def read_arguments(company: LargeCompany) -> dict[str, str]:
     # In these turns, the first developer has asked for a change in prod.
     pending, executed = (id_of("request", turn * len(company.teams) + TEAM) for turn in (REQUESTS_PER_TEAM - 4, 960))
     return {"me": developer.id, "email": developer.email, "project": team.project_id, "folder": team.folder, "secret": secret.id,
-            "secret_name": secret.ref, "store": team.agent.store_id, "agent": team.agent.id, "pending": pending, "executed": executed,
+            "secret_name": f"{team.agent.store}:{secret.ref}", "store": team.agent.store_id, "agent": team.agent.id, "pending": pending, "executed": executed,
             "next_year": f"{time.gmtime().tm_year + 2}-01-01T00:00:00Z"}
 
 
