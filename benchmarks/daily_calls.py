@@ -31,7 +31,9 @@ READS = [
     ("developer", "users/{me}/tokens", SAME),
     ("developer", "auth/second-factor", SAME),
     ("developer", "wanted-values", EMPTY),
-    *[(who, OVERVIEW, SAME) for who in ("developer", "approver", "admin")],
+    *[(who, OVERVIEW, SAME) for who in ("developer", "approver")],
+    # A report: it counts the requests of the whole company in these days.
+    ("admin", OVERVIEW, SEARCH),
 
     *[(who, INBOX, SAME) for who in ("approver", "folder's approver", "lead", "store's approver")],
     ("company's approver", INBOX, WHOLE),
@@ -55,7 +57,8 @@ READS = [
     *[(who, "requests?id_prefix={pending:.8}", SAME) for who in ("developer", "approver", "admin")],
     *[(who, "requests/{pending}", SAME) for who in ("developer", "pipeline", "approver")],
     ("approver", "requests/{pending}/timeline", SAME),
-    ("approver", "requests/{pending}/explain", SAME),
+    # It names every policy, and why it applies or not.
+    ("approver", "requests/{pending}/explain", WHOLE),
     ("developer", "requests/{executed}", SAME),
     ("developer", "requests/{executed}/timeline", SAME),
 
@@ -204,7 +207,12 @@ def preview(visit: Visit) -> None:
     team = visit.company.teams[TEAM]
     draft = {**team.target(team.secrets["prod"][1]), "type": "patch", "target_keys": KEYS[:3]}
     visit.call("preview", encode("POST", REQUESTS + "/preview", team.developers[0].headers, draft))
-    visit.call("simulate", encode("POST", API + "policies/simulate", visit.company.staff["admin"].headers, draft))
+
+
+def simulation(visit: Visit) -> None:
+    team = visit.company.teams[TEAM]
+    draft = {**team.target(team.secrets["prod"][1]), "type": "patch", "target_keys": KEYS[:3]}
+    visit.call("", encode("POST", API + "policies/simulate", visit.company.staff["admin"].headers, draft))
 
 
 def change(visit: Visit) -> None:
@@ -310,6 +318,8 @@ def stories() -> Iterator[Story]:
     for function in (login, events, metrics, idle_agent, refresh, change, two_groups, nobody_can_approve, read, access, emergency, reminder,
                      asked_value, discovery, preview):
         yield Story(function.__name__.replace("_", " "), function)
+    # It names every policy, too.
+    yield Story("simulation", simulation, WHOLE)
     for who, path, expect in READS:
         def play(visit: Visit, who: str = who, path: str = path) -> None:
             visit.call("", read_call(visit.company, who, path))

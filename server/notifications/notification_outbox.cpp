@@ -3,8 +3,10 @@
 #include "server/identity/invitations/invitation_repository.h"
 #include "server/notifications/reminder_repository.h"
 #include "server/notifications/watch_message_repository.h"
+#include "server/platform/transactions/caller_repository.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/query/request_query.h"
+#include "server/requests/request_visibility.h"
 
 #include <QRandomGenerator>
 
@@ -20,8 +22,11 @@ constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
 
 void addRequests(Transaction &tx, domain::Notification &message)
 {
-    if (message.event == domain::NotificationEvent::Waiting)
-        message.requestIds = storage::reminders::takeList(tx, message.actorId.value());
+    if (message.event == domain::NotificationEvent::Waiting) {
+        const auto person = storage::callers::findAccount(tx, message.actorId.value());
+        message.requestIds =
+            person ? storage::reminders::takeList(tx, viewerOf(*person)) : QList<QUuid>();
+    }
     const QList<QUuid> ids = message.requestIds.mid(0, domain::maxToldAtOnce);
     message.moreCount = message.requestIds.size() - ids.size();
     // The other messages are about a comment or an end, or go to an asked colleague.

@@ -1,5 +1,9 @@
 #include "server/notifications/reminder_repository.h"
 
+#include "server/platform/database/json_text.h"
+#include "server/requests/query/request_search.h"
+#include "shared/core/uuid_text.h"
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -41,21 +45,28 @@ int reminders::queueDue(Transaction &tx, int limit)
     return static_cast<int>(tx.queryRow(queue, {limit}).value().integer("how_many"_L1));
 }
 
-QList<QUuid> reminders::takeList(Transaction &tx, const QUuid &userId)
+QList<QUuid> reminders::takeList(Transaction &tx, const RequestViewer &person)
 {
     static const QString awaitTurn = u"SELECT 1 FROM pg_advisory_xact_lock"_s + remindersLock;
     static const QString listWaiting = uR"(
         WITH waiting AS (
             SELECT r.id, r.expires_at FROM access_requests r
-            WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, :user_id::uuid)),
+            WHERE r.id = ANY (ARRAY(SELECT jsonb_array_elements_text(:inbox::jsonb)::uuid)) AND sb_waits_for(r, :user_id::uuid)),
         noted AS (
             UPDATE request_reminders SET reminded_users = reminded_users || :user_id
             WHERE request_id IN (SELECT id FROM waiting) AND :user_id <> ALL (reminded_users))
         SELECT id FROM waiting ORDER BY expires_at, id)"_s;
 
     tx.query(awaitTurn);
+    // The inbox also has the requests whose group of this person is complete.
+    constexpr int maxInbox = 1'000'000;
+    const auto found = searchRequests(tx, person, {.mayDecide = true}, {.limit = maxInbox});
+    QStringList inbox;
+    for (const QUuid &id : found.items)
+        inbox.append(core::toText(id));
     QList<QUuid> ids;
-    for (const Row &row : tx.query(listWaiting, {{"user_id", userId}}))
+    for (const Row &row :
+         tx.query(listWaiting, {{"user_id", person.userId}, {"inbox", jsonText(inbox)}}))
         ids.append(row.uuid("id"_L1));
     return ids;
 }

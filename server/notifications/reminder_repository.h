@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/platform/database/transaction.h"
+#include "server/requests/access_request_repository.h"
 
 #include <QList>
 #include <QUuid>
@@ -17,7 +18,7 @@ namespace reminders {
 [[nodiscard]] int queueDue(Transaction &tx, int limit);
 /// Returns what waits for the person now, the first to expire first, and notes that they are
 /// reminded of it.
-[[nodiscard]] QList<QUuid> takeList(Transaction &tx, const QUuid &userId);
+[[nodiscard]] QList<QUuid> takeList(Transaction &tx, const RequestViewer &person);
 
 } // namespace reminders
 

@@ -125,6 +125,19 @@ const QString voteGroupsColumn = uR"(
                      ELSE coalesce(a.counted_for, 0) END)::text
         FROM approvals a WHERE a.request_id = r.id ORDER BY a.created_at, a.id)) END AS vote_groups)"_s;
 
+/// Reads `votesColumn` and `voteGroupsColumn`.
+void addGroupedVotes(const Row &row, domain::AccessRequest &request)
+{
+    std::vector<domain::Approval> &votes = request.approvals.emplace();
+    readColumn(row, "votes"_L1, votes);
+    for (domain::Approval &vote : votes)
+        vote.requestId = request.id;
+    std::vector<domain::GroupSet> groupsOfVotes;
+    for (const QString &groups : row.textList("vote_groups"_L1))
+        groupsOfVotes.push_back(groups.toUInt());
+    domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
+}
+
 /// Returns a statement without its condition. `columns` must have the quorum.
 QString openStatement(RequestExtras extras, const QString &columns)
 {
@@ -227,6 +240,19 @@ std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid
     return storedRequestFrom(tx.queryRow(findRequest, {id}));
 }
 
+std::optional<domain::AccessRequest> requests::findForTimeline(Transaction &tx, const QUuid &id)
+{
+    static const QString findRequest = u"SELECT "_s + allColumns + u", "_s + votesColumn + u", "_s +
+                                       voteGroupsColumn + fromRequests + u"WHERE r.id = ?"_s;
+
+    const auto row = tx.queryRow(findRequest, {id});
+    if (!row)
+        return std::nullopt;
+    domain::AccessRequest request = storedRequestFrom(*row);
+    addGroupedVotes(*row, request);
+    return request;
+}
+
 std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, RequestExtras extras)
 {
     static const std::array statements{openOneStatement(RequestExtras::None),
@@ -239,14 +265,7 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     OpenedRequest opened = openedFrom(*row, extras, secret_names::from(std::span(&*row, 1)));
     domain::AccessRequest &request = opened.request;
     readColumn(*row, "key_results"_L1, request.keyChanges);
-    std::vector<domain::Approval> &votes = request.approvals.emplace();
-    readColumn(*row, "votes"_L1, votes);
-    for (domain::Approval &vote : votes)
-        vote.requestId = id;
-    std::vector<domain::GroupSet> groupsOfVotes;
-    for (const QString &groups : row->textList("vote_groups"_L1))
-        groupsOfVotes.push_back(groups.toUInt());
-    domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
+    addGroupedVotes(*row, request);
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;

@@ -119,6 +119,9 @@ namespace requests {
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findMany(Transaction &tx, const QSet<QUuid> &ids);
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findWithVotes(Transaction &tx,
                                                                 const QSet<QUuid> &ids);
+/// Also has the votes, each with the name of its group.
+[[nodiscard]] std::optional<domain::AccessRequest> findForTimeline(Transaction &tx,
+                                                                   const QUuid &id);
 /// Returns the request with its votes, and all that its warnings need. One SELECT.
 [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
                                                 RequestExtras extras = RequestExtras::None);

@@ -104,9 +104,9 @@ void Transaction::planForTheseValues()
     m_connection.run(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);
 }
 
-void Transaction::planAsUsual()
+void Transaction::planOnce()
 {
-    m_connection.run(u"SET LOCAL plan_cache_mode TO DEFAULT"_s);
+    m_connection.run(u"SET LOCAL plan_cache_mode = force_generic_plan"_s);
 }
 
 void Transaction::commit()

@@ -74,8 +74,9 @@ public:
     /// Plans every further statement of this transaction for its actual values. For lists with
     /// optional filters: a plan for all values could use no index.
     void planForTheseValues();
-    /// Ends that, so that further statements keep their plans.
-    void planAsUsual();
+    /// The opposite: each further statement keeps one plan for all values. PostgreSQL would plan a
+    /// statement for a short list of IDs anew each time.
+    void planOnce();
 
     /// Throws StorageError. No statement may run afterwards.
     void commit();

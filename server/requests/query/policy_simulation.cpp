@@ -47,14 +47,16 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
         if (!resolved)
             return failure(resolved);
         domain::AccessRequest request = requestAt(resolved->place, submission, call.actor.id);
-        request.secretName = storage::secret_names::load(tx).nameOf(resolved->place.location);
+        request.secretName = storage::secret_names::load(tx, resolved->place.storeId)
+                                 .nameOf(resolved->place.location);
         request.orderAgentId = resolved->lockingAgentId;
-        const auto snapshot = domain::snapshotOf(resolved->resolution);
+        const domain::Resolution rules = explainRules(tx, resolved->place, submission.type);
+        const auto snapshot = domain::snapshotOf(rules);
         if (snapshot)
             request.snapshot = *snapshot;
         api::Explanation explanation =
             explanationOf(request, storage::agents::countMatching(tx, request));
-        explanation.considered = resolved->resolution.considered;
+        explanation.considered = rules.considered;
         if (explanation.agents.live == 0)
             explanation.warnings.append(u"no_live_agent"_s);
         if (resolved->isOutsideLocks)

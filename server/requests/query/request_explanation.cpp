@@ -76,6 +76,15 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
     return explanation;
 }
 
+domain::Resolution explainRules(Transaction &tx, const domain::ScopeTarget &place,
+                                api::RequestType type)
+{
+    // The workflow of a policy matters only if its selector matches.
+    return domain::resolvePolicy(storage::policies::listInOrder(tx),
+                                 storage::workflows::listWithPoliciesFor(tx, place).workflows,
+                                 place, type);
+}
+
 Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &call,
                                                    const QUuid &id) const
 {
@@ -85,16 +94,13 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
             return failure(request);
         api::Explanation explanation =
             explanationOf(*request, storage::agents::countMatching(tx, *request));
-        const auto policies = storage::policies::listInOrder(tx);
-        const auto workflows = storage::workflows::list(tx);
         explanation.votes.approve = request->approveCount;
         explanation.votes.reject = countRejects(*request->approvals);
         explanation.eligibleApprovers =
             storage::voters::eligible(tx, id, domain::maxApproversNamed);
         explanation.emergencyApprovers =
             storage::voters::emergencyApprovers(tx, *request, domain::maxApproversNamed);
-        domain::Resolution today =
-            domain::resolvePolicy(policies, workflows, domain::placeOf(*request), request->type);
+        domain::Resolution today = explainRules(tx, domain::placeOf(*request), request->type);
         explanation.warnings = request->warnings;
         if (haveChanged(request->snapshot, today))
             explanation.warnings.append(u"rules_changed"_s);

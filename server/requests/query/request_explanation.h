@@ -18,6 +18,10 @@ namespace sb::services {
 [[nodiscard]] api::Explanation explanationOf(const domain::AccessRequest &request,
                                              const storage::AgentMatches &agents);
 
+/// Returns the rules for the place, and tells of every policy why it applies or not.
+[[nodiscard]] domain::Resolution
+explainRules(storage::Transaction &tx, const domain::ScopeTarget &place, api::RequestType type);
+
 class RequestExplainer
 {
 public:

@@ -96,15 +96,13 @@ std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject
 
 std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
 {
-    if (filter.mayUseEmergency && (!viewer.canUseEmergency || !narrow(filter.status, u"pending"_s)))
-        return {};
     // Only pending requests can be decided, and only with a grant that covers them.
     if (filter.mayDecide && (!viewer.canVote || !narrow(filter.status, u"pending"_s)))
         return {};
     const bool coversAll =
         std::any_of(viewer.approveScopes.begin(), viewer.approveScopes.end(),
                     [](const QJsonValue &scope) { return scope.toObject().isEmpty(); });
-    if (coversAll || (viewer.readAll && !filter.mayDecide) || filter.mayUseEmergency)
+    if (coversAll || (viewer.readAll && !filter.mayDecide))
         return {{.filter = filter}};
     if (filter.decidedByMe)
         return {{.filter = filter, .checksEachRow = true}};
@@ -121,6 +119,31 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     for (const QJsonValue &scope : viewer.approveScopes) {
         if (const auto reach = reachOfScope(filter, scope.toObject()))
             reaches.push_back(*reach);
+    }
+    return reaches;
+}
+
+/// Returns a reach for each grant of the viewer whose role is the emergency role of any pending
+/// request. Most people have none.
+std::vector<Reach> reachesInEmergency(Transaction &tx, const RequestViewer &viewer,
+                                      RequestFilter filter)
+{
+    static const QString listScopes = uR"(
+        SELECT DISTINCT g.scope FROM held_roles g
+        WHERE g.user_id = ? AND (SELECT true FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = g.role_id
+                                 ORDER BY r.emergency_role_id LIMIT 1))"_s;
+
+    std::vector<Reach> reaches;
+    if (!viewer.canUseEmergency || !narrow(filter.status, u"pending"_s))
+        return reaches;
+    for (const Row &row : tx.query(listScopes, {viewer.userId})) {
+        const QJsonObject granted = row.jsonObject("scope"_L1);
+        if (granted.isEmpty())
+            return {{.filter = filter}};
+        for (const QJsonValue scope : domain::scopesForQuery(domain::scopeFromStored(granted))) {
+            if (const auto reach = reachOfScope(filter, scope.toObject()))
+                reaches.push_back(*reach);
+        }
     }
     return reaches;
 }
@@ -142,7 +165,7 @@ Conditions conditionsOf(const Reach &reach)
     all.addIfSet(u"starts_with(r.effective_ref, ?)"_s, reach.refPrefix);
     if (reach.clusterName)
         all.add(
-            u"r.store_id IS NULL AND r.cluster_name = ? OR r.store_id IN (SELECT store_id FROM store_names WHERE name = ?)"_s,
+            u"r.store_id IS NULL AND r.cluster_name = ? OR r.store_id = ANY (ARRAY(SELECT store_id FROM store_names WHERE name = ?))"_s,
             {*reach.clusterName, *reach.clusterName});
     all.addIfSet(u"r.kv_mount = ?"_s, reach.kvMount);
     if (!reach.anyMount && !reach.kvMount)
@@ -160,11 +183,10 @@ const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
                                                              replace(replace(r.effective_ref, '%', '%25'), ':', '%3A')) END,
                     (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id))))"_s);
 
-/// `mayDecideCondition` implies this condition, which costs far less. An inbox therefore pays
-/// little for the requests that wait for a role which the viewer lacks.
+/// `mayDecideCondition` implies this condition, which has an index. An inbox therefore does not
+/// read the requests that wait for a role which the viewer lacks.
 const QString mayWaitForViewer = uR"(
-    r.approver_role_id IS NULL OR r.further_groups <> '[]'
-    OR r.approver_role_id = ANY (ARRAY(SELECT role_id FROM held_roles WHERE user_id = ?)))"_s;
+    sb_group_roles(r.approver_role_id, r.further_groups) && ARRAY(SELECT role_id::text FROM held_roles WHERE user_id = ? UNION ALL SELECT ''))"_s;
 
 const QString hasRunningAccess = u"r.id = ANY (ARRAY(SELECT request_id FROM running_accesses))"_s;
 
@@ -314,7 +336,8 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
 {
     tx.planForTheseValues();
     std::vector<Candidate> found;
-    std::vector<Reach> reaches = reachesOf(viewer, filter);
+    std::vector<Reach> reaches =
+        filter.mayUseEmergency ? reachesInEmergency(tx, viewer, filter) : reachesOf(viewer, filter);
     if (filter.mayDecide && filter.withReviews && viewer.canVote) {
         Reach &reviews = reaches.emplace_back(Reach{.filter = filter, .mayReview = true});
         reviews.filter.mayDecide = false;
@@ -332,8 +355,8 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         const auto more = search(tx, viewer, reach, page, most);
         found.insert(found.end(), more.begin(), more.end());
     }
-    // Planning the statement that reads the rows takes as long as running it.
-    tx.planAsUsual();
+    // Planning the statements that read the rows would take as long as running them.
+    tx.planOnce();
     return pageOfCandidates(std::move(found), page.limit);
 }
 

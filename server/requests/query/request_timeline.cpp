@@ -19,10 +19,10 @@ RequestTimeline::page(const domain::CallContext &call, const QUuid &requestId,
 {
     using Thread = domain::KeyPage<api::TimelineEvent>;
     return m_unitOfWork.read([&](Transaction &tx) -> Result<Thread> {
-        auto opened = storage::requests::open(tx, requestId);
-        if (!opened || !mayRead(tx, call.actor, opened->request))
+        auto found = storage::requests::findForTimeline(tx, requestId);
+        if (!found || !mayRead(tx, call.actor, *found))
             return notVisible(u"request");
-        domain::AccessRequest &request = opened->request;
+        domain::AccessRequest &request = *found;
         domain::hideUndo(call.actor, request);
         auto events = storage::request_events::pageOfRequest(tx, requestId, page);
         if (!domain::maySeeRollout(call.actor, request.requesterId))

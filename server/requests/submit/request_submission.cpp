@@ -538,14 +538,10 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
                                  [](const domain::ScopeTarget &) { return true; });
     if (!found)
         return failure(found);
-    // A simulation tells of each policy why it does not apply.
-    const auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
-    return ResolvedSubmission{
-        .place = found->place,
-        .resolution = domain::resolvePolicy(policies, workflows, found->place, submission.type),
-        .lockingAgentId = domain::lockingAgentOf(found->locks),
-        .isOutsideLocks =
-            !domain::checkIsInLocks(found->locks, found->place.location, submission.type)};
+    return ResolvedSubmission{.place = found->place,
+                              .lockingAgentId = domain::lockingAgentOf(found->locks),
+                              .isOutsideLocks = !domain::checkIsInLocks(
+                                  found->locks, found->place.location, submission.type)};
 }
 
 Result<AccessRequest> RequestSubmission::prepare(Transaction &tx, const domain::CallContext &call,

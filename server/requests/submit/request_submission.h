@@ -48,11 +48,10 @@ struct Submission : api::AccessRequest
 [[nodiscard]] domain::AccessRequest
 requestAt(const domain::ScopeTarget &place, const Submission &submission, const QUuid &requesterId);
 
-/// Location of a submission and the policy that applies to it.
+/// Location of a submission, and its locks.
 struct ResolvedSubmission
 {
     domain::ScopeTarget place = {};
-    domain::Resolution resolution = {};
     /// Set if the secret is locked.
     std::optional<QUuid> lockingAgentId = {};
     /// The lock files of the store allow no such job.

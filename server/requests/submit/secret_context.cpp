@@ -32,6 +32,10 @@ const QString selectStores = uR"(
 const QString matchesSecret =
     u"t.provider_type = :provider AND starts_with(:ref, t.secret_ref_prefix)"_s;
 
+/// The same in a form that an index supports.
+const QString matchesSecretByIndex = uR"(
+    t.provider_type = :provider AND t.secret_ref_prefix = ANY (ARRAY(SELECT left(:ref, size) FROM generate_series(0, length(:ref)) AS size)))"_s;
+
 std::optional<QString> textIfSet(const QJsonValue &value)
 {
     return value.isString() ? std::optional(value.toString()) : std::nullopt;
@@ -95,7 +99,7 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
         FROM stores_meant
         LEFT JOIN projects p ON p.id = ANY (:project::uuid || ARRAY(
             SELECT e.project_id FROM environment_targets t JOIN environments e ON e.id = t.environment_id WHERE )"_s +
-                                       matchesSecret + uR"())
+                                       matchesSecretByIndex + uR"())
         LEFT JOIN environments e ON e.project_id = p.id
         LEFT JOIN store_targets t ON t.environment_id = e.id AND )"_s +
                                        matchesSecret + u" ORDER BY t.id"_s;
