@@ -18,6 +18,7 @@ TEAM = 7
 INBOX = "requests?may_decide=true&with_reviews=true&with_summary=true&limit=1000"
 ON_CALL_INBOX = "requests?may_use_emergency=true&with_summary=true&limit=1000"
 SECRETS = "secrets?limit=100&sort=project"
+DUE_SECRETS = "secrets?limit=100&sort=due&due_before={next_year}"
 OVERVIEW = "overview?days=14&time_zone=UTC"
 CLAIM = "agent's claim"
 
@@ -63,15 +64,15 @@ READS = [
     ("developer", "requests/{executed}/timeline", SAME),
 
     ("developer", "secrets?limit=1", SAME),
-    *[(who, SECRETS, SAME) for who in ("developer", "folder's approver", "store's approver", "admin")],
-    *[(who, "secrets?limit=100", SAME) for who in ("developer", "admin")],
-    *[(who, "secrets?limit=100&sort=due&due_before={next_year}", SAME) for who in ("developer", "admin")],
+    *[(who, SECRETS, SAME) for who in ("developer", "folder's approver", "store's approver")],
+    *[("developer", path, SAME) for path in ("secrets?limit=100", DUE_SECRETS, "secrets-summary")],
+    # These count all secrets of the company, or sort them by a date that depends on their environment.
+    *[("admin", path, SEARCH) for path in (SECRETS, "secrets?limit=100", DUE_SECRETS, "secrets-summary")],
     *[(who, SECRETS + "&changed_outside=true", EMPTY) for who in ("developer", "admin")],
     ("admin", SECRETS + "&label=team:t7", SAME),
     ("admin", "secrets?ref_prefix={folder}", SAME),
     *[(who, SECRETS + "&search=team-7/+key_3&with_keys=true", SEARCH) for who in ("developer", "admin")],
     ("developer", "secrets?search=secret-2&limit=6&status=present", SEARCH),
-    *[(who, "secrets-summary", SAME) for who in ("developer", "admin")],
     ("developer", "secret-names?secret_name={secret_name}", SAME),
     ("developer", "secret-names?secret_name={secret:.8}", SAME),
     ("developer", "secrets/{secret}", SAME),
@@ -105,7 +106,8 @@ def read_arguments(company: LargeCompany) -> dict[str, str]:
     # In these turns, the first developer has asked for a change in prod.
     pending, executed = (id_of("request", turn * len(company.teams) + TEAM) for turn in (REQUESTS_PER_TEAM - 4, 960))
     return {"me": developer.id, "email": developer.email, "project": team.project_id, "folder": team.folder, "secret": secret.id,
-            "secret_name": f"{team.agent.store}:{secret.ref}", "store": team.agent.store_id, "agent": team.agent.id, "pending": pending, "executed": executed,
+            "secret_name": f"{team.agent.store}:{secret.ref}", "store": team.agent.store_id, "agent": team.agent.id,
+            "pending": pending, "executed": executed,
             "next_year": f"{time.gmtime().tm_year + 2}-01-01T00:00:00Z"}
 
 

@@ -23,7 +23,7 @@ class Expect(enum.Enum):
     SAME = "equally large at every size, and not empty"
     EMPTY = "an empty list"
     WHOLE = "a list of the whole company, which may be longer in a larger one"
-    SEARCH = "a search, a report or coverage, which may look at the whole company"
+    SEARCH = "a search, a total, a report or coverage, which may look at the whole company"
 
 
 @dataclass

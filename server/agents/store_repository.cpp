@@ -23,8 +23,8 @@ const QString lastFoundColumn = uR"(
      ORDER BY j.created_at DESC LIMIT 1) AS last_found )"_s;
 
 /// An agent does not say for how long its store has had trouble, so only online ones count.
-const QString withServedStores = uR"(
-    WITH served AS (
+const QString storesWithAgents = uR"(
+    stores s LEFT JOIN LATERAL (
         SELECT sa.store_id, count(*) AS agent_count,
                to_jsonb((array_agg(jsonb_strip_nulls(jsonb_build_object(
                    'id', a.id, 'name', a.name, 'status', a.status, 'default_mount', sa.report ->> 'default_mount',
@@ -34,15 +34,14 @@ const QString withServedStores = uR"(
                     THEN max(sa.report ->> 'trouble') FILTER (WHERE a.status = 'active') END AS trouble,
                bool_or(a.status = 'active') AS has_online_agent,
                bool_or(jsonb_exists(a.abilities, 'discover_unnamed')) AS lists_unnamed, bool_or(jsonb_exists(a.abilities, 'orders')) AS has_lock
-        FROM served_stores sa JOIN agents a ON a.id = sa.agent_id GROUP BY sa.store_id))"_s;
+        FROM served_stores sa JOIN agents a ON a.id = sa.agent_id WHERE sa.store_id = s.id GROUP BY sa.store_id) AS served ON true )"_s;
 
 const QString isDiscoveredColumn =
     u"s.last_discovery_at >= coalesce(s.default_mount_since, '-infinity') AS is_discovered, "_s;
 
-const QString selectStore = withServedStores + uR"(,
-    counted AS (SELECT store_id, count(*) FROM secrets WHERE status = 'present' GROUP BY 1),
-    rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
-    SELECT served.*, counted.count AS secret_count,
+const QString selectStore = uR"(
+    WITH rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
+    SELECT served.*, (SELECT count(*) FROM secrets x WHERE x.store_id = s.id AND x.status = 'present') AS secret_count,
            to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id ORDER BY name)) AS aliases,
            served.store_id IS NULL AND EXISTS (SELECT FROM rules r JOIN store_names n USING (name)
                                                WHERE n.store_id = s.id AND (r.provider_type = s.provider_type) IS NOT FALSE) AS is_in_rules,
@@ -51,9 +50,8 @@ const QString selectStore = withServedStores + uR"(,
            CASE WHEN s.name = '' THEN sb_unknown_names(s.provider_type) END AS unknown_names,
            CASE WHEN served.has_lock THEN (SELECT jsonb_object_agg(l.agent_id, to_jsonb(l))
                                            FROM sb_store_locks(s.id, s.provider_type, nullif(s.name, '')) l) END AS locks, )"_s +
-                            lastFoundColumn + u", "_s + isDiscoveredColumn + storeColumns + uR"(
-    FROM stores s LEFT JOIN served ON served.store_id = s.id
-    LEFT JOIN counted ON counted.store_id = s.id )"_s;
+                            lastFoundColumn + u", "_s + isDiscoveredColumn + storeColumns +
+                            u" FROM"_s + storesWithAgents;
 
 /// Reads only what the health depends on.
 StoreRow judgedStoreFrom(const Row &row)
@@ -170,11 +168,11 @@ QMap<QString, int> stores::countByHealth(Transaction &tx)
 {
     // The health only asks whether there is a secret. For EXISTS, PostgreSQL would expect an early
     // match, and read the whole table for an empty store.
-    static const QString listStores = withServedStores + uR"(
+    static const QString listStores = uR"(
         SELECT served.*, (SELECT (x.store_id = s.id)::integer FROM secrets x WHERE x.status = 'present' AND x.store_id >= s.id
                           ORDER BY x.store_id LIMIT 1) AS secret_count, )"_s +
-                                      isDiscoveredColumn + storeColumns + uR"(
-        FROM stores s LEFT JOIN served ON served.store_id = s.id WHERE NOT s.is_forgotten)"_s;
+                                      isDiscoveredColumn + storeColumns + u" FROM"_s +
+                                      storesWithAgents + u"WHERE NOT s.is_forgotten"_s;
 
     QMap<QString, int> counts;
     for (const Row &row : tx.query(listStores))

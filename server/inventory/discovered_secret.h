@@ -45,7 +45,7 @@ struct Due
     bool mayBeEarlier = false;
 };
 
-/// `maxAgeSeconds` is that of the secret's environment, or 0. The view due_secrets applies the same
+/// `maxAgeSeconds` is that of the secret's environment, or 0. In SQL, sb_due_at applies the same
 /// rule. A test compares the two.
 Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds);
 

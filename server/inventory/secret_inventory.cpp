@@ -66,9 +66,11 @@ storage::SecretFilter withRenamedStores(Transaction &tx, storage::SecretFilter f
     return filter;
 }
 
-storage::SecretFilter withNamesRead(const api::SecretNames &names, storage::SecretFilter filter)
+storage::SecretFilter withNamesRead(Transaction &tx, storage::SecretFilter filter)
 {
-    const api::NameSearch search = names.searchFor(filter.words);
+    if (filter.words.isEmpty())
+        return filter;
+    const api::NameSearch search = storage::secret_names::load(tx).searchFor(filter.words);
     if (search.words != filter.words)
         filter.typedWords = filter.words;
     filter.words = search.words;
@@ -107,11 +109,10 @@ Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &cal
         if (page.after && !storage::secrets::exists(tx, *page.after))
             return failure(ErrorCode::InvalidQuery,
                            u"must come from the Link header of an earlier response"_s, u"cursor"_s);
-        const api::SecretNames names = storage::secret_names::load(tx);
-        const storage::SecretFilter wanted = withNamesRead(names, withRenamedStores(tx, filter));
+        const storage::SecretFilter wanted = withNamesRead(tx, withRenamedStores(tx, filter));
         storage::SecretPage secrets =
             storage::secrets::list(tx, withTodaysNames(tx, viewer), wanted, page);
-        describe(tx, names, secrets.items);
+        describe(tx, secrets.items);
         if (filter.withKeys)
             storage::secrets::addMatchingKeys(tx, secrets.items, wanted.words + wanted.typedWords);
         return secrets;
@@ -127,7 +128,7 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
         if (!secret)
             return notVisible(u"secret");
         std::vector<storage::ListedSecret> found{std::move(*secret)};
-        describe(tx, storage::secret_names::load(tx), found);
+        describe(tx, found);
         return api::DiscoveredSecret(std::move(found.front()));
     });
 }
@@ -143,8 +144,7 @@ api::SecretsSummary SecretInventory::summary(const domain::CallContext &call) co
     return counted;
 }
 
-void SecretInventory::describe(Transaction &tx, const api::SecretNames &names,
-                               std::vector<storage::ListedSecret> &secrets) const
+void SecretInventory::describe(Transaction &tx, std::vector<storage::ListedSecret> &secrets) const
 {
     QStringList refs;
     for (const storage::ListedSecret &secret : secrets)
@@ -153,7 +153,6 @@ void SecretInventory::describe(Transaction &tx, const api::SecretNames &names,
     const core::Timestamp now = core::SystemClock().now();
     for (storage::ListedSecret &secret : secrets) {
         const api::Location location = domain::placeOf(secret, {}).location;
-        secret.secretName = names.nameOf(location);
         const auto *claim = domain::winningClaim(claims, location);
         if (claim) {
             secret.projectId = claim->projectId;

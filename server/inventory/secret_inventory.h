@@ -3,7 +3,6 @@
 
 #include "server/inventory/secret_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "shared/api/secret_name.h"
 
 #include <vector>
 
@@ -28,9 +27,8 @@ public:
     [[nodiscard]] api::SecretsSummary summary(const domain::CallContext &call) const;
 
 private:
-    /// Sets the name, the project, the environment, the due date and the tags of each secret.
-    void describe(storage::Transaction &tx, const api::SecretNames &names,
-                  std::vector<storage::ListedSecret> &secrets) const;
+    /// Sets the project, the environment, the due date and the tags of each secret.
+    void describe(storage::Transaction &tx, std::vector<storage::ListedSecret> &secrets) const;
 
     const UnitOfWork &m_unitOfWork;
 };

@@ -1,8 +1,10 @@
 #include "server/inventory/secret_repository.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/platform/database/conditions.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/search_patterns.h"
+#include "server/projects/secret_name_repository.h"
 
 namespace sb::storage {
 
@@ -18,278 +20,279 @@ const QString isInDefaultMount = uR"(
 /// places that the scopes cover first, and then the secrets in them. A scope with a project or
 /// environment covers the targets of matching environments, where the two agree. Without a mount in
 /// either, such a place is in every mount. Any other place without one is in the default mount.
-/// `rival` holds the more precise targets (domain::isMorePrecise), which exclude secrets from such
-/// a place.
+/// A place with an `owner` covers only the secrets of that environment, since a more precise target
+/// may claim some of them.
 const QString placesOfViewer = uR"(
         WITH scope AS MATERIALIZED (
             SELECT * FROM jsonb_to_recordset(?::jsonb)
                 AS g (project_id text, environment text, environment_type text, provider_type text,
                       secret_ref_prefix text, cluster_name text, kv_mount text)),
         place AS MATERIALIZED (
-            SELECT provider_type, cluster_name, kv_mount, coalesce(secret_ref_prefix, '') AS prefix, NULL::uuid AS target
+            SELECT provider_type, cluster_name, kv_mount, coalesce(secret_ref_prefix, '') AS prefix, NULL::uuid AS owner
             FROM scope WHERE num_nonnulls(project_id, environment, environment_type) = 0
             UNION ALL
             SELECT t.provider_type, coalesce(g.cluster_name, t.cluster_name), coalesce(g.kv_mount, t.kv_mount),
                    CASE WHEN starts_with(g.secret_ref_prefix, t.secret_ref_prefix) THEN g.secret_ref_prefix
-                        ELSE t.secret_ref_prefix END, t.id
+                        ELSE t.secret_ref_prefix END, e.id
             FROM scope g
-            JOIN environments e ON (g.project_id IS NULL OR g.project_id = e.project_id::text)
-                               AND (g.environment IS NULL OR g.environment = e.name)
-                               AND (g.environment_type IS NULL OR g.environment_type = e.type)
-            JOIN store_targets t ON t.environment_id = e.id
+            CROSS JOIN LATERAL (SELECT * FROM environments WHERE project_id::text = g.project_id
+                                UNION ALL SELECT * FROM environments WHERE g.project_id IS NULL OFFSET 0) AS e
+            CROSS JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t
             WHERE num_nonnulls(g.project_id, g.environment, g.environment_type) > 0
+              AND (g.environment IS NULL OR g.environment = e.name)
+              AND (g.environment_type IS NULL OR g.environment_type = e.type)
               AND (g.provider_type IS NULL OR g.provider_type = t.provider_type)
               AND (g.cluster_name IS NULL OR t.cluster_name IS NULL OR g.cluster_name = t.cluster_name)
               AND (g.kv_mount IS NULL OR t.kv_mount IS NULL OR g.kv_mount = t.kv_mount)
               AND (g.secret_ref_prefix IS NULL OR starts_with(g.secret_ref_prefix, t.secret_ref_prefix)
-                                               OR starts_with(t.secret_ref_prefix, g.secret_ref_prefix))),
-        rival AS MATERIALIZED (
-            SELECT t.id AS target, o.cluster_name, o.kv_mount, o.secret_ref_prefix AS prefix
-            FROM store_targets o
-            CROSS JOIN LATERAL generate_series(0, length(o.secret_ref_prefix)) AS part (size)
-            JOIN store_targets t ON t.provider_type = o.provider_type
-                                      AND t.secret_ref_prefix = left(o.secret_ref_prefix, part.size)
-            WHERE EXISTS (SELECT FROM place WHERE target IS NOT NULL)
-              AND (length(o.secret_ref_prefix), num_nonnulls(o.cluster_name, o.kv_mount), o.cluster_name IS NOT NULL) >
-                  (length(t.secret_ref_prefix), num_nonnulls(t.cluster_name, t.kv_mount), t.cluster_name IS NOT NULL)))"_s;
+                                               OR starts_with(t.secret_ref_prefix, g.secret_ref_prefix))))"_s;
 const QString liesThere = uR"((
               (p.provider_type IS NULL OR p.provider_type = s.provider_type)
               AND (p.cluster_name IS NULL OR p.cluster_name = s.cluster_name)
-              AND (p.kv_mount IS NOT DISTINCT FROM s.kv_mount 
-                   OR (p.kv_mount IS NULL AND (p.target IS NOT NULL OR )"_s +
+              AND (p.kv_mount IS NOT DISTINCT FROM s.kv_mount
+                   OR (p.kv_mount IS NULL AND (p.owner IS NOT NULL OR )"_s +
                           isInDefaultMount + uR"()))
-              AND starts_with(s.secret_ref, p.prefix)
-              AND NOT EXISTS (
-                SELECT FROM rival r
-                WHERE r.target = p.target
-                  AND (r.cluster_name IS NULL OR r.cluster_name = s.cluster_name)
-                  AND (r.kv_mount IS NULL OR r.kv_mount = s.kv_mount)
-                  AND starts_with(s.secret_ref, r.prefix))))"_s;
+              AND starts_with(s.secret_ref, p.prefix)))"_s;
 
-/// `search_text` begins with the reference, so the mount in front of it gives Vault's name.
-const QString textOfSecret = uR"(
-    CASE WHEN ?::boolean THEN concat(lower(s.kv_mount) || '/', s.search_text, CASE WHEN ?::boolean THEN s.search_keys END)
-         WHEN ?::boolean THEN s.search_text || s.search_keys ELSE s.search_text END)"_s;
-
-const QString matchesFilter = uR"(
-              s.status <> 'unknown'
-          AND (?::uuid IS NULL OR s.id BETWEEN ?::uuid AND ?::uuid)
-          AND (?::text IS NULL OR s.cluster_name = ? OR ?::jsonb IS NOT NULL AND jsonb_exists(?::jsonb, s.store_id::text))
-          AND (?::text IS NULL OR s.provider_type = ?)
-          AND (?::text IS NULL OR s.provider_type = ?)
-          AND (?::uuid IS NULL OR s.store_id = ?::uuid)
-          AND (?::text IS NULL OR starts_with(s.secret_ref, ?)
-               OR (?::text <> lower(?::text) AND starts_with(s.secret_ref, sb_folded_name(s.provider_type, ?))))
-          AND (?::text IS NULL OR s.status = ?)
-          AND (?::jsonb IS NULL OR s.labels @> ?::jsonb)
-          AND (?::bigint IS NULL OR s.id IN (SELECT secret_id FROM due_secrets WHERE due_at < sb_ts(?)))
-          AND (NOT ?::boolean OR s.changed_outside_at IS NOT NULL)
-          AND (NOT ?::boolean OR s.status = 'present' AND s.key_names IS NULL)
-          AND (?::jsonb IS NULL OR %1 LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))
-                                   AND %2 LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))
-               OR ?::jsonb IS NOT NULL AND %2 LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))))"_s
-                                  .arg(textOfSecret, searchedText(u"?"_s, u"?"_s, textOfSecret));
-
+/// Without the SELECT, PostgreSQL may read all open requests to answer for a page of secrets.
 const QString secretColumns = u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u',' +
-                              secretDateColumns + u',' + hasWaitingChange + u"AS change_waits "_s;
+                              secretDateColumns + u", (SELECT"_s + hasWaitingChange +
+                              u") AS change_waits,"_s + secret_names::column(u"s.store_id"_s);
 
-ListedSecret secretFrom(const Row &row)
+ListedSecret secretFrom(const Row &row, const api::SecretNames &names)
 {
     auto secret = objectFrom<ListedSecret>(row);
+    secret.secretName = names.nameOf(domain::placeOf(secret, {}).location);
     secret.dates = secretDatesFrom(row);
     if (row.flag("change_waits"_L1))
         secret.changeWaits = true;
     return secret;
 }
 
-std::vector<SqlValue> valuesOf(const SecretFilter &filter)
+void addWords(Conditions &all, const SecretFilter &filter)
 {
-    const auto labels =
-        filter.labels.isEmpty() ? std::nullopt : std::optional(jsonText(filter.labels));
+    static const QString hasAll =
+        u" LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))"_s;
+
+    QString text = filter.withKeys ? u"(s.search_text || s.search_keys)"_s : u"s.search_text"_s;
+    // `search_text` begins with the reference, so the mount in front of it gives Vault's name.
+    if (filter.words.join(QString()).contains(u'/'))
+        text = u"concat(lower(s.kv_mount) || '/', "_s + text + u')';
+    const QString hasWords = searchedText(u"?"_s, u"?"_s, text) + hasAll;
     const WordSearch search = wordSearchFor(filter.words);
-    const auto words =
-        filter.words.isEmpty() ? std::nullopt : std::optional(jsonText(search.patterns));
-    const auto typedWords =
-        filter.typedWords.isEmpty()
-            ? std::nullopt
-            : std::optional(jsonText(wordSearchFor(filter.typedWords).patterns));
-    const bool withMount = filter.words.join(QString()).contains(u'/');
-    const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
-    const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
-    return {firstId,
-            firstId,
-            lastId,
-            filter.clusterName,
-            filter.clusterName,
-            jsonText(filter.renamedStores),
-            jsonText(filter.renamedStores),
-            filter.providerType,
-            filter.providerType,
-            filter.typeInName,
-            filter.typeInName,
-            filter.storeInName,
-            filter.storeInName,
-            filter.refPrefix,
-            filter.refPrefix,
-            filter.refPrefix,
-            filter.refPrefix,
-            filter.refPrefix,
-            filter.status,
-            filter.status,
-            labels,
-            labels,
-            filter.dueBefore,
-            filter.dueBefore,
-            filter.changedOutside,
-            filter.lacksKeys,
-            words,
-            withMount,
-            filter.withKeys,
-            filter.withKeys,
-            jsonText(search.roughPatterns),
-            search.letters.from,
-            search.letters.to,
-            withMount,
-            filter.withKeys,
-            filter.withKeys,
-            words,
-            typedWords,
-            search.letters.from,
-            search.letters.to,
-            withMount,
-            filter.withKeys,
-            filter.withKeys,
-            typedWords};
+    const CaseTable &letters = search.letters;
+    QString either = text + hasAll + u" AND "_s + hasWords;
+    std::vector<SqlValue> values{jsonText(search.roughPatterns), letters.from, letters.to,
+                                 jsonText(search.patterns)};
+    if (!filter.typedWords.isEmpty()) {
+        either += u" OR "_s + hasWords;
+        values.insert(values.end(), {letters.from, letters.to,
+                                     jsonText(wordSearchFor(filter.typedWords).patterns)});
+    }
+    all.add(either, values);
+}
+
+void addPrefix(Conditions &all, const QString &prefix)
+{
+    all.add(uR"(starts_with(s.secret_ref, ?)
+                OR ?::text <> lower(?::text) AND starts_with(s.secret_ref, sb_folded_name(s.provider_type, ?)))"_s,
+            {prefix, prefix, prefix, prefix});
+}
+
+/// Returns the conditions for a row `s` of secrets. Those for `dueBefore` only narrow the search,
+/// since the date depends on the secret's environment.
+Conditions conditionsOfSecrets(const SecretFilter &filter)
+{
+    Conditions all;
+    all.add(u"s.status <> 'unknown'"_s);
+    if (filter.ids)
+        all.add(u"s.id BETWEEN ?::uuid AND ?::uuid"_s, {filter.ids->first, filter.ids->last});
+    if (filter.clusterName && filter.renamedStores)
+        all.add(u"s.cluster_name = ? OR jsonb_exists(?::jsonb, s.store_id::text)"_s,
+                {*filter.clusterName, jsonText(*filter.renamedStores)});
+    else
+        all.addIfSet(u"s.cluster_name = ?"_s, filter.clusterName);
+    all.addIfSet(u"s.provider_type = ?"_s, filter.providerType);
+    all.addIfSet(u"s.provider_type = ?"_s, filter.typeInName);
+    all.addIfSet(u"s.store_id = ?::uuid"_s, filter.storeInName);
+    if (filter.refPrefix)
+        addPrefix(all, *filter.refPrefix);
+    all.addIfSet(u"s.status = ?"_s, filter.status);
+    if (!filter.labels.isEmpty())
+        all.add(u"s.labels @> ?::jsonb"_s, {jsonText(filter.labels)});
+    all.addIfSet(
+        u"sb_due_at(s, (SELECT min(max_age_seconds) FROM environment_watches WHERE max_age_seconds > 0)) < sb_ts(?)"_s,
+        filter.dueBefore);
+    if (filter.changedOutside)
+        all.add(u"s.changed_outside_at IS NOT NULL"_s);
+    if (filter.lacksKeys)
+        all.add(u"s.status = 'present' AND s.key_names IS NULL"_s);
+    if (!filter.words.isEmpty())
+        addWords(all, filter);
+    return all;
 }
 
 /// `rows` may be one more than the page holds.
 void fillPage(SecretPage &secrets, const std::vector<Row> &rows, int limit)
 {
+    const api::SecretNames names = secret_names::from(rows);
     for (const Row &row : rows) {
         if (secrets.items.size() == static_cast<std::size_t>(limit)) {
             secrets.next = secrets.items.back().id;
             break;
         }
-        secrets.items.push_back(secretFrom(row));
+        secrets.items.push_back(secretFrom(row, names));
     }
 }
 
-/// Access that a plain filter can express.
-struct Within
+/// Returns the conditions of the filter and of the viewer's access, or nullopt if the access
+/// depends on environments or on several scopes.
+std::optional<Conditions> plainConditionsOf(const SecretViewer &viewer, const SecretFilter &filter)
 {
-    SecretFilter filter = {};
-    bool isAnyMount = true;
-    std::optional<QString> kvMount = {};
-};
-
-/// Returns nullopt if the decision needs environments or several scopes.
-std::optional<Within> withinOf(const SecretViewer &viewer)
-{
+    Conditions all = conditionsOfSecrets(filter);
     if (viewer.all)
-        return Within{};
+        return all;
+    if (viewer.scopes.size() != 1)
+        return std::nullopt;
     const QJsonObject scope = viewer.scopes.first().toObject();
-    if (viewer.scopes.size() != 1 || domain::namesOwner(domain::scopeFromStored(scope)))
+    if (domain::namesOwner(domain::scopeFromStored(scope)))
         return std::nullopt;
     const auto rule = [&](QLatin1StringView key) {
         return scope.contains(key) ? std::optional(scope.value(key).toString()) : std::nullopt;
     };
-    return Within{.filter = {.clusterName = rule("cluster_name"_L1),
-                             .providerType = rule("provider_type"_L1),
-                             .refPrefix = rule("secret_ref_prefix"_L1)},
-                  .isAnyMount = false,
-                  .kvMount = rule("kv_mount"_L1)};
+    all.addIfSet(u"s.cluster_name = ?"_s, rule("cluster_name"_L1));
+    all.addIfSet(u"s.provider_type = ?"_s, rule("provider_type"_L1));
+    if (const auto prefix = rule("secret_ref_prefix"_L1))
+        addPrefix(all, *prefix);
+    if (const auto mount = rule("kv_mount"_L1))
+        all.add(u"s.kv_mount = ?"_s, {*mount});
+    else
+        all.add(u"s.kv_mount IS NULL OR "_s + isInDefaultMount);
+    return all;
 }
 
-/// SQL condition for `valuesWithin`.
-const QString isWantedWithin = matchesFilter + u" AND "_s + matchesFilter + uR"(
-          AND (?::boolean OR s.kv_mount IS NULL OR )"_s +
-                               isInDefaultMount + uR"()
-          AND (?::text IS NULL OR s.kv_mount = ?))"_s;
-
-std::vector<SqlValue> valuesWithin(const Within &within, const SecretFilter &filter)
-{
-    std::vector<SqlValue> values = valuesOf(filter);
-    const std::vector<SqlValue> own = valuesOf(within.filter);
-    values.insert(values.end(), own.begin(), own.end());
-    values.insert(values.end(),
-                  {within.isAnyMount || within.kvMount, within.kvMount, within.kvMount});
-    return values;
-}
-
-/// The beginning of a statement, with a list `seen` of the matching secrets that a viewer may see.
-struct SeenSecrets
+/// The beginning of a statement.
+struct SecretLists
 {
     QString sql = {};
     std::vector<SqlValue> values = {};
+
+    void append(const QString &more, const std::vector<SqlValue> &itsValues = {})
+    {
+        sql += more;
+        values.insert(values.end(), itsValues.begin(), itsValues.end());
+    }
 };
 
-SeenSecrets secretsSeenBy(const SecretViewer &viewer, const SecretFilter &filter)
+/// Returns a list `found` of the matching secrets in the viewer's places, once for each place.
+SecretLists secretsInPlacesOf(const SecretViewer &viewer, const SecretFilter &filter)
 {
-    static const QString seenWithin =
-        u"WITH seen AS (SELECT s.cluster_name, s.secret_ref, s.id FROM secrets s WHERE "_s +
-        isWantedWithin + u')';
     // OFFSET makes PostgreSQL begin with the places. It expects a search to match one secret, and
     // would compare every match with every place.
-    static const QString seenInPlaces = placesOfViewer + uR"(,
-        seen AS MATERIALIZED (
-            SELECT DISTINCT s.cluster_name, s.secret_ref, s.id
+    static const QString listFound = uR"(,
+        found AS (
+            SELECT s.cluster_name, s.secret_ref, s.id, p.owner
             FROM place p CROSS JOIN LATERAL (
-                SELECT * FROM secrets s
-                WHERE s.secret_ref ~>=~ p.prefix AND s.secret_ref ~<~ (p.prefix || repeat(chr(1114111), 2)) AND )"_s +
-                                        matchesFilter + uR"(
-                OFFSET 0) AS s
-            WHERE )"_s + liesThere + u")"_s;
+                SELECT * FROM (
+                    SELECT * FROM secrets WHERE p.prefix = '' AND cluster_name = p.cluster_name
+                    UNION ALL
+                    SELECT * FROM secrets WHERE (p.prefix <> '' OR p.cluster_name IS NULL)
+                                            AND secret_ref ~>=~ p.prefix AND secret_ref ~<~ (p.prefix || repeat(chr(1114111), 2))) AS s
+                WHERE %1 OFFSET 0) AS s
+            WHERE %2))"_s;
 
-    if (const auto within = withinOf(viewer))
-        return {.sql = seenWithin, .values = valuesWithin(*within, filter)};
-    SeenSecrets seen{.sql = seenInPlaces, .values = valuesOf(filter)};
-    seen.values.insert(seen.values.begin(), jsonText(viewer.scopes));
-    return seen;
+    const Conditions matches = conditionsOfSecrets(filter);
+    SecretLists lists{.sql = placesOfViewer, .values = {jsonText(viewer.scopes)}};
+    lists.append(listFound.arg(matches.sql, liesThere), matches.values);
+    return lists;
 }
 
-/// Returns a query that adds `sort_key` to `seen`. A cursor carries that key as a time, so it is
-/// from 0 to the end of the year 9999.
-QString withSortKeys(api::SecretOrder order)
+/// Returns a list `seen` of the matching secrets that a viewer may see. For another order than by
+/// name, it has their `environment_id` and `due_at`.
+SecretLists secretsSeenBy(const SecretViewer &viewer, const SecretFilter &filter,
+                          api::SecretOrder order = api::SecretOrder::Name)
 {
-    // PostgreSQL expects few rows in `seen`, and would compute all keys for each of them. It cannot
-    // do that for a full join.
-    static const QString joinKeys = uR"(
-        SELECT * FROM (SELECT seen.*, greatest(least(k.sort_key, 253402300799999999), 0) AS sort_key
-                       FROM seen FULL JOIN (%1) AS k ON k.secret_id = seen.id OFFSET 0) AS joined
-        WHERE id IS NOT NULL)"_s;
-    static const QString dueKeys =
-        u"SELECT secret_id, sb_us(due_at) AS sort_key FROM due_secrets"_s;
-    static const QString projectKeys = uR"(
-        SELECT secret_id, numbered.sort_key
-        FROM secret_environments JOIN (SELECT e.id AS environment_id, row_number() OVER (ORDER BY p.name, p.id, e.name) AS sort_key
-                                       FROM environments e JOIN projects p ON p.id = e.project_id) AS numbered USING (environment_id))"_s;
+    static const QString listMatches =
+        u"WITH %1 AS (SELECT s.cluster_name, s.secret_ref, s.id, NULL::uuid AS owner FROM secrets s WHERE %2)"_s;
+    // PostgreSQL expects few rows on both sides, and would compare each with each. It cannot do
+    // that for a full join.
+    static const QString listSeen = uR"(,
+        seen AS MATERIALIZED (
+            SELECT %1 cluster_name, secret_ref, id %2
+            FROM (SELECT * FROM found FULL JOIN sb_placed_secrets(ARRAY(SELECT id FROM found WHERE %3)) ON secret_id = id OFFSET 0) AS placed
+            WHERE %4))"_s;
 
-    if (order == api::SecretOrder::Name)
-        return u"SELECT *, 0::bigint AS sort_key FROM seen"_s;
-    return joinKeys.arg(order == api::SecretOrder::Due ? dueKeys : projectKeys);
+    const bool placesAll = order != api::SecretOrder::Name || filter.dueBefore;
+    const auto plain = plainConditionsOf(viewer, filter);
+    if (plain && !placesAll)
+        return {.sql = listMatches.arg(u"seen"_s, plain->sql), .values = plain->values};
+    SecretLists lists =
+        plain ? SecretLists{.sql = listMatches.arg(u"found"_s, plain->sql), .values = plain->values}
+              : secretsInPlacesOf(viewer, filter);
+    Conditions kept;
+    kept.add(u"id IS NOT NULL AND (owner IS NULL OR owner = environment_id)"_s);
+    kept.addIfSet(u"due_at < sb_ts(?)"_s, filter.dueBefore);
+    lists.append(listSeen.arg(plain ? QString() : u"DISTINCT"_s,
+                              placesAll ? u", environment_id, due_at"_s : QString(),
+                              placesAll ? u"true"_s : u"owner IS NOT NULL"_s, kept.sql),
+                 kept.values);
+    return lists;
+}
+
+/// SQL for the environment of the secret `:after`, with which the page before has ended.
+const QString environmentOfCursor =
+    u"(SELECT environment_id FROM sb_placed_secrets(ARRAY[sb_secret_id(:after::uuid)]))"_s;
+
+/// Adds a list `sorted`, which is `seen` with a `sort_key`, and a list `start` with the key at
+/// which the page before has ended.
+void addSortKeys(SecretLists &lists, const SecretPageRequest &page)
+{
+    static const QString byName = uR"(,
+        sorted AS (SELECT *, 0::bigint AS sort_key FROM seen), start (sort_key) AS (SELECT 0::bigint))"_s;
+    // A cursor carries this key as a time, so it is from 0 to the end of the year 9999.
+    static const QString byDate = uR"(,
+        sorted AS (SELECT *, greatest(least(sb_us(due_at), 253402300799999999), 0) AS sort_key FROM seen),
+        start (sort_key) AS (SELECT ?::bigint))"_s;
+    // Numbers only the environments that occur. So the numbers of another page mean nothing here.
+    static const QString byProject = uR"(,
+        last (environment_id) AS MATERIALIZED )"_s +
+                                     environmentOfCursor + uR"(,
+        numbered AS (
+            SELECT e.id AS environment_id, row_number() OVER (ORDER BY (SELECT p.name FROM projects p WHERE p.id = e.project_id), e.name) AS nth
+            FROM environments e WHERE e.id = ANY (ARRAY(SELECT environment_id FROM seen UNION SELECT environment_id FROM last))),
+        sorted AS (
+            SELECT * FROM (SELECT seen.*, coalesce(nth, 253402300799999999) AS sort_key
+                           FROM seen FULL JOIN numbered USING (environment_id) OFFSET 0) AS joined
+            WHERE id IS NOT NULL),
+        start (sort_key) AS (SELECT coalesce((SELECT nth FROM numbered JOIN last USING (environment_id)), 253402300799999999)))"_s;
+
+    if (page.order == api::SecretOrder::Due)
+        lists.append(byDate, {page.afterSortKey});
+    else
+        lists.append(page.order == api::SecretOrder::Project ? byProject : byName);
 }
 
 /// Reads count and page in one statement, because most of the work is finding the secrets.
-SecretPage pageOfSeen(Transaction &tx, SeenSecrets seen, const SecretPageRequest &page)
+SecretPage pageOfSeen(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
+                      const SecretPageRequest &page)
 {
     static const QString selectPage = uR"(,
         page AS (
-            SELECT id, sort_key FROM (%1) AS sorted
-            WHERE ?::uuid IS NULL OR (sort_key, cluster_name, secret_ref, id) >
-                  (SELECT ?::bigint, l.cluster_name, l.secret_ref, l.id FROM secrets l WHERE l.id = ?)
+            SELECT id, sort_key FROM sorted
+            WHERE :after::uuid IS NULL OR (sort_key, cluster_name, secret_ref, id) >
+                  (SELECT start.sort_key, l.cluster_name, l.secret_ref, l.id FROM start, secrets l WHERE l.id = :after)
             ORDER BY sort_key, cluster_name, secret_ref, id
             LIMIT ? OFFSET ?)
-        SELECT every.total, page.sort_key, )"_s +
-                                      secretColumns + uR"(
-        FROM (SELECT count(*) AS total FROM seen) every
-        LEFT JOIN (page JOIN secrets s USING (id)) ON true
-        ORDER BY page.sort_key, s.cluster_name, s.secret_ref, s.id)"_s;
+        SELECT * FROM (SELECT count(*) AS total FROM seen) AS every
+        LEFT JOIN (SELECT page.sort_key, )"_s +
+                                      secretColumns +
+                                      uR"( FROM page JOIN secrets s USING (id)) AS listed ON true
+        ORDER BY sort_key, cluster_name, secret_ref, id)"_s;
 
-    // The cursors of earlier releases have another time.
-    const std::int64_t afterKey = page.order == api::SecretOrder::Name ? 0 : page.afterSortKey;
-    seen.values.insert(seen.values.end(),
-                       {page.after, afterKey, page.after, page.limit + 1, page.offset});
-    const auto rows = tx.query(seen.sql + selectPage.arg(withSortKeys(page.order)), seen.values);
+    SecretLists lists = secretsSeenBy(viewer, filter, page.order);
+    addSortKeys(lists, page);
+    lists.append(selectPage, {{"after", page.after}, page.limit + 1, page.offset});
+    const auto rows = tx.query(lists.sql, lists.values);
     SecretPage secrets{.total = rows.front().integer("total"_L1)};
     // An empty page still has a total.
     if (!rows.front().optionalUuid("id"_L1))
@@ -299,11 +302,18 @@ SecretPage pageOfSeen(Transaction &tx, SeenSecrets seen, const SecretPageRequest
     return secrets;
 }
 
-std::int64_t countSeen(Transaction &tx, const SeenSecrets &seen)
+std::int64_t countSeen(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter)
 {
-    return tx.query(seen.sql + u" SELECT count(*) AS total FROM seen"_s, seen.values)
+    const SecretLists lists = secretsSeenBy(viewer, filter);
+    return tx.query(lists.sql + u" SELECT count(*) AS total FROM seen"_s, lists.values)
         .front()
         .integer("total"_L1);
+}
+
+/// No index supports these filters.
+bool readsAllSecrets(const SecretFilter &filter)
+{
+    return !filter.words.isEmpty() || filter.status == "missing"_L1;
 }
 
 /// Takes a page by name from an index, if that is faster than `pageOfSeen`.
@@ -315,29 +325,71 @@ std::optional<SecretPage> pageFromIndex(Transaction &tx, const SecretViewer &vie
         SELECT * FROM secrets
         WHERE status <> 'unknown' AND (:after::uuid IS NULL OR (cluster_name, secret_ref, id) >
               (SELECT l.cluster_name, l.secret_ref, l.id FROM secrets l WHERE l.id = :after)))"_s;
-    static const QString listFrom =
-        u"SELECT"_s + secretColumns + u"FROM (%1) s WHERE "_s + isWantedWithin +
-        u" ORDER BY s.cluster_name, s.secret_ref, s.id LIMIT ? OFFSET ?"_s;
-    static const QString listSecrets = listFrom.arg(followers);
-    static const QString listAmongNext =
-        listFrom.arg(followers + u" ORDER BY cluster_name, secret_ref, id LIMIT 500"_s);
+    static const QString nextFew =
+        followers + u" ORDER BY cluster_name, secret_ref, id LIMIT 500"_s;
+    static const QString listSecrets = u"SELECT"_s + secretColumns + uR"(
+        FROM (SELECT * FROM (%1) s WHERE %2 ORDER BY cluster_name, secret_ref, id LIMIT ? OFFSET ?) s
+        ORDER BY s.cluster_name, s.secret_ref, s.id)"_s;
 
-    const auto within = withinOf(viewer);
-    // With a date, each of the two statements would compute all due dates.
-    if (!within || page.order != api::SecretOrder::Name || filter.dueBefore)
+    auto wanted = plainConditionsOf(viewer, filter);
+    if (!wanted)
         return std::nullopt;
-    std::vector<SqlValue> values = valuesWithin(*within, filter);
-    values.insert(values.end(), {page.limit + 1, page.offset, SqlValue("after", page.after)});
-    // No index supports these filters, so one statement reads the table once for count and page.
-    // But if most secrets match, sorting them takes as long again, and the next few fill the page
-    // anyway.
-    const bool readsAll = !filter.words.isEmpty() || filter.status == "missing"_L1;
-    const std::vector<Row> rows = tx.query(readsAll ? listAmongNext : listSecrets, values);
+    wanted->values.insert(wanted->values.end(),
+                          {page.limit + 1, page.offset, SqlValue("after", page.after)});
+    // Without an index, one statement reads the table once for count and page. But if most secrets
+    // match, sorting them takes as long again, and the next few fill the page anyway.
+    const bool readsAll = readsAllSecrets(filter);
+    const std::vector<Row> rows =
+        tx.query(listSecrets.arg(readsAll ? nextFew : followers, wanted->sql), wanted->values);
     if (readsAll && std::ssize(rows) <= page.limit)
         return std::nullopt;
-    SecretPage secrets{.total = countSeen(tx, secretsSeenBy(viewer, filter))};
+    SecretPage secrets{.total = countSeen(tx, viewer, filter)};
     fillPage(secrets, rows, page.limit);
     return secrets;
+}
+
+/// Takes a page by project from the next few environments, if their secrets fill it. A viewer of
+/// all secrets would otherwise wait for the environment of each.
+std::optional<SecretPage> pageOfNextEnvironments(Transaction &tx, const SecretViewer &viewer,
+                                                 const SecretFilter &filter,
+                                                 const SecretPageRequest &page)
+{
+    constexpr int fewSecrets = 500;
+    constexpr int secretsPerEnvironment = 5;
+    static const QString listNext = uR"(
+        WITH last AS (SELECT p.name AS project, e.name FROM environments e JOIN projects p ON p.id = e.project_id
+                      WHERE e.id = )"_s +
+                                    environmentOfCursor + uR"()
+        SELECT e.project_id, e.name FROM projects p JOIN environments e ON e.project_id = p.id
+        WHERE :after IS NULL OR p.name >= (SELECT project FROM last) AND (p.name, e.name) >= (SELECT * FROM last)
+        ORDER BY p.name, e.name LIMIT ?)"_s;
+
+    if (!viewer.all || readsAllSecrets(filter))
+        return std::nullopt;
+    const std::int64_t total = countSeen(tx, viewer, filter);
+    if (total <= fewSecrets)
+        return std::nullopt;
+    const std::int64_t environments =
+        2 + (std::int64_t{page.offset} + page.limit) / secretsPerEnvironment;
+    SecretViewer ofNext;
+    for (const Row &row : tx.query(listNext, {{"after", page.after}, environments}))
+        ofNext.scopes.append(QJsonObject{{u"project_id"_s, row.text("project_id"_L1)},
+                                         {u"environment"_s, row.text("name"_L1)}});
+    SecretPage secrets = pageOfSeen(tx, ofNext, filter, page);
+    secrets.total = total;
+    return secrets.next ? std::optional(std::move(secrets)) : std::nullopt;
+}
+
+SecretPage pageOfSecrets(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
+                         const SecretPageRequest &page)
+{
+    std::optional<SecretPage> found;
+    // With a date, a count of its own would compute all due dates once more.
+    if (!filter.dueBefore && page.order == api::SecretOrder::Name)
+        found = pageFromIndex(tx, viewer, filter, page);
+    if (!filter.dueBefore && page.order == api::SecretOrder::Project)
+        found = pageOfNextEnvironments(tx, viewer, filter, page);
+    return found ? std::move(*found) : pageOfSeen(tx, viewer, filter, page);
 }
 
 } // namespace
@@ -356,15 +408,14 @@ SecretPage secrets::list(Transaction &tx, const SecretViewer &viewer, const Secr
                          const SecretPageRequest &page)
 {
     tx.planForTheseValues();
-    auto indexed = pageFromIndex(tx, viewer, filter, page);
-    SecretPage found =
-        indexed ? std::move(*indexed) : pageOfSeen(tx, secretsSeenBy(viewer, filter), page);
+    SecretPage found = pageOfSecrets(tx, viewer, filter, page);
     if (filter.withKeys && !filter.words.isEmpty()) {
         SecretFilter unsearched = filter;
         unsearched.words.clear();
         unsearched.lacksKeys = true;
-        found.withUnknownKeys = countSeen(tx, secretsSeenBy(viewer, unsearched));
+        found.withUnknownKeys = countSeen(tx, viewer, unsearched);
     }
+    tx.planOnce();
     return found;
 }
 
@@ -376,11 +427,11 @@ api::SecretsSummary secrets::summarise(Transaction &tx, const SecretViewer &view
                                         u") AS with_change FROM seen JOIN secrets s USING (id)"_s;
 
     tx.planForTheseValues();
-    const SeenSecrets overdue = secretsSeenBy(viewer, {.dueBefore = now});
+    const SecretLists overdue = secretsSeenBy(viewer, {.dueBefore = now});
     const Row row = tx.query(overdue.sql + countOverdue, overdue.values).front();
     return {.overdue = row.integer("total"_L1),
             .overdueWithChange = row.integer("with_change"_L1),
-            .changedOutside = countSeen(tx, secretsSeenBy(viewer, {.changedOutside = true}))};
+            .changedOutside = countSeen(tx, viewer, {.changedOutside = true})};
 }
 
 std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &viewer,
@@ -389,10 +440,12 @@ std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &v
     static const QString findSecret = placesOfViewer + u"SELECT"_s + secretColumns + uR"(
         FROM secrets s WHERE s.id = sb_secret_id(?) AND s.status <> 'unknown'
                          AND (?::boolean OR EXISTS (SELECT FROM place p WHERE )"_s +
-                                      liesThere + u"))"_s;
+                                      liesThere + uR"(
+                              AND (p.owner IS NULL OR p.owner = (SELECT environment_id FROM sb_placed_secrets(ARRAY[s.id]))))))"_s;
 
     const auto row = tx.queryRow(findSecret, {jsonText(viewer.scopes), id, viewer.all});
-    return row ? std::optional(secretFrom(*row)) : std::nullopt;
+    return row ? std::optional(secretFrom(*row, secret_names::from(std::span(&*row, 1))))
+               : std::nullopt;
 }
 
 void secrets::addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets,

@@ -62,7 +62,8 @@ struct SecretPageRequest
     int offset = 0;
     std::optional<QUuid> after = {};
     api::SecretOrder order = api::SecretOrder::Name;
-    /// SecretPage::lastSortKey of the previous page. Its last secret may have another date by now.
+    /// SecretPage::lastSortKey of the previous page, for the order by date. Its last secret may
+    /// have another date by now.
     std::int64_t afterSortKey = 0;
 };
 

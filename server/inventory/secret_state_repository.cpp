@@ -414,17 +414,18 @@ secret_states::recordOutsideChanges(Transaction &tx,
                                     const QUuid &jobId, const std::optional<QUuid> &ownRequestId)
 {
     // A secret is new only where an agent has looked before. A patch explains a version also if
-    // nobody knows whether it was written.
+    // nobody knows whether it was written. The full join keeps PostgreSQL from comparing each
+    // difference with each secret, and the second OFFSET from reading all secrets.
     static const QString recordChanges = uR"(
         WITH noticed AS (
             INSERT INTO outside_changes (secret_id, environment_id, kind, job_id)
-            SELECT s.id, e.environment_id, d.kind, :job
-            FROM jsonb_to_recordset(:differences::jsonb) AS d (id uuid, kind text, known_since bigint, was_absent boolean)
-            JOIN secrets s ON s.id = d.id AND s.outside_changes
-            JOIN secret_environments e ON e.secret_id = s.id
-             AND e.secret_id = ANY (ARRAY(SELECT (jsonb_array_elements(:differences::jsonb) ->> 'id')::uuid))
-            JOIN environment_watches w ON w.environment_id = e.environment_id AND w.outside_changes
+            SELECT s.id, d.environment_id, d.kind, :job
+            FROM (SELECT * FROM jsonb_to_recordset(:differences::jsonb) AS told (id uuid, kind text, known_since bigint, was_absent boolean)
+                  FULL JOIN sb_placed_secrets(ARRAY(SELECT (jsonb_array_elements(:differences::jsonb) ->> 'id')::uuid)) ON secret_id = id
+                  OFFSET 0) AS d
+            CROSS JOIN LATERAL (SELECT * FROM secrets WHERE id = d.id AND outside_changes OFFSET 0) AS s
             WHERE EXISTS (SELECT FROM environment_watches WHERE outside_changes)
+              AND (SELECT w.outside_changes FROM environment_watches w WHERE w.environment_id = d.environment_id)
               AND (d.kind <> 'appeared' OR d.was_absent OR sb_is_in_discovered_place(s.store_id, s.kv_mount, s.secret_ref))
               AND (d.kind = 'gone' OR NOT EXISTS (
                   SELECT FROM access_requests r

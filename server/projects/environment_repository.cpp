@@ -1,5 +1,6 @@
 #include "server/projects/environment_repository.h"
 
+#include "server/platform/database/conditions.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/scope_text.h"
 #include "shared/core/uuid_text.h"
@@ -85,10 +86,9 @@ std::vector<domain::EnvironmentClaim> environments::listClaimsOn(Transaction &tx
     // Looks up the prefixes of the references, because comparing each reference with each target
     // takes long.
     static const QString listTargets = selectClaim + uR"(
-        WHERE t.secret_ref_prefix IN (
-            SELECT left(secret.ref, used.size)
-            FROM jsonb_array_elements_text(?::jsonb) AS secret (ref),
-                 (SELECT DISTINCT length(secret_ref_prefix) FROM environment_targets) AS used (size))
+        WHERE t.secret_ref_prefix = ANY (ARRAY(
+            SELECT DISTINCT left(secret.ref, used.size)
+            FROM jsonb_array_elements_text(?::jsonb) AS secret (ref), unnest(sb_prefix_lengths()) AS used (size)))
         ORDER BY t.id)"_s;
 
     return claimsFrom(tx.query(listTargets, {jsonText(secretRefs)}));
@@ -160,25 +160,23 @@ domain::KeyPage<Environment> environments::page(Transaction &tx,
                                                 const std::optional<QUuid> &projectId,
                                                 const domain::KeyPageRequest &page)
 {
-    // Reads one row more than requested, to detect a next page. The scope conditions are those of
-    // domain::maySeeEnvironment.
-    static const QString pageOfEnvironments = selectEnvironment + uR"(
-        WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
-                      WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
-                        AND coalesce(held.scope ->> 'environment', e.name) = e.name)
-          AND (:project_id::uuid IS NULL OR e.project_id = :project_id)
-          AND (:after::uuid IS NULL OR (e.project_id, e.name) > (:after, ?::text))
-        ORDER BY e.project_id, e.name
-        LIMIT ?)"_s;
+    // The rule of domain::maySeeEnvironment.
+    static const QString isVisible = uR"(
+        EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+                WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
+                  AND coalesce(held.scope ->> 'environment', e.name) = e.name))"_s;
+    static const QString pageOfEnvironments =
+        selectEnvironment + u"WHERE %1 ORDER BY e.project_id, e.name LIMIT ?"_s;
 
-    const auto keyAt = [&](qsizetype at) {
-        return page.after ? std::optional(page.after->at(at)) : std::nullopt;
-    };
-    const auto rows = tx.query(pageOfEnvironments, {scopesText(scopes),
-                                                    {"project_id", projectId},
-                                                    {"after", keyAt(0)},
-                                                    keyAt(1),
-                                                    page.limit + 1});
+    Conditions wanted;
+    wanted.add(isVisible, {scopesText(scopes)});
+    wanted.addIfSet(u"e.project_id = ?"_s, projectId);
+    if (page.after)
+        wanted.add(u"(e.project_id, e.name) > (?::uuid, ?::text)"_s,
+                   {page.after->at(0), page.after->at(1)});
+    // One row more than requested shows that there is a next page.
+    wanted.values.emplace_back(page.limit + 1);
+    const auto rows = tx.query(pageOfEnvironments.arg(wanted.sql), wanted.values);
     return keyPageOf(environmentsFrom(rows), page.limit, [](const Environment &last) {
         return QStringList{core::toText(last.projectId), last.name};
     });

@@ -1,5 +1,6 @@
 #include "server/projects/project_repository.h"
 
+#include "server/platform/database/conditions.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/scope_text.h"
 
@@ -45,21 +46,21 @@ std::vector<Project> projects::listAll(Transaction &tx)
 domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::Scope> &scopes,
                                      const domain::PageRequest &page)
 {
-    // Reads one row more than requested, to detect a next page. The scope conditions are those of
-    // domain::maySeeProject.
-    static const QString pageOfProjects = selectProject + uR"(
-        WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
-                      WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text)
-          AND (:after_time::bigint IS NULL OR (created_at, id) > (sb_ts(:after_time), ?::uuid))
-        ORDER BY created_at, id
-        LIMIT ?)"_s;
+    // The rule of domain::maySeeProject.
+    static const QString isVisible = uR"(
+        EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+                WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text))"_s;
+    static const QString pageOfProjects =
+        selectProject + u"WHERE %1 ORDER BY created_at, id LIMIT ?"_s;
 
-    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
-    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    return pageOf<Project>(
-        tx.query(pageOfProjects,
-                 {scopesText(scopes), {"after_time", afterTime}, afterId, page.limit + 1}),
-        page.limit, &Project::createdAt);
+    Conditions wanted;
+    wanted.add(isVisible, {scopesText(scopes)});
+    if (page.after)
+        wanted.add(u"(created_at, id) > (sb_ts(?), ?::uuid)"_s, {page.after->time, page.after->id});
+    // One row more than requested shows that there is a next page.
+    wanted.values.emplace_back(page.limit + 1);
+    return pageOf<Project>(tx.query(pageOfProjects.arg(wanted.sql), wanted.values), page.limit,
+                           &Project::createdAt);
 }
 
 bool projects::insert(Transaction &tx, const Project &project)

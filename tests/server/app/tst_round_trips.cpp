@@ -64,7 +64,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}", "user", 5},
         {"/api/v1/invitations/{id}", "invitation", 2},
         {"/api/v1/jobs/{id}", "job", 5},
-        {"/api/v1/secrets/{id}", "secret", 6},
+        {"/api/v1/secrets/{id}", "secret", 5},
         {"/api/v1/secrets/{id}/details", "secret", 8},
         {"/api/v1/secrets/{id}/history", "changed secret", 7},
         {"/api/v1/stores/{id}", "store", 2},
