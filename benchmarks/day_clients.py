@@ -4,7 +4,6 @@ import abc
 import asyncio
 import contextlib
 import json
-import re
 import time
 import urllib.parse
 from collections.abc import Awaitable, Callable
@@ -17,14 +16,16 @@ from load import Headers, encode, post
 
 WAITING = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true&limit=1000"
 EMERGENCIES = REQUESTS + "?may_use_emergency=true"
-REQUEST_OF_EVENT = re.compile(rb'"request_id":"([0-9a-f-]{36})"')
 CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
+APPROVERS_VALID_SECONDS = 300
 # The defaults of SB_CLAIM_CONCURRENCY and SB_CLAIM_INTERVAL.
 JOBS_AT_ONCE = 4
 CLAIM_PAUSE_SECONDS = 5
 
 Load = Callable[[], Awaitable[object]]
+# Empty if no event tells what has changed.
+Event = dict[str, Any]
 
 
 def rest_after(load_seconds: float) -> float:
@@ -32,14 +33,38 @@ def rest_after(load_seconds: float) -> float:
     return min(max(10 * (load_seconds - 0.05), 1), 10)
 
 
+def is_step(event: Event) -> bool:
+    """This and the next two follow resources/web/event_effects.js and console/session/event_effects.cpp."""
+    if event["type"] == "wrap.retrieve":
+        return bool(event["actor"].startswith("agent:"))
+    return bool(event["type"].startswith(("job.", "wrap.", "request.gitops")) and event["type"] != "wrap.expire")
+
+
+def may_change_queue(event: Event, rows: bytes | None) -> bool:
+    """`rows` is None during a load."""
+    if "request_id" not in event:
+        return True
+    follows_decision = event["type"].startswith("wrap.") or (event["type"] == "request.transition" and event["data"]["target"] == "executed")
+    return not is_step(event) and (rows is None or not follows_decision or f'"{event.get("effective_ref", "")}"'.encode() in rows
+                                   or "effective_ref" not in event)
+
+
+def may_add_emergency(event: Event) -> bool:
+    return "request_id" not in event or event["type"] in ("request.submit", "request.place", "value.enter")
+
+
 def is_open(request: bytes) -> bool:
     return json.loads(request)["status"] in ("pending", "approved")
 
 
+def row_at(rows: bytes, start: int) -> dict[str, Any]:
+    """Parses only one row, because a long list would stop the event loop. Returns nothing if no row starts there."""
+    text = rows[start:start + 65536].decode(errors="ignore") if start > 0 else ""
+    return dict(json.JSONDecoder().raw_decode(text)[0]) if text.startswith("{") else {}
+
+
 def first_id(rows: bytes) -> str:
-    """Parses only the first row, because a long list would stop the event loop. Returns nothing for an empty list."""
-    start = rows[1:65536].decode(errors="ignore")
-    return str(json.JSONDecoder().raw_decode(start)[0]["id"]) if start.startswith("{") else ""
+    return str(row_at(rows, 1).get("id", ""))
 
 
 async def every(seconds: float, first_after: float, load: Load) -> None:
@@ -101,6 +126,13 @@ class Inbox(abc.ABC):
         self.reach = reach
         self.client = Client(traffic)
         self.shown = ""
+        # The last answer for the shown request.
+        self.request: dict[str, Any] = {}
+        # The state of the request at the last call of `explain`, and until when its approvers count as known.
+        self.explained: tuple[object, float] = (None, 0)
+        self.is_loading_rows = False
+        self.emergency_rows = b""
+        self.may_have_emergencies = True
         # The requests that the person has decided, until they end.
         self.followed: set[str] = set()
         # The last list as JSON, and the moment at which its load began.
@@ -113,15 +145,15 @@ class Inbox(abc.ABC):
         """`phase` is from 0 to 1, so that the timers of the windows do not fire together."""
 
     @abc.abstractmethod
-    def hear(self, event: bytes) -> None:
-        """`event` is empty when the stream has opened."""
+    def hear(self, event: Event) -> None:
+        ...
 
     @abc.abstractmethod
     async def load_shown(self) -> None:
         ...
 
     @abc.abstractmethod
-    def after_vote(self) -> None:
+    def after_vote(self, request_id: str) -> None:
         ...
 
     async def open(self, phase: float) -> None:
@@ -131,13 +163,32 @@ class Inbox(abc.ABC):
 
     async def listen(self) -> None:
         async for event in self.client.events(encode("GET", "/api/v1/events", self.headers)):
-            self.hear(event)
+            self.hear(json.loads(event.partition(b"data: ")[2]) if event else {})
 
     async def get(self, path: str, kind: str = "") -> bytes:
         return await self.client.send(encode("GET", path, self.headers), kind)
 
     async def get_emergencies(self, query: str) -> None:
-        await self.get(EMERGENCIES + query, f"GET requests for an emergency, {self.reach}")
+        if not self.may_have_emergencies:
+            return
+        self.may_have_emergencies = False
+        rows = b""
+        try:
+            rows = self.emergency_rows = await self.get(EMERGENCIES + query, f"GET requests for an emergency, {self.reach}")
+        finally:
+            self.may_have_emergencies |= rows.strip() != b"[]"
+
+    def may_change_shown(self, event: Event) -> bool:
+        if event.get("request_id", self.shown) == self.shown:
+            return True
+        path = self.request["location"]["effective_ref"] if self.request.get("id") == self.shown else None
+        return not is_step(event) and (path is None or event.get("effective_ref", path) == path)
+
+    async def explain_if_changed(self, request: dict[str, Any]) -> None:
+        state = request["id"], request["updated_at"], request["approve_count"]
+        if request["status"] == "pending" and (state != self.explained[0] or time.monotonic() > self.explained[1]):
+            self.explained = state, time.monotonic() + APPROVERS_VALID_SECONDS
+            await self.get(f"{REQUESTS}/{request['id']}/explain")
 
     async def check_followed(self, request_id: str) -> None:
         if not is_open(await self.get(f"{REQUESTS}/{request_id}")):
@@ -145,7 +196,11 @@ class Inbox(abc.ABC):
 
     async def load_rows(self) -> None:
         asked_at = time.monotonic()
-        rows = await self.get(WAITING, f"GET requests that wait, {self.reach}")
+        self.is_loading_rows = True
+        try:
+            rows = await self.get(WAITING, f"GET requests that wait, {self.reach}")
+        finally:
+            self.is_loading_rows = False
         self.shown = self.shown or first_id(rows)
         self.rows, self.rows_asked_at = rows, asked_at
         async with self.loaded:
@@ -163,14 +218,16 @@ class Inbox(abc.ABC):
         await self.wait_for(lambda: self.rows_asked_at > decided_at and request_id.encode() not in self.rows)
 
     async def show(self, request_id: str) -> None:
+        """Opens the request, and then the dialog for the vote."""
         self.shown = request_id
         await self.load_shown()
+        await self.get(f"{REQUESTS}/{request_id}")
 
     async def approve(self, request_id: str, earlier_approvals: int) -> None:
         body = {"approver_id": self.person.id, "comment": "", "approve_count": earlier_approvals}
         await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body))
         self.followed.add(request_id)
-        self.after_vote()
+        self.after_vote(request_id)
 
 
 class BrowserInbox(Inbox):
@@ -180,37 +237,53 @@ class BrowserInbox(Inbox):
         token = person.headers["Authorization"].removeprefix("Bearer ")
         super().__init__(traffic, person, {"Cookie": "__Host-sb=" + token, "X-Secret-Broker": "1", "Sec-Fetch-Site": "same-origin"}, reach)
         self.page = Reloader(traffic, self.load_shown, pause=0.25)
-        self.parts = [self.page, Reloader(traffic, self.load_notices, pause=0.25), Reloader(traffic, self.load_inbox, pause=0.25)]
+        self.notices = Reloader(traffic, self.load_notices, pause=0.25)
+        self.list = Reloader(traffic, self.load_inbox, pause=0.25)
+        self.stale_notices: set[str] = set()
+        # Nobody is asked for a value, so that list is always empty.
+        self.may_have_wanted = True
         self.awaits_keys = False
 
     def start_timers(self, phase: float) -> None:
         async def tick() -> None:
-            self.hear(b"")
+            self.hear({})
 
         self.traffic.start(every(30, 30 * phase, tick))
 
-    def hear(self, event: bytes) -> None:
-        if not event or REQUEST_OF_EVENT.search(event):
-            for part in self.parts:
-                part.after_change()
+    def hear(self, event: Event) -> None:
+        if event and "request_id" not in event:
+            return
+        if self.may_change_shown(event):
+            self.page.after_change()
+        if stale := {each for each in self.followed if event.get("request_id", each) == each}:
+            self.stale_notices |= stale
+            self.notices.after_change()
+        self.may_have_emergencies |= may_add_emergency(event)
+        self.may_have_wanted |= not event
+        if may_change_queue(event, None if self.is_loading_rows else self.rows) or may_change_queue(event, self.emergency_rows):
+            self.list.after_change()
 
-    def after_vote(self) -> None:
-        for part in self.parts:
+    def after_vote(self, request_id: str) -> None:
+        self.stale_notices.add(request_id)
+        self.may_have_emergencies = self.may_have_wanted = True
+        for part in (self.page, self.notices, self.list):
             part.after_action()
 
     async def load_inbox(self) -> None:
-        await asyncio.gather(self.load_rows(), self.get_emergencies("&with_summary=true&limit=1000"), self.get("/api/v1/wanted-values"))
+        wanted = [self.get("/api/v1/wanted-values")] if self.may_have_wanted else []
+        self.may_have_wanted = False
+        await asyncio.gather(self.load_rows(), self.get_emergencies("&with_summary=true&limit=1000"), *wanted)
 
     async def load_notices(self) -> None:
-        await asyncio.gather(*map(self.check_followed, self.followed))
+        due, self.stale_notices = self.stale_notices & self.followed, set()
+        await asyncio.gather(*map(self.check_followed, due))
 
     async def load_shown(self) -> None:
         if not self.shown:
             return
         path = f"{REQUESTS}/{self.shown}"
-        request = json.loads(await self.get(path))
-        names_approvers = request["status"] == "pending" and "quorum" not in request
-        await asyncio.gather(self.get(path + "/timeline"), *([self.get(path + "/explain")] if names_approvers else []))
+        request = self.request = json.loads(await self.get(path))
+        await asyncio.gather(self.get(path + "/timeline"), *([] if "quorum" in request else [self.explain_if_changed(request)]))
         if request.get("key_changes", {}).get("is_refreshing") and not self.awaits_keys:
             self.awaits_keys = True
             self.traffic.start(self.reload_soon())
@@ -222,13 +295,17 @@ class BrowserInbox(Inbox):
 
 
 class ConsoleInbox(Inbox):
-    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail and request_watch in console/."""
+    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail, request_policy and request_watch in console/."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         super().__init__(traffic, person, person.headers, reach)
         self.list = Reloader(traffic, self.load_list)
         self.banner = Reloader(traffic, lambda: self.get("/api/v1/wanted-values"))
-        self.details = without_rest(traffic, self.load_shown)
+        self.details = Reloader(traffic, self.load_shown)
+        self.shown_row: dict[str, Any] = {}
+        self.dialog = without_rest(traffic, lambda: self.get(f"{REQUESTS}/{self.shown}"))
+        self.is_deciding = False
+        self.gathered: list[Event] = []
         self.emergencies = without_rest(traffic, lambda: self.get_emergencies("&limit=1"))
         self.gathering = without_rest(traffic, self.gather_events)
         # The IDs of the requests that are to be fetched, in their order.
@@ -236,37 +313,63 @@ class ConsoleInbox(Inbox):
         self.to_watch: dict[str, None] = {}
         self.notifier = without_rest(traffic, lambda: self.fetch_each(self.to_notify))
         self.watch = without_rest(traffic, lambda: self.fetch_each(self.to_watch))
-        self.as_actor = f'"actor":"user:{person.id}"'.encode()
 
     def start_timers(self, phase: float) -> None:
-        self.traffic.start(every(61, 61 * phase, self.gather_events))
+        async def tick() -> None:
+            self.hear({})
+
+        self.traffic.start(every(61, 61 * phase, tick))
         self.traffic.start(every(60, 60 * phase, lambda: self.get("/api/v1/users/me")))
 
-    def hear(self, event: bytes) -> None:
+    def hear(self, event: Event) -> None:
+        self.gathered.append(event)
         if not self.gathering.is_waiting:
             self.gathering.after_change()
-        if not (found := REQUEST_OF_EVENT.search(event)):
+        if not event:
+            self.watch_again(*self.followed)
+        if "request_id" not in event or is_step(event):
             return
-        request_id = found[1].decode()
-        if self.as_actor not in event and len(self.to_notify) < MAX_TO_NOTIFY:
-            self.to_notify[request_id] = None
+        if self.may_lead_to_notice(event) and len(self.to_notify) < MAX_TO_NOTIFY:
+            self.to_notify[event["request_id"]] = None
             self.notifier.after_change()
-        if request_id in self.followed:
-            self.to_watch[request_id] = None
-            self.watch.after_change()
-        if request_id == self.shown and self.list.is_waiting:
-            self.details.after_change()
+        if event["request_id"] in self.followed:
+            self.watch_again(event["request_id"])
+
+    def may_lead_to_notice(self, event: Event) -> bool:
+        if event["actor"] == f"user:{self.person.id}" or event["type"].startswith("wrap."):
+            return False
+        is_end = event["type"] in ("request.transition", "request.reject", "request.cancel", "request.expire") or event["data"].get("became_approved")
+        return event.get("requester_id", self.person.id) == self.person.id or not is_end
+
+    def watch_again(self, *request_ids: str) -> None:
+        self.to_watch |= dict.fromkeys(request_ids)
+        self.watch.after_change()
 
     async def gather_events(self) -> None:
         await asyncio.sleep(0.12)
-        self.list.after_change()
-        self.banner.after_change()
+        events, self.gathered = self.gathered, []
+        self.may_have_emergencies |= any(map(may_add_emergency, events))
+        if any(may_change_queue(event, None if self.is_loading_rows else self.rows) for event in events):
+            self.list.after_change()
+        if any(map(self.may_change_shown, events)):
+            self.details.after_change()
+            if self.is_deciding:
+                self.dialog.after_change()
+        # Nobody is asked for a value, so the banner is always empty.
+        if any("request_id" not in event for event in events):
+            self.banner.after_change()
 
-    def after_vote(self) -> None:
-        self.to_watch |= dict.fromkeys(self.followed)
-        self.watch.after_change()
+    async def show(self, request_id: str) -> None:
+        self.shown = request_id
+        self.shown_row = self.find_shown_row()
+        self.is_deciding = True
+        await super().show(request_id)
+
+    def after_vote(self, request_id: str) -> None:
+        self.is_deciding = False
+        self.watch_again(request_id)
         self.list.after_action()
-        self.details.after_change()
+        self.details.after_action()
 
     async def fetch_each(self, due: dict[str, None]) -> None:
         while due:
@@ -274,17 +377,29 @@ class ConsoleInbox(Inbox):
             del due[request_id]
             await (self.check_followed(request_id) if due is self.to_watch else self.get(f"{REQUESTS}/{request_id}"))
 
+    def find_shown_row(self) -> dict[str, Any]:
+        return row_at(self.rows, self.rows.find(f'{{"id":"{self.shown}"'.encode()))
+
     async def load_list(self) -> None:
         await self.load_rows()
-        if self.shown.encode() not in self.rows:
-            self.shown = first_id(self.rows)
-        self.details.after_change()
+        if self.shown.encode() not in self.rows and not self.is_deciding:
+            # Without another row, the details go on showing the outcome.
+            self.shown = first_id(self.rows) or self.shown
+        if (row := self.find_shown_row()) and row != self.shown_row:
+            self.shown_row = row
+            self.details.after_action()
+        elif not row and self.request.get("id") == self.shown and self.request["may_decide"]:
+            self.details.after_action()
         self.emergencies.after_change()
 
     async def load_shown(self) -> None:
+        async def load_request(path: str) -> None:
+            self.request = json.loads(await self.get(path))
+            await self.explain_if_changed(self.request)
+
         if self.shown:
             path = f"{REQUESTS}/{self.shown}"
-            await asyncio.gather(self.get(path), self.get(path + "/timeline?limit=1000"), self.get(path + "/explain"))
+            await asyncio.gather(load_request(path), self.get(path + "/timeline?limit=1000"))
 
 
 class RunningAgent:

@@ -587,13 +587,13 @@ void MainWindow::raiseUp()
     activateWindow();
 }
 
-void MainWindow::refreshPages()
+void MainWindow::refreshPages(const HeardEvents &events)
 {
     renewPages();
     for (int at = 0; at < m_pages->count(); ++at) {
         auto *each = static_cast<Page *>(m_pages->widget(at));
         if (each == m_pages->currentWidget() || each->refreshesInBackground())
-            each->followChange();
+            each->followChange(events);
     }
 }
 

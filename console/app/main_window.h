@@ -9,6 +9,7 @@
 #include "console/app/open_dialogs.h"
 #include "console/app/page_registry.h"
 #include "console/app/theme.h"
+#include "console/session/event_effects.h"
 #include "console/session/idle_lock.h"
 #include "console/widgets/offline_banner.h"
 
@@ -107,7 +108,7 @@ private:
     /// Leads into the page of the current entry in the navigation.
     void enterChosenPage();
     void updateStrip();
-    void refreshPages();
+    void refreshPages(const HeardEvents &events);
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
     void offerNewRequest();
     void setCount(const QString &pageId, int count);

@@ -36,6 +36,22 @@ QString placeOf(const api::AccessRequest &request)
                                : place;
 }
 
+/// False if the event itself shows that it leads to no notice for `user`.
+bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
+{
+    if (notice.content.value("actor"_L1).toString() == u"user:"_s + user || isStep(notice) ||
+        notice.type.startsWith("wrap."_L1))
+        return false;
+    // Servers up to version 0.4.0 do not name the requester.
+    if (notice.content.value("requester_id"_L1).toString(user) == user)
+        return true;
+    // Only the requester is told how a request ends.
+    static const QSet<QString> ends{u"request.transition"_s, u"request.reject"_s,
+                                    u"request.cancel"_s, u"request.expire"_s};
+    return !ends.contains(notice.type) &&
+           !notice.content.value("data"_L1)["became_approved"_L1].toBool();
+}
+
 } // namespace
 
 std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const QUuid &user)
@@ -102,9 +118,8 @@ void Notifier::setWaiting(int count)
 void Notifier::consider(const client::ChangeNotice &notice)
 {
     const auto id = core::uuidFromText(notice.requestId());
-    const bool isMine = notice.content.value("actor"_L1).toString() ==
-                        u"user:"_s + core::toText(m_session.user().id);
-    if (!id || isMine || m_due.size() >= maxDue)
+    if (!id || !mayLeadToNotice(notice, core::toText(m_session.user().id)) ||
+        m_due.size() >= maxDue)
         return;
     if (notice.type == "request.comment"_L1)
         m_commenters.insert(*id, notice.content);

@@ -2,6 +2,7 @@
 // TablePage. Then define `pageInfo` and add a line to app/page_registry.cpp.
 #pragma once
 
+#include "console/session/event_effects.h"
 #include "console/widgets/notice_bar.h"
 #include "console/widgets/page_heading.h"
 
@@ -66,7 +67,7 @@ public:
     virtual void refresh() = 0;
 
     /// Called whenever the data may have changed on the server. The page may refresh later.
-    virtual void followChange() { refresh(); }
+    virtual void followChange(const HeardEvents & /*events*/) { refresh(); }
 
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }

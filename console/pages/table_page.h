@@ -40,7 +40,7 @@ public:
     void refresh() override;
     void refreshAll() override;
 
-    void followChange() override { m_changes.noteChange(); }
+    void followChange(const HeardEvents & /*events*/) override { m_changes.noteChange(); }
 
     void takeFocus() override { m_panel->takeFocus(); }
 
@@ -83,8 +83,8 @@ protected:
 
     [[nodiscard]] bool isFetching() const { return m_call.isRunning(); }
 
-    /// True if the rows would not follow a change on the server at once.
-    [[nodiscard]] bool isResting() const { return m_changes.isWaiting(); }
+    /// Called after `followChange`, when the rest is over.
+    virtual void refreshAfterChange() { refresh(); }
 
     /// Returns the callback that adds a further page to the model or replaces the rows. Rows for
     /// which `isFirst` holds come before the others.
@@ -136,7 +136,7 @@ private:
     ProfileStore &m_store;
     RowTableModelBase *m_model = nullptr;
     CallSlot m_call{this};
-    ChangeFollower m_changes{m_session, m_call, [this] { refresh(); }};
+    ChangeFollower m_changes{m_session, m_call, [this] { refreshAfterChange(); }};
     DetailSplitter *m_splitter;
     QSplitter *m_across = nullptr;
     TablePanel *m_panel = nullptr;

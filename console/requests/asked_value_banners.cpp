@@ -58,7 +58,12 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
 {
     setObjectName(u"wantedValues"_s);
     hide();
-    connect(&m_session, &Session::refreshDue, &m_changes, &ChangeFollower::noteChange);
+    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+        // A new ask has an event about the user. Events about requests only change or end one.
+        const bool mayHaveAsks = !m_wanted.empty() || m_call.isRunning();
+        if (mayHaveAsks ? mayChangeList(events) : mayChangeAnything(events))
+            m_changes.noteChange();
+    });
     connect(&m_session, &Session::stateChanged, this, [this] {
         m_call.cancel();
         m_wanted.clear();

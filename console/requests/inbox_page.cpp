@@ -207,6 +207,7 @@ void InboxPage::decideSeveral(const std::vector<api::AccessRequest> &requests,
             tellAndFollow(voted, noticeOfVotes);
         panel().takeFocus();
         reload();
+        detail().refresh();
     });
     openDecision(dialog);
 }
@@ -258,6 +259,13 @@ void InboxPage::received()
     }
     RequestListPage::received();
     countWaiting();
+}
+
+bool InboxPage::mayChangeRows(const HeardEvents &events) const
+{
+    // A running call may bring other rows.
+    return isQueue() && !isFetching() ? mayChangeQueue(events, m_rows.rows())
+                                      : mayChangeList(events);
 }
 
 void InboxPage::countWaiting()

@@ -27,6 +27,7 @@ protected:
     [[nodiscard]] client::RequestFilter filter() const override;
     void fetch(const client::PageRequest &page) override;
     void received() override;
+    [[nodiscard]] bool mayChangeRows(const HeardEvents &events) const override;
     /// Decides the whole set if the request stands for one.
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision) override;
     /// Selects the next request.

@@ -11,7 +11,6 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
-#include "console/tables/table_view.h"
 #include "console/texts/key_text.h"
 #include "console/widgets/reading_area.h"
 #include "shared/api/access_text.h"
@@ -48,15 +47,6 @@ QPushButton *makeAction(const QString &text, const QString &what, const QString 
     button->setAutoDefault(false);
     return button;
 }
-
-/// View with a table that scrolls, so that it does not take the room of the list of requests.
-class ScrolledView : public QWidget
-{
-public:
-    using QWidget::QWidget;
-
-    [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
-};
 
 bool isFinished(const api::AccessRequest &request)
 {
@@ -105,9 +95,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
                         {}, u"showEach"_s, u"link"_s, this)),
       m_body(new QStackedWidget(this)), m_facts(new FactList(this)),
       m_thread(new RequestThread(session, this)), m_further(new FactList(this)),
-      m_timeline(new StateTimeline(this)), m_ruleText(new TextBlock(tr("Policy"), this)),
-      m_considered(
-          new RowTableModel<api::ConsideredPolicy>(consideredPolicyColumns(projectName), this)),
+      m_timeline(new StateTimeline(this)), m_policy(new RequestPolicy(session, projectName, this)),
       m_rollout(new RequestRollout(session, this)), m_later(makeLabel(TextRole::Section, {}, this)),
       m_comment(makeAction(tr("Co&mment…"), tr("Asks or answers without a vote (C in the list)"),
                            {}, u"comment"_s, u"link"_s, this)),
@@ -284,6 +272,7 @@ void RequestDetail::makeButtons()
     m_details->setCheckable(true);
     connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
         m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
+        m_policy->follow(m_request, isShown);
         renderFacts();
     });
     connect(m_each, &QPushButton::clicked, this, &RequestDetail::eachWanted);
@@ -330,17 +319,8 @@ void RequestDetail::makeDetails()
     };
     addScrolled(m_further, tr("Facts"));
     addScrolled(m_timeline, tr("All events"));
-    auto *rule = new ScrolledView(this);
-    auto *column = new QVBoxLayout(rule);
-    column->setContentsMargins(0, spacing::one, 0, 0);
-    column->setSpacing(spacing::one);
-    column->addWidget(m_ruleText);
-    auto *filter = new TableFilterModel(*m_considered, this);
-    auto *table = new TableView(rule);
-    table->setAccessibleName(tr("Checked policies"));
-    table->setTable(*filter);
-    column->addWidget(table, 1);
-    tabs->addTab(rule, tr("Polic&y"));
+    tabs->addTab(m_policy, tr("Polic&y"));
+    connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderFacts);
     const int rollout = tabs->addTab(m_rollout, tr("R&ollout"));
     connect(m_rollout, &RequestRollout::offered, this,
             [tabs, rollout](bool isOffered) { tabs->setTabVisible(rollout, isOffered); });
@@ -349,9 +329,12 @@ void RequestDetail::makeDetails()
 
 void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
 {
+    if (request == m_row)
+        return showSet(set);
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
         clear();
+    m_row = request;
     // Lists contain no votes, warnings or sentences. The fetched ones stay until the next reply.
     api::AccessRequest fetched = std::exchange(m_request, request);
     if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
@@ -402,6 +385,18 @@ void RequestDetail::refresh()
         fetch();
 }
 
+void RequestDetail::refreshAll()
+{
+    m_policy->expire();
+    refresh();
+}
+
+void RequestDetail::followChange(const HeardEvents &events)
+{
+    if (mayChangeRequest(events, m_request))
+        m_changes.noteChange();
+}
+
 void RequestDetail::fetch()
 {
     QObject *context = m_get.start();
@@ -416,10 +411,10 @@ void RequestDetail::fetch()
                 answer.error().status != 401)
                 m_outcome->show(Tone::Bad, problemText(answer.error()));
         }));
-    fetchRest();
+    fetchTimeline();
 }
 
-void RequestDetail::fetchRest()
+void RequestDetail::fetchTimeline()
 {
     QObject *timeline = m_timelineCall.start();
     m_session.requests().timeline(m_request.id, timeline,
@@ -431,17 +426,6 @@ void RequestDetail::fetchRest()
                                               answer ? QString() : problemText(answer.error());
                                           render();
                                       }));
-    QObject *explain = m_explainCall.start();
-    m_session.requests().explain(
-        m_request.id, explain,
-        m_explainCall.ending<api::Explanation>([this](ApiResult<api::Explanation> answer) {
-            if (!answer)
-                return;
-            m_ruleText->show(ruleText(*answer));
-            m_considered->setRows(answer->considered);
-            m_explanation = std::move(*answer);
-            renderFacts();
-        }));
 }
 
 void RequestDetail::take(const api::AccessRequest &request)
@@ -459,6 +443,7 @@ void RequestDetail::take(const api::AccessRequest &request)
         QAccessibleEvent alert(m_outcome, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }
+    m_policy->follow(m_request, m_details->isChecked());
     m_rollout->show(m_request);
     if (awaitsKeys(m_request))
         m_keysPause.start(keysPause);
@@ -469,15 +454,13 @@ void RequestDetail::clear()
     m_isAskedAgain = false;
     m_get.cancel();
     m_timelineCall.cancel();
-    m_explainCall.cancel();
     m_request = {};
+    m_row = {};
     m_set = {};
     m_events.clear();
     m_threadProblem.clear();
-    m_considered->clear();
+    m_policy->clear();
     m_rollout->clear();
-    m_ruleText->show({});
-    m_explanation.reset();
     render();
 }
 
@@ -633,7 +616,7 @@ void RequestDetail::renderFacts()
     m_body->setCurrentIndex(isShown && !isSet() && m_details->isChecked() ? 1 : 0);
     if (isSet())
         return renderSet();
-    m_thread->show(m_request, m_events, m_explanation);
+    m_thread->show(m_request, m_events, m_policy->explanation());
     if (!isShown)
         return m_facts->show({});
     // Warnings come first, because the last lines are below the edge of a small window.
@@ -675,6 +658,7 @@ void RequestDetail::renderSet()
 void RequestDetail::renderDetails()
 {
     const QUuid project = m_request.projectId.value_or(QUuid());
+    const auto &explanation = m_policy->explanation();
     m_further->show(
         {{tr("ID"), core::toText(m_request.id), true},
          {tr("Requested"), exactText(m_request.createdAt)},
@@ -683,8 +667,8 @@ void RequestDetail::renderDetails()
          {tr("Environment"), m_request.environment.value_or(QString())},
          {tr("Store"), storeText(m_request)},
          // After the end of a request, its agents no longer matter.
-         {tr("Agents"), m_explanation && !isFinished(m_request) ? agentsText(m_explanation->agents)
-                                                                : QString()}});
+         {tr("Agents"),
+          explanation && !isFinished(m_request) ? agentsText(explanation->agents) : QString()}});
     std::vector<TimelineEntry> entries;
     entries.reserve(m_events.size());
     for (const api::TimelineEvent &event : m_events)

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "console/requests/asked_value_banners.h"
-#include "console/requests/considered_policy_columns.h"
 #include "console/requests/request_access.h"
 #include "console/requests/request_columns.h"
+#include "console/requests/request_policy.h"
 #include "console/requests/request_rollout.h"
 #include "console/requests/request_thread.h"
 #include "console/session/call_slot.h"
+#include "console/session/change_follower.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/countdown_label.h"
@@ -31,7 +32,7 @@ public:
     /// `session` must outlive the widget. `projectName` returns names that are known later.
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
-    /// Shows the data from a list and fetches the rest.
+    /// Shows the data from a list. Fetches the rest, unless the row is the same as last time.
     void show(const api::AccessRequest &request, const RequestSet &set = {});
     /// Shows the set instead of its first request, which is the shown one. Empty: only that.
     void showSet(const RequestSet &set);
@@ -39,6 +40,10 @@ public:
     void showId(const QUuid &id);
     /// Fetches the shown request again.
     void refresh();
+    /// Also fetches who can approve it.
+    void refreshAll();
+    /// Refreshes after a rest, if the events can have changed the request.
+    void followChange(const HeardEvents &events);
     /// Shows a request that another call has returned.
     void take(const api::AccessRequest &request);
     void clear();
@@ -120,19 +125,20 @@ private:
     void renderSet();
     void renderDetails();
     void fetch();
-    void fetchRest();
+    void fetchTimeline();
 
     Session &m_session;
     NameOf m_projectName;
     api::AccessRequest m_request;
+    /// What `show` got last.
+    api::AccessRequest m_row;
     RequestSet m_set;
     std::vector<api::TimelineEvent> m_events;
     /// Why the events did not arrive.
     QString m_threadProblem;
-    std::optional<api::Explanation> m_explanation;
     CallSlot m_get{this};
     CallSlot m_timelineCall{this};
-    CallSlot m_explainCall{this};
+    ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;
     QTimer m_settling;
@@ -161,8 +167,7 @@ private:
     RequestThread *m_thread;
     FactList *m_further;
     StateTimeline *m_timeline;
-    TextBlock *m_ruleText;
-    RowTableModel<api::ConsideredPolicy> *m_considered;
+    RequestPolicy *m_policy;
     RequestRollout *m_rollout;
     QLabel *m_later;
     QPushButton *m_comment;

@@ -89,11 +89,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     });
     connect(&panel().view(), &TableView::contextMenuWanted, this,
             [this](QMenu *menu, int row) { fillMenu(*menu, m_model.at(row)); });
-    // The details do not wait for the list.
-    connect(&session(), &Session::happened, this, [this](const client::ChangeNotice &notice) {
-        if (isVisible() && isResting() && notice.requestId() == core::toText(m_detail->shownId()))
-            m_detail->refresh();
-    });
+    connect(&panel(), &TablePanel::refreshWanted, m_detail, &RequestDetail::refreshAll);
     connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
     connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
         if (!m_detail->isHidden())
@@ -175,11 +171,26 @@ void RequestListPage::open(const QString &requestId)
 
 void RequestListPage::refresh()
 {
-    const bool wasFetching = isFetching();
+    m_mayHaveEmergencies = true;
     TablePage::refresh();
-    // A list that is fetched now updates the details too.
-    if (isVisible() && (wasFetching || !isFetching()))
+    if (!isHidden())
         m_detail->refresh();
+}
+
+void RequestListPage::refreshAll()
+{
+    m_mayHaveEmergencies = true;
+    TablePage::refreshAll();
+    m_detail->refreshAll();
+}
+
+void RequestListPage::followChange(const HeardEvents &events)
+{
+    m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
+    if (mayChangeRows(events))
+        TablePage::followChange(events);
+    if (!isHidden())
+        m_detail->followChange(events);
 }
 
 void RequestListPage::fetch(const client::PageRequest &page)
@@ -221,8 +232,9 @@ void RequestListPage::received()
             m_detail->show(m_model.at(row), setAt(row));
     } else if (m_detail->shownId().isNull()) {
         chooseFirst();
-    } else if (!isHidden()) {
-        // The request has left the list. The details show its outcome.
+    } else if (const api::AccessRequest &shown = m_detail->request();
+               !isHidden() && (shown.mayDecide || shown.mayUseEmergency.value_or(false))) {
+        // It may have ended. Who sees it only for an emergency hears no event of that.
         m_detail->refresh();
     }
     lookForEmergencies();
@@ -230,13 +242,16 @@ void RequestListPage::received()
 
 void RequestListPage::lookForEmergencies()
 {
-    if (!isVisible() || !m_asksForEmergencies || m_emergencyCall.isRunning())
+    if (!isVisible() || !m_asksForEmergencies || !m_mayHaveEmergencies ||
+        m_emergencyCall.isRunning())
         return;
+    m_mayHaveEmergencies = false;
     QObject *context = m_emergencyCall.start();
     session().requests().list(
         {.mayUseEmergency = true}, {.limit = 1}, context,
         m_emergencyCall.ending<Requests>([this](const ApiResult<Requests> &answer) {
             // The list reports other errors, and the next refresh asks again.
+            m_mayHaveEmergencies = m_mayHaveEmergencies || !answer || !answer->items.empty();
             if (answer)
                 offerEmergencies(!answer->items.empty());
             else if (answer.error().status == 400)

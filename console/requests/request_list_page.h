@@ -23,6 +23,8 @@ public:
     /// Shows the request with that id, even if the list does not contain it.
     void open(const QString &requestId) override;
     void refresh() override;
+    void refreshAll() override;
+    void followChange(const HeardEvents &events) override;
 
     [[nodiscard]] RequestDetail &detail() { return *m_detail; }
 
@@ -47,6 +49,14 @@ protected:
     void fetchRows(const client::PageRequest &page, QObject *context,
                    const client::PeopleCallback<Requests> &take);
     void received() override;
+
+    /// The details follow changes by themselves.
+    void refreshAfterChange() override { TablePage::refresh(); }
+
+    [[nodiscard]] virtual bool mayChangeRows(const HeardEvents &events) const
+    {
+        return mayChangeList(events);
+    }
 
     /// Returns the requests for which that row stands, if it is not only its own.
     [[nodiscard]] virtual RequestSet setAt(int /*row*/) const { return {}; }
@@ -112,6 +122,8 @@ private:
     CallSlot m_lookCall{this};
     QUuid m_awaitedLook;
     CallSlot m_emergencyCall{this};
+    /// False while the last answer had none, and no event can have added one.
+    bool m_mayHaveEmergencies = true;
     /// False once the server has refused that, because it is too old.
     bool m_asksForEmergencies = true;
     bool m_asksForSummaries = true;

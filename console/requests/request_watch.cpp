@@ -22,11 +22,11 @@ bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
 RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent), m_session(session)
 {
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
-        if (const auto id = core::uuidFromText(notice.requestId()))
+        if (const auto id = core::uuidFromText(notice.requestId()); id && !isStep(notice))
             look(*id);
     });
-    connect(&m_session, &Session::refreshDue, this, [this] {
-        if (std::exchange(m_isBehind, false) || !m_session.isLive())
+    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+        if (std::exchange(m_isBehind, false) || events.empty())
             look({});
     });
     // No events arrive while the console is locked.

@@ -1,5 +1,7 @@
 #include "console/session/live_updates.h"
 
+#include <utility>
+
 namespace sb::console {
 
 namespace {
@@ -28,9 +30,10 @@ LiveUpdates::LiveUpdates(crypto::RandomSource &random, QObject *parent)
     m_again.setInterval(refusalTime);
     connect(&m_poll, &QTimer::timeout, this, [this] {
         schedulePoll();
-        Q_EMIT lookDue();
+        Q_EMIT lookDue({});
     });
-    connect(&m_gather, &QTimer::timeout, this, &LiveUpdates::lookDue);
+    connect(&m_gather, &QTimer::timeout, this,
+            [this] { Q_EMIT lookDue(std::exchange(m_gathered, {})); });
     connect(&m_again, &QTimer::timeout, this, [this] {
         if (m_stream)
             m_stream->start(m_stream->lastEventId());
@@ -52,9 +55,11 @@ void LiveUpdates::start(client::HttpClient &http, const QUrl &server, core::Secr
             [this](const client::ChangeNotice &notice) {
                 if (!m_gather.isActive())
                     m_gather.start();
+                m_gathered.push_back(notice);
                 Q_EMIT happened(notice);
             });
-    connect(m_stream.get(), &client::EventStream::resetRequired, this, &LiveUpdates::lookDue);
+    connect(m_stream.get(), &client::EventStream::resetRequired, this,
+            [this] { Q_EMIT lookDue({}); });
     connect(m_stream.get(), &client::EventStream::disconnected, this, [this] { setLive(false); });
     // Queued, because a receiver may call stop(), which would destroy the stream inside its own
     // signal.
@@ -76,6 +81,7 @@ void LiveUpdates::stop()
 {
     for (QTimer *timer : {&m_poll, &m_gather, &m_again})
         timer->stop();
+    m_gathered.clear();
     m_isLive = false;
     // Destroyed immediately, because the caller may destroy the HTTP client next.
     m_stream.reset();
@@ -89,7 +95,7 @@ void LiveUpdates::setLive(bool isLive)
     schedulePoll();
     Q_EMIT liveChanged(isLive);
     // Events may have been missed during the interruption.
-    Q_EMIT lookDue();
+    Q_EMIT lookDue({});
 }
 
 void LiveUpdates::schedulePoll()

@@ -2,6 +2,7 @@
 // there is none. The stream resumes after the last received event.
 #pragma once
 
+#include "console/session/event_effects.h"
 #include "shared/client/event_stream.h"
 #include "shared/crypto/random_source.h"
 
@@ -31,7 +32,7 @@ public:
 
 Q_SIGNALS:
     /// Displayed data may be out of date. Events that arrive together cause one signal.
-    void lookDue();
+    void lookDue(const sb::console::HeardEvents &events);
     /// The event stream was connected or lost.
     void liveChanged(bool isLive);
     void happened(const sb::client::ChangeNotice &notice);
@@ -47,6 +48,7 @@ private:
     bool m_isLive = false;
     QTimer m_poll;
     QTimer m_gather;
+    HeardEvents m_gathered;
     QTimer m_again;
 };
 

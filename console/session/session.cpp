@@ -40,9 +40,9 @@ bool areSame(const QStringList &left, const QStringList &right)
 
 Session::Session(QObject *parent) : QObject(parent), m_backoff(m_random, retryLimits)
 {
-    connect(&m_live, &LiveUpdates::lookDue, this, [this] {
+    connect(&m_live, &LiveUpdates::lookDue, this, [this](const HeardEvents &events) {
         if (isSignedIn() && !m_offlineSince)
-            Q_EMIT refreshDue();
+            Q_EMIT refreshDue(events);
     });
     connect(&m_live, &LiveUpdates::liveChanged, this, [this](bool isLive) {
         if (isLive && m_offlineSince)
@@ -321,7 +321,8 @@ void Session::comeBack()
     m_retry.stop();
     m_settle.start();
     if (isSignedIn())
-        QMetaObject::invokeMethod(this, &Session::refreshDue, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(
+            this, [this] { Q_EMIT refreshDue(); }, Qt::QueuedConnection);
 }
 
 void Session::endOffline()

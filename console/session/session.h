@@ -5,6 +5,7 @@
 #include "console/session/broker_apis.h"
 #include "console/session/call_slot.h"
 #include "console/session/connection_profile.h"
+#include "console/session/event_effects.h"
 #include "console/session/live_updates.h"
 #include "console/session/proof_queue.h"
 #include "shared/api/signed_in_user.h"
@@ -126,7 +127,7 @@ Q_SIGNALS:
     /// offlineSince or untilRetry has changed.
     void reachabilityChanged();
     /// Displayed data should be refreshed in the background.
-    void refreshDue();
+    void refreshDue(const sb::console::HeardEvents &events = sb::console::HeardEvents());
     /// An event that the user may see. Emitted only while isLive.
     void happened(const sb::client::ChangeNotice &notice);
 

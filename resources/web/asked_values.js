@@ -75,6 +75,7 @@ export function wantedValues() {
 
   return {
     element,
+    /** @returns {Promise<WantedValue[]>} */
     async load() {
       /** @type {WantedValue[]} */
       const all = await get('wanted-values');
@@ -82,6 +83,7 @@ export function wantedValues() {
       update(list, ...all.map((wanted) => h('div', {class: 'card'}, h('p', {}, askText(wanted)), h('div', {class: 'buttons'},
         button('Decline…', () => decline(wanted), {'data-key': `decline ${wanted.request_id} ${wanted.key_name}`}),
         button('Enter value…', () => enter(wanted), {'class': 'primary', 'data-key': `${wanted.request_id} ${wanted.key_name}`})))));
+      return all;
     },
   };
 }

@@ -36,7 +36,7 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
   return decided;
 }
 
-/** @param {AccessRequest} first An agent may report the keys, and so cause a warning, while the dialog is open. */
+/** @param {AccessRequest} first Not every warning comes with an event, so the dialog looks again: at once, and while an agent is asked for the keys. */
 function liveFacts(first) {
   const element = h('div', {'class': 'remarks', 'aria-live': 'polite'});
   /** @param {AccessRequest} request */
@@ -44,10 +44,12 @@ function liveFacts(first) {
     const isRefreshing = Boolean(request.key_changes?.is_refreshing);
     update(element, ...factsToDecide(request));
     element.setAttribute('aria-busy', String(isRefreshing));
-    // After a failure, the dialog goes on saying what it knows, and asks again.
-    if (isRefreshing) setTimeout(() => element.isConnected && get(`requests/${first.id}`).then(show, () => show(request)), 1000);
+    if (isRefreshing) setTimeout(() => element.isConnected && look(request), 1000);
   }
+  // After a failure, the dialog goes on saying what it knows.
+  const look = (/** @type {AccessRequest} */ known) => get(`requests/${first.id}`).then(show, () => show(known));
   show(first);
+  if (!first.key_changes?.is_refreshing) look(first);
   return element;
 }
 

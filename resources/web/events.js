@@ -9,7 +9,7 @@ const maxSilenceMs = 35000;
 
 /**
  * Reads the stream until it ends or the tab is hidden. Browsers allow only six connections to a server.
- * @param {() => void} changed
+ * @param {(event?: RequestEvent) => void} changed
  */
 async function listen(changed) {
   const stream = new AbortController();
@@ -27,7 +27,12 @@ async function listen(changed) {
       watchdog = setTimeout(stop, maxSilenceMs);
       const lines = (rest + piece.value).split('\n');
       rest = lines.pop() ?? '';
-      if (lines.some((line) => line.startsWith('data: ') && JSON.parse(line.slice(6)).request_id)) changed();
+      for (const line of lines.filter((each) => each.startsWith('data: '))) {
+        const event = JSON.parse(line.slice(6));
+        if (event.request_id) changed(event);
+        // A colleague who is asked for a value may not see its request.
+        else if (event.type === 'value.ask') changed();
+      }
     }
   } finally {
     clearTimeout(watchdog);
@@ -46,7 +51,7 @@ async function pause(milliseconds) {
   waiting.abort();
 }
 
-/** @param {() => void} changed Runs when a request may have changed, or the server may be away. */
+/** @param {(event?: RequestEvent) => void} changed Without an event, anything may have changed, or the server may be away. */
 export async function watchRequests(changed) {
   for (let failures = 0; ; await pause(Math.min(1000 * 2 ** failures, 15000))) {
     if (document.hidden) continue;

@@ -3,7 +3,9 @@ import {actionOfSet, alikePath, setsOf, withSets} from './alike_requests.js';
 import {get, getFirst} from './api.js';
 import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, say, tag, update} from './dom.js';
+import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
+import {findOpen, getOpen, mayHave, unlessEmpty} from './open_lists.js';
 import {projectName} from './project_names.js';
 import {maxListSize, row, rowLink, section, withSummary} from './request_rows.js';
 import {isOpen, isOwn, isReadyToReveal} from './request_text.js';
@@ -28,6 +30,8 @@ let chosenView;
 /** @type {AccessRequest[]} All of them, whatever the search. */
 let allWaiting = [];
 let counts = {waiting: 0, emergency: 0};
+/** @type {AccessRequest[] | undefined} All in “Waiting” and “Emergency”. Nothing during a load. */
+let queued;
 /** The last load was for a page without the list. */
 let hasOnlyCounted = false;
 /** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Nothing until the view is loaded. */
@@ -56,27 +60,6 @@ const links = () => /** @type {HTMLAnchorElement[]} */ ([...part('inbox').queryS
 const currentLink = () => links().find((link) => link.hasAttribute('aria-current'));
 const isListAlone = () => currentLayout() === 'list';
 
-/** @param {AccessRequest[]} requests Among equal ones the oldest come first, so a new request moves no row away from under a finger. */
-const byUrgency = (requests) => requests.reverse().sort((one, other) => other.summary.urgency - one.summary.urgency);
-
-/**
- * @param {'waiting' | 'emergency'} name
- * @param {Record<string, string>} [more]
- */
-function getOpen(name, more) {
-  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...more};
-  return getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
-}
-
-/**
- * @param {'waiting' | 'emergency'} name
- * @param {Record<string, string>} [filter]
- */
-async function findOpen(name, filter) {
-  const {items, hasMore} = await getOpen(name, {...filter, ...withSummary});
-  return {requests: byUrgency(items), running: [], hasOlder: hasMore};
-}
-
 /**
  * @param {boolean} isMine Otherwise those on which the person has voted.
  * @param {Record<string, string>} filter
@@ -103,33 +86,48 @@ async function findShown(all) {
   const name = view();
   const words = search.value.trim();
   if (name === 'mine' || name === 'decided') return findPast(name === 'mine', words ? {search: words} : {});
-  return words ? findOpen(name, {search: words}) : all[name];
+  return words ? findOpen(name, limit, {search: words}) : all[name];
 }
 
 /** A page without the list shows only the numbers on the tabs. Summaries are most of the server's work for a list. */
 async function refreshCounts() {
-  const [waiting, emergency] = await Promise.all([getOpen('waiting'), getOpen('emergency')]);
-  counts = {waiting: waiting.items.length, emergency: emergency.items.length};
+  const [{items: waiting}, {items: emergency}] = await Promise.all([getOpen('waiting', limit), getOpen('emergency', limit)]);
+  counts = {waiting: waiting.length, emergency: emergency.length};
+  queued = [...waiting, ...emergency];
   drawTabs();
 }
 
 /** True if the page shows the list, which has missed changes on another page. */
 export const isListBehind = () => hasOnlyCounted && Boolean(currentLayout());
 
+/** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the inbox must be refreshed. */
+export function noteForInbox(event) {
+  if (!event || mayAddEmergency(event)) mayHave.emergency = true;
+  if (!event) {
+    mayHave.wanted = true;
+    return true;
+  }
+  const showsOnlyQueues = !currentLayout() || view() === 'waiting' || view() === 'emergency';
+  return showsOnlyQueues && queued ? mayChangeQueue(event, queued) : !isStep(event);
+}
+
 export async function refreshInbox() {
+  queued = undefined;
   hasOnlyCounted = !currentLayout();
   await (hasOnlyCounted ? refreshCounts() : refreshList());
 }
 
 async function refreshList() {
   const load = ++lastLoad;
-  const all = {waiting: findOpen('waiting'), emergency: findOpen('emergency')};
-  const [{requests: waiting}, {requests: emergency}, found] = await Promise.all([all.waiting, all.emergency, findShown(all), wanted.load()]);
+  const all = {waiting: findOpen('waiting', limit), emergency: findOpen('emergency', limit)};
+  const [{requests: waiting}, {requests: emergency}, found] = await Promise.all([all.waiting, all.emergency, findShown(all),
+    unlessEmpty('wanted', async () => ({items: await wanted.load(), hasMore: false}))]);
   const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
   const names = await Promise.all(ids.map(projectName));
   if (load !== lastLoad) return;
   [allWaiting, shown, projects] = [waiting, found, new Map(ids.map((id, at) => [id, names[at]]))];
   counts = {waiting: waiting.length, emergency: emergency.length};
+  queued = [...waiting, ...emergency];
   drawInbox();
   whenLoaded?.();
 }

@@ -6,14 +6,14 @@ import {button, fill, h, part} from './dom.js';
 import {watchRequests} from './events.js';
 import {form, messageOf} from './forms.js';
 import {brand, showGate} from './gate.js';
-import {drawInbox, isListBehind, listPage, refreshInbox, startInbox, tabs} from './inbox.js';
+import {drawInbox, isListBehind, listPage, noteForInbox, refreshInbox, startInbox, tabs} from './inbox.js';
 import {acceptInvitation} from './invitation_page.js';
 import {knownValuesPage} from './known_values_page.js';
 import {newPage} from './new_page.js';
-import {refreshNotices} from './notices.js';
+import {noteForNotices, refreshNotices} from './notices.js';
 import {load, reloader} from './reloads.js';
 import {requestPage} from './request_page.js';
-import {addressOf, currentPath, discardPage, refreshPage, startRouter} from './router.js';
+import {addressOf, currentPath, discardPage, mayChangePage, refreshPage, startRouter} from './router.js';
 import {secretPage} from './secret_page.js';
 import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {holds, me, startSession} from './session.js';
@@ -41,8 +41,19 @@ function showHeader() {
 
 const pageLoads = reloader(refreshPage);
 const inboxLoads = reloader(refreshInbox);
-const allLoads = [pageLoads, reloader(refreshNotices), inboxLoads];
-const followChange = () => allLoads.forEach((each) => each.afterChange());
+const noticeLoads = reloader(refreshNotices);
+
+/** @param {RequestEvent} [event] Without one, anything may have changed. */
+function followChange(event) {
+  if (!event || mayChangePage(event)) pageLoads.afterChange();
+  if (noteForNotices(event)) noticeLoads.afterChange();
+  if (noteForInbox(event)) inboxLoads.afterChange();
+}
+
+function followAction() {
+  noteForInbox();
+  for (const each of [pageLoads, noticeLoads, inboxLoads]) each.afterAction();
+}
 
 /** False for somebody who has chosen a list, and reloads it or opens it in a new tab. */
 function hasJustArrived() {
@@ -69,13 +80,13 @@ async function start() {
     load(refreshNotices);
     if (isListBehind()) inboxLoads.afterAction();
   });
-  window.addEventListener('stale', () => allLoads.forEach((each) => each.afterAction()));
+  window.addEventListener('stale', followAction);
   window.addEventListener('stalepage', pageLoads.afterAction);
   document.addEventListener('keydown', followShortcut);
   startRouter(pageAt);
   watchRequests(followChange);
   // Keeps texts such as “5 minutes left” true.
-  setInterval(followChange, 30000);
+  setInterval(() => followChange(), 30000);
 }
 
 // A browser may keep a page that was left, and show it again after a sign-out.

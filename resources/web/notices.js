@@ -10,9 +10,11 @@ const followed = new Map();
 const exposed = new Map();
 /** @type {Set<string>} Members of sets. Their page shows them, so only a failure gets a notice. */
 const quiet = new Set();
+/** @type {Set<string>} Those of `followed` that may have changed since their last load. */
+const stale = new Set();
 /** More would take too much of a phone's screen. The others go on, and return if they fail. */
 const maxShown = 2;
-/** Each costs a call whenever anything changes. One confirmation decides up to this many. */
+/** Each costs a call whenever anything may have changed. One confirmation decides up to this many. */
 const maxFollowed = 50;
 
 /** @param {AccessRequest} request */
@@ -27,6 +29,8 @@ export function follow(request, isQuiet = false) {
   }
   followed.delete(request.id);
   followed.set(request.id, request);
+  // An agent may have been faster than the server's answer.
+  stale.add(request.id);
   for (const {id} of [...followed.values()].filter(isOpen).slice(0, -maxFollowed)) followed.delete(id);
   draw();
 }
@@ -63,14 +67,27 @@ function draw() {
     ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
 }
 
+/** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the notices must be refreshed. */
+export function noteForNotices(event) {
+  const ids = [...followed.keys()].filter((id) => !event || id === event.request_id);
+  for (const id of ids) stale.add(id);
+  // After a failure, only a refresh removes its message.
+  return !event || ids.length > 0;
+}
+
 export async function refreshNotices() {
   draw();
-  await Promise.all([...followed.values()].filter(isOpen).map(async ({id}) => {
+  const due = [...followed.values()].filter((each) => isOpen(each) && stale.has(each.id));
+  stale.clear();
+  await Promise.all(due.map(async ({id}) => {
     try {
       const request = await get(`requests/${id}`);
       if (followed.has(id)) followed.set(id, request);
     } catch (error) {
-      if (!isProblem(error, 'not_found')) throw error;
+      if (!isProblem(error, 'not_found')) {
+        stale.add(id);
+        throw error;
+      }
       followed.delete(id);
     }
   }));

@@ -7,6 +7,7 @@ import {copy} from './clipboard.js';
 import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, say, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
+import {isStep, mayChangeRequest} from './event_effects.js';
 import {faultLine, messageOf, runner} from './forms.js';
 import {followInbox, onwardLink, showListOf, sizeOfSet} from './inbox.js';
 import {forBrowsers, lockRemark} from './locked.js';
@@ -22,12 +23,21 @@ import {threadItems} from './thread.js';
 import {undo, undoAgain} from './undo.js';
 import {counted, visible} from './words.js';
 
-/** @param {AccessRequest} request */
-async function approverNames(request) {
-  if (request.status !== 'pending' || request.quorum) return [];
-  /** @type {{eligible_approvers: {display_name: string}[]}} */
-  const explanation = await get(`requests/${request.id}/explain`);
-  return explanation.eligible_approvers.map((each) => each.display_name);
+/** Most people hear no event when somebody else gets or loses a role. */
+const approversValidMs = 5 * 60 * 1000;
+
+/** The server checks every policy for its answer, so the returned function asks again only after the request has changed, or after a while. */
+function approverFinder() {
+  let known = {state: '', until: 0, names: /** @type {string[]} */ ([])};
+  return async (/** @type {AccessRequest} */ request) => {
+    if (request.status !== 'pending' || request.quorum) return [];
+    const state = `${request.updated_at} ${request.approve_count}`;
+    if (state === known.state && performance.now() < known.until) return known.names;
+    /** @type {{eligible_approvers: {display_name: string}[]}} */
+    const explanation = await get(`requests/${request.id}/explain`);
+    known = {state, until: performance.now() + approversValidMs, names: explanation.eligible_approvers.map((each) => each.display_name)};
+    return known.names;
+  };
 }
 
 /** @param {AccessRequest} request */
@@ -107,6 +117,7 @@ export function requestPage(id) {
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
   const post = poster();
+  const approverNames = approverFinder();
 
   /** @param {(request: AccessRequest) => Promise<AccessRequest | undefined>} decision */
   async function decide(decision) {
@@ -219,6 +230,7 @@ export function requestPage(id) {
     content: [h('div', {class: 'title'}, title, tags), body],
     actions,
     refresh,
+    follows: (event) => request ? mayChangeRequest(event, request) : event.request_id === id.toLowerCase() || !isStep(event),
     // While an access runs, the values can be revealed again.
     loss: () => request && accessLeft(request) ? '' : values.loss(),
     conceal: values.conceal,

@@ -1,6 +1,7 @@
 // Shows the page that the address names, and asks before leaving one would lose something.
 import {root} from './api.js';
 import {fill, h, part} from './dom.js';
+import {isStep} from './event_effects.js';
 import {ask} from './forms.js';
 
 /** @type {(path: string) => Page} */
@@ -25,6 +26,11 @@ export function currentLayout() {
 
 export function refreshPage() {
   return page?.refresh?.();
+}
+
+/** @param {RequestEvent} event */
+export function mayChangePage(event) {
+  return page?.follows?.(event) ?? !isStep(event);
 }
 
 /** Has the page and the list of requests loaded again, as after a change on the server. */

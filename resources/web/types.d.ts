@@ -7,6 +7,15 @@ type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 /** TypeScript 4.8 does not know this function yet. */
 type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number): AbortSignal};
 
+/** An event of the stream that is about a request. */
+interface RequestEvent {
+  type: string;
+  actor: string;
+  request_id: string;
+  effective_ref: string;
+  data: {target?: string};
+}
+
 interface Page {
   title: string;
   content: Child[];
@@ -16,6 +25,8 @@ interface Page {
   actions?: HTMLElement;
   /** Loads the data: at first, and whenever a request may have changed. */
   refresh?(): Promise<void>;
+  /** Whether the event can have changed the page. Unset: every event can, except a step. */
+  follows?(event: RequestEvent): boolean;
   /** The page is in the document now. */
   opened?(): void;
   /** What is lost if the person leaves now. Empty: nothing. */
@@ -171,6 +182,7 @@ interface AccessRequest extends Warned {
   target_scope: {project_id: string; environment: string; environment_type?: string};
   location: SecretLocation;
   secret_name: string;
+  updated_at: string;
   secret_id?: string;
   may_see_secret?: boolean;
   key_changes?: KeyChanges;

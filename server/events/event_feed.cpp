@@ -37,8 +37,10 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
     for (domain::ChangeEvent &change : page) {
         FeedEvent event{std::move(change)};
         if (const auto request = requests.find(event.accessRequest.value_or(QUuid()));
-            request != requests.end())
+            request != requests.end()) {
             event.audience = domain::audienceOf(*request);
+            event.effectiveRef = request->effectiveRef;
+        }
         batch.upTo = std::max(batch.upTo, event.position);
         batch.events.push_back(std::make_shared<const FeedEvent>(std::move(event)));
     }

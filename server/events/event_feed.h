@@ -20,6 +20,8 @@ struct FeedEvent : domain::ChangeEvent
     /// Of `accessRequest`, when the event was read. Listeners skip the events of other teams with
     /// it.
     std::optional<domain::RequestAudience> audience = {};
+    /// Of that request, too.
+    QString effectiveRef = {};
 };
 
 using SharedEvent = std::shared_ptr<const FeedEvent>;

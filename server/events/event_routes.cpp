@@ -21,7 +21,7 @@ constexpr int retryAfterSeconds = 10;
 /// The stream is never silent for more than 15 s. A wake-up may be 2 s late.
 constexpr std::chrono::seconds heartbeat{12};
 
-QByteArray dataOf(const domain::ChangeEvent &event)
+QByteArray dataOf(const services::FeedEvent &event)
 {
     JsonWriter json;
     json.beginObject()
@@ -34,6 +34,9 @@ QByteArray dataOf(const domain::ChangeEvent &event)
         .field(u"status", event.audit.status.text());
     if (event.accessRequest)
         json.field(u"request_id", *event.accessRequest);
+    if (event.audience)
+        json.field(u"requester_id", event.audience->requesterId)
+            .field(u"effective_ref", event.effectiveRef);
     json.field(u"data", event.audit.metadata).endObject();
     return json.take();
 }

@@ -267,10 +267,12 @@ private Q_SLOTS:
         person.press(u"Approve 12 requests"_s);
         person.see(u"You have approved 12 requests."_s);
         person.press(u"Account"_s);
-        broker().sql("UPDATE access_requests SET status = 'failed' WHERE id = '" +
-                     ids.front().toLatin1() + '\'');
-        // Any event makes the page look again.
-        change(u"shop/prod/db"_s);
+        const QByteArray failed = ids.front().toLatin1();
+        broker().sql(
+            "UPDATE access_requests SET status = 'failed' WHERE id = '" + failed +
+            "'; INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
+            "VALUES ('system', 'request.transition', 'request:" +
+            failed + "', 'success', gen_random_uuid())");
         person.expect(u"document.querySelector('.notice.bad')?.innerText.includes('farm/10')"_s);
     }
 
@@ -474,6 +476,24 @@ private Q_SLOTS:
                 return [starts[1] - starts[0] >= 2200, starts[2] - starts[1] < 11000].join();
             }))"_s);
         QCOMPARE(seen.toString(), u"true,true"_s);
+    }
+
+    void openRequestFollowsOnlyItsOwnSecret()
+    {
+        const QString id = change(u"shop/prod/db"_s);
+        test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id, true);
+        person.see(u"Sven Okafor asks to change 1 key of shop/prod/db"_s);
+        person.miss(u"An agent is asked."_s);
+        person.browser.evaluate(u"performance.clearResourceTimings()"_s);
+        for (int waiting = 2; waiting <= 5; ++waiting) {
+            change(u"shop/prod/unrelated-%1"_s.arg(waiting));
+            person.see(u"Waiting %1"_s.arg(waiting));
+        }
+        // The start of the page and its timer may cause a load each.
+        person.expect(uR"(['/timeline', '/explain', '/wanted-values'].every((end) =>
+            performance.getEntriesByType('resource').filter(({name}) => name.endsWith(end)).length <= 2))"_s);
+        change(u"shop/prod/db"_s);
+        person.see(u"Show the other request"_s);
     }
 
     void pageWithoutTheListOnlyCounts()

@@ -92,7 +92,10 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
     m_keysPause.setSingleShot(true);
     connect(&m_keysPause, &QTimer::timeout, this, &DecideRequestDialog::look);
-    connect(&m_session, &Session::refreshDue, this, &DecideRequestDialog::look);
+    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+        if (mayChangeRequest(events, m_request))
+            look();
+    });
     // FormDialog enables the button after each call.
     connect(&call(), &CallSlot::runningChanged, this, [this] {
         if (m_settling.isActive())

@@ -123,6 +123,8 @@ void TestEvents::aRequestIsToldToItsRequester()
         QCOMPARE(data.value("id"_L1).toString().toLatin1(), event->id);
         QCOMPARE(data.value("type"_L1).toString().toLatin1(), event->type);
         QCOMPARE(data.value("request_id"_L1).toString(), id);
+        QCOMPARE(QUuid(data.value("requester_id"_L1).toString()), fixture.idOf(u"developer"_s));
+        QCOMPARE(data.value("effective_ref"_L1).toString(), u"app/db"_s);
         QVERIFY(data.value("at"_L1).toString().endsWith(u'Z'));
         QVERIFY(data.value("data"_L1).isObject());
         all += QJsonDocument(data).toJson();

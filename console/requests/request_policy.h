@@ -1,0 +1,57 @@
+// Shows the policy of a request, and why the other policies do not match. The server checks every
+// policy for that answer, so it is fetched only while a part of it is shown.
+#pragma once
+
+#include "console/requests/considered_policy_columns.h"
+#include "console/session/call_slot.h"
+#include "console/session/session.h"
+#include "console/widgets/text_block.h"
+
+#include <optional>
+
+#include <QDeadlineTimer>
+
+namespace sb::console {
+
+class RequestPolicy final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// `session` must outlive the object.
+    RequestPolicy(Session &session, const NameOf &projectName, QWidget *parent);
+
+    /// With `needsAll`, always fetches the explanation. Otherwise, only its approvers are needed,
+    /// and only while the request is pending.
+    void follow(const api::AccessRequest &request, bool needsAll);
+
+    /// The next `follow` does not rely on the approvers that are known.
+    void expire() { m_validity = QDeadlineTimer(); }
+
+    /// Call it before following another request.
+    void clear();
+
+    [[nodiscard]] const std::optional<api::Explanation> &explanation() const
+    {
+        return m_explanation;
+    }
+
+    /// The table scrolls, so that it does not take the room of the list of requests.
+    [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
+
+Q_SIGNALS:
+    void explained();
+
+private:
+    Session &m_session;
+    CallSlot m_call{this};
+    std::optional<api::Explanation> m_explanation;
+    /// Of the request at the last call.
+    core::Timestamp m_updatedAt = {};
+    int m_approveCount = 0;
+    QDeadlineTimer m_validity;
+    RowTableModel<api::ConsideredPolicy> *m_model;
+    TextBlock *m_text;
+};
+
+} // namespace sb::console

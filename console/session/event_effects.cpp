@@ -1,0 +1,82 @@
+#include "console/session/event_effects.h"
+
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::ChangeNotice;
+
+namespace {
+
+bool touchesRequest(const ChangeNotice &event, const api::AccessRequest &request)
+{
+    if (event.requestId() == core::toText(request.id))
+        return true;
+    // Servers up to version 0.4.0 do not name the secret.
+    const QString path = event.content.value("effective_ref"_L1).toString();
+    return !isStep(event) &&
+           (path.isEmpty() || request.effectiveRef.isEmpty() || path == request.effectiveRef);
+}
+
+/// True if the request had left the queues before this event, unless it waits for a review.
+bool followsTheDecision(const ChangeNotice &event)
+{
+    const QString target = event.content.value("data"_L1)["target"_L1].toString();
+    return event.type.startsWith("wrap."_L1) ||
+           (event.type == "request.transition"_L1 && target == "executed"_L1);
+}
+
+} // namespace
+
+bool isStep(const ChangeNotice &event)
+{
+    if (event.type == "wrap.retrieve"_L1)
+        return event.content.value("actor"_L1).toString().startsWith("agent:"_L1);
+    if (event.type.startsWith("wrap."_L1))
+        return event.type != "wrap.expire"_L1;
+    return event.type.startsWith("job."_L1) || event.type.startsWith("request.gitops"_L1);
+}
+
+bool mayChangeAnything(const HeardEvents &events)
+{
+    return events.empty() || std::ranges::any_of(events, [](const ChangeNotice &event) {
+               return event.requestId().isEmpty();
+           });
+}
+
+bool mayChangeRequest(const HeardEvents &events, const api::AccessRequest &request)
+{
+    return mayChangeAnything(events) || std::ranges::any_of(events, [&](const ChangeNotice &event) {
+               return touchesRequest(event, request);
+           });
+}
+
+bool mayChangeList(const HeardEvents &events)
+{
+    return mayChangeAnything(events) || !std::ranges::all_of(events, isStep);
+}
+
+bool mayChangeQueue(const HeardEvents &events, const std::vector<api::AccessRequest> &rows)
+{
+    const auto changesRows = [&rows](const ChangeNotice &event) {
+        const auto isTouched = [&event](const api::AccessRequest &row) {
+            return touchesRequest(event, row);
+        };
+        return !isStep(event) &&
+               (!followsTheDecision(event) || std::ranges::any_of(rows, isTouched));
+    };
+    return mayChangeAnything(events) || std::ranges::any_of(events, changesRows);
+}
+
+bool mayAddEmergency(const HeardEvents &events)
+{
+    return mayChangeAnything(events) || std::ranges::any_of(events, [](const ChangeNotice &event) {
+               return event.type == "request.submit"_L1 || event.type == "request.place"_L1 ||
+                      event.type == "value.enter"_L1;
+           });
+}
+
+} // namespace sb::console

@@ -1,0 +1,30 @@
+// What the server's events can have changed, so that views load nothing else.
+// resources/web/event_effects.js has the same rules.
+#pragma once
+
+#include "shared/api/access_request.h"
+#include "shared/client/event_stream.h"
+
+#include <vector>
+
+namespace sb::console {
+
+/// Events that have arrived together. Empty if no event tells what has changed, as after an
+/// interruption. Anything may have changed then.
+using HeardEvents = std::vector<client::ChangeNotice>;
+
+/// True for a step of a job, a value or a rollout. Only the details of its request show it.
+[[nodiscard]] bool isStep(const client::ChangeNotice &event);
+
+/// True unless all events are about requests. A new grant, for example, can change every view.
+[[nodiscard]] bool mayChangeAnything(const HeardEvents &events);
+/// Other requests for the same secret count too, because they can cause warnings.
+[[nodiscard]] bool mayChangeRequest(const HeardEvents &events, const api::AccessRequest &request);
+[[nodiscard]] bool mayChangeList(const HeardEvents &events);
+/// For a list of requests that wait for a decision or a review. It has these `rows` now.
+[[nodiscard]] bool mayChangeQueue(const HeardEvents &events,
+                                  const std::vector<api::AccessRequest> &rows);
+/// True if the user may be able to approve a further request in an emergency.
+[[nodiscard]] bool mayAddEmergency(const HeardEvents &events);
+
+} // namespace sb::console

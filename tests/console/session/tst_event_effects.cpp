@@ -1,0 +1,195 @@
+// Which events make the console load what.
+#include "console/requests/inbox_page.h"
+#include "console/session/event_effects.h"
+#include "shared/core/uuid_text.h"
+#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/scripted_broker.h"
+#include "tests/console/support/settle.h"
+
+#include <utility>
+
+#include <QJsonDocument>
+#include <QNetworkAccessManager>
+#include <QNetworkReply>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::ConsoleFixture;
+
+namespace {
+
+/// Notes the calls of a console that is signed in.
+class CallRecorder : public QObject
+{
+public:
+    explicit CallRecorder(console::Session &session) : m_session(session)
+    {
+        for (auto *network : session.apis().http.findChildren<QNetworkAccessManager *>())
+            connect(
+                network, &QNetworkAccessManager::finished, this,
+                [this](const QNetworkReply *reply) { m_calls.append(reply->url().toString()); });
+        connect(&session, &console::Session::refreshDue, this,
+                [this](const console::HeardEvents &events) {
+                    for (const client::ChangeNotice &event : events)
+                        m_types.append(event.type);
+                });
+    }
+
+    /// Waits for the event and for all loads. Returns the addresses of the calls since last time.
+    QStringList callsAfter(const QString &type)
+    {
+        if (!ConsoleFixture::waitFor([&] { return m_types.contains(type); }))
+            qFatal("no event %s", qPrintable(type));
+        m_types.clear();
+        return calls();
+    }
+
+    QStringList calls()
+    {
+        for (qsizetype before = -1; before != m_calls.size();) {
+            before = m_calls.size();
+            // This ends the rests of all views.
+            Q_EMIT m_session.reachabilityChanged();
+            test::settle(m_session);
+        }
+        return std::exchange(m_calls, {});
+    }
+
+private:
+    console::Session &m_session;
+    QStringList m_calls;
+    QStringList m_types;
+};
+
+} // namespace
+
+class TestEventEffects : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void anEventChangesOnlySomeViews_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QByteArray>("members");
+        QTest::addColumn<QString>("views");
+        const QByteArray own = "'request_id':'" + test::requestId(1) + "','effective_ref':'a'";
+        const QByteArray old = "'request_id':'" + test::requestId(2) + '\'';
+        const QByteArray rival = old + ",'effective_ref':'a'";
+        const QByteArray other = old + ",'effective_ref':'b'";
+        const QByteArray executed = ",'data':{'target':'executed'}";
+        const auto row = [](const char *name, const char *type, const QByteArray &members,
+                            const char *views) {
+            QTest::newRow(name) << QString::fromLatin1(type) << members
+                                << QString::fromLatin1(views);
+        };
+        row("no request", "user_role.create", "", "request list queue emergency");
+        row("own step", "job.claim", own, "request");
+        row("step of a rival", "job.claim", rival, "");
+        row("rival", "request.submit", rival, "request list queue emergency");
+        row("other secret", "request.submit", other, "list queue emergency");
+        row("older server", "request.approve", old, "request list queue");
+        row("last value", "value.enter", other, "list queue emergency");
+        row("rival executed", "request.transition", rival + executed, "request list queue");
+        row("other executed", "request.transition", other + executed, "list");
+        row("other stopped", "request.transition", other + ",'data':{'target':'rejected'}",
+            "list queue");
+        row("agent fetches", "wrap.retrieve", other + ",'actor':'agent:1'", "");
+        row("user reveals", "wrap.retrieve", other + ",'actor':'user:1'", "list");
+        row("values expire", "wrap.expire", other, "list");
+        row("later version", "request.new", other, "list queue");
+    }
+
+    void anEventChangesOnlySomeViews()
+    {
+        QFETCH(const QString, type);
+        QFETCH(const QByteArray, members);
+        QFETCH(const QString, views);
+        api::AccessRequest shown;
+        shown.id = QUuid(QString::fromLatin1(test::requestId(1)));
+        shown.effectiveRef = u"a"_s;
+        const client::ChangeNotice event{
+            .type = type,
+            .content = QJsonDocument::fromJson(test::json('{' + members + '}')).object()};
+        const console::HeardEvents events(1, event);
+        QStringList changed;
+        if (console::mayChangeRequest(events, shown))
+            changed.append(u"request"_s);
+        if (console::mayChangeList(events))
+            changed.append(u"list"_s);
+        if (console::mayChangeQueue(events, {shown}))
+            changed.append(u"queue"_s);
+        if (console::mayAddEmergency(events))
+            changed.append(u"emergency"_s);
+        QCOMPARE(changed.join(u' '), views);
+    }
+
+    void theInboxLoadsOnlyWhatHasChanged()
+    {
+        ConsoleFixture fixture;
+        const QString shown = fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return fixture.session().isLive() && core::toText(inbox->detail().shownId()) == shown;
+        }));
+        CallRecorder recorder(fixture.session());
+        test::settle(fixture.session());
+        recorder.calls();
+
+        const QString other =
+            fixture.broker
+                .post(u"/api/v1/requests/read"_s, u"developer"_s,
+                      R"({"target_provider_type":"file","target_secret_ref":"app/other",)"
+                      R"("justification":"because","target_keys":[]})")
+                .object()
+                .value("id"_L1)
+                .toString();
+        QStringList calls = recorder.callsAfter(u"request.submit"_s);
+        QCOMPARE(inbox->panel().filter().rowCount(), 2);
+        QCOMPARE(calls.filter(shown), QStringList());
+        QCOMPARE(calls.filter(u"wanted-values"_s), QStringList());
+        QCOMPARE(calls.filter(u"may_use_emergency"_s).size(), 1);
+        // For the notification.
+        QCOMPARE(calls.filter(other).size(), 1);
+
+        QCOMPARE(
+            fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(other), u"admin"_s).status,
+            200);
+        calls = recorder.callsAfter(u"request.approve"_s);
+        QCOMPARE(inbox->panel().filter().rowCount(), 1);
+        QCOMPARE(calls, calls.filter(u"may_decide"_s));
+
+        fixture.broker.submitPatch();
+        calls = recorder.callsAfter(u"request.submit"_s);
+        QVERIFY(inbox->detail().request().warnings.contains(u"other_request_waits"_s));
+        QCOMPARE(calls.filter(u"/explain"_s), QStringList());
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"details"_s));
+        QCOMPARE(recorder.calls().filter(shown + u"/explain"_s).size(), 1);
+    }
+
+    void aNewAskIsShownAtOnce()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
+        CallRecorder recorder(fixture.session());
+        recorder.calls();
+        const auto *banner =
+            ConsoleFixture::child<console::Banner>(&fixture.window(), u"wantedValues"_s);
+        const QString id =
+            fixture.broker.submitPatch(R"({"K":{"ask":{"email":"approver@example.org"}}})");
+        recorder.callsAfter(u"value.ask"_s);
+        QVERIFY(banner->isVisible());
+        QCOMPARE(
+            fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(id), u"developer"_s).status,
+            200);
+        recorder.callsAfter(u"request.cancel"_s);
+        QVERIFY(!banner->isVisible());
+    }
+};
+
+QTEST_MAIN(TestEventEffects)
+#include "tst_event_effects.moc"
