@@ -116,6 +116,9 @@ REPAIRED = [
     ("vault", [AddAgent("p", "prod"), ToggleGrant("prod"), Read("r", "prod", person="dana"), Approve("r"), Work(), Reveal("r"),
                Change("s", "prod", pastes=True), Approve("s"), Work(), Change("t", "prod"), Approve("t"), Work(), Undo("u", "t"), Approve("u"),
                Work()]),
+    # A target for the alias of a forgotten store did not match a request for that alias.
+    ("vault", [AddAgent("p", "prod"), SetPolicy("environment_type=prod", 2), RevokeAgent("p"), RenameStore("prod"), ForgetStore("prod-eu"),
+               SetTarget("prod"), Change("r", "prod", ref="shop/new")]),
 ]
 
 
