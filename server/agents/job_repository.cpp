@@ -71,7 +71,8 @@ const QString isForMe = uR"(
                  THEN sb_serves_unknown_store(me.agent, %type, %name) AND (c.job_type = 'discover' OR sb_store_called(%type, %name) IS NULL) END))"_s;
 
 /// Whether job `other` changes the secret of job `c`.
-const QString isSameSecret = changesSecret.arg(u"sb_same_secrets(c.secret_id)"_s);
+const QString isSameSecret = uR"(
+    other.secret_id = ANY (sb_same_secrets(c.secret_id)) AND other.finished_at IS NULL AND other.job_type = 'patch')"_s;
 
 /// The abilities that the agent offers for changes of the store of job `c`. NULL if it takes none.
 const QString offeredForChanges = uR"(

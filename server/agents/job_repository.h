@@ -18,10 +18,6 @@
 
 namespace sb::storage {
 
-/// SQL condition: job `other` has yet to change a secret with one of the IDs in the array %1.
-inline const QString changesSecret = QStringLiteral(
-    "other.secret_id = ANY (%1) AND other.finished_at IS NULL AND other.job_type = 'patch'");
-
 /// What a discovery that repeats is for.
 struct Schedule
 {

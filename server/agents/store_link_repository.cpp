@@ -27,17 +27,21 @@ QJsonArray arrayIn(const Row &row, QLatin1StringView column)
 
 } // namespace
 
-bool store_links::isSettled(Transaction &tx, const QUuid &agentId,
-                            const std::optional<QJsonArray> &stores)
+LinkState store_links::check(Transaction &tx, const QUuid &agentId,
+                             const std::optional<QJsonArray> &stores)
 {
-    static const QString findSettled = uR"(
-        SELECT FROM agents a
-        WHERE a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores
-          AND CASE WHEN a.linked_stores IS NOT NULL OR a.scope_providers IS NOT NULL THEN true
-                   ELSE NOT EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) AND NOT EXISTS (SELECT FROM )"_s +
-                                       requestsForAgent + u") END"_s;
+    static const QString findState = uR"(
+        SELECT EXISTS (
+            SELECT FROM agents a
+            WHERE a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores
+              AND CASE WHEN a.linked_stores IS NOT NULL OR a.scope_providers IS NOT NULL THEN true
+                       ELSE NOT EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) AND NOT EXISTS (SELECT FROM )"_s +
+                                     requestsForAgent + uR"() END) AS is_settled,
+            (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced)"_s;
 
-    return tx.queryRow(findSettled, {agentId, storesText(stores)}).has_value();
+    const Row row = tx.queryRow(findState, {agentId, storesText(stores)}).value();
+    return {.isSettled = row.flag("is_settled"_L1),
+            .hasRequestWithoutStore = row.flag("has_unplaced"_L1)};
 }
 
 std::optional<LinkedAgent> store_links::lockAgent(Transaction &tx, const QUuid &agentId)

@@ -40,11 +40,19 @@ struct StoreAlias
     QString name = {};
 };
 
+struct LinkState
+{
+    /// A report with these stores would change nothing.
+    bool isSettled = false;
+    /// Any approved request waits for its store.
+    bool hasRequestWithoutStore = false;
+};
+
 namespace store_links {
 
-/// Whether a report with these stores would change nothing. They must lack `trouble` and `paused`.
-[[nodiscard]] bool isSettled(Transaction &tx, const QUuid &agentId,
-                             const std::optional<QJsonArray> &stores);
+/// The stores must lack `trouble` and `paused`.
+[[nodiscard]] LinkState check(Transaction &tx, const QUuid &agentId,
+                              const std::optional<QJsonArray> &stores);
 /// Locks the agent, and then the names. Returns nullopt if it is revoked.
 [[nodiscard]] std::optional<LinkedAgent> lockAgent(Transaction &tx, const QUuid &agentId);
 /// Whoever adds, renames or forgets a store, or ties an agent to one, calls this first.

@@ -144,9 +144,9 @@ core::Failure claimLost(const api::Job &job, const QString &action)
 Result<void> JobQueue::prepareClaim(const domain::CallContext &call, const ClaimFilter &wish) const
 {
     const auto stores = withoutHealth(wish.stores);
-    if (!m_unitOfWork.readOnce([&](Transaction &tx) {
-            return storage::store_links::isSettled(tx, call.actor.id, stores);
-        })) {
+    const auto state = m_unitOfWork.readOnce(
+        [&](Transaction &tx) { return storage::store_links::check(tx, call.actor.id, stores); });
+    if (!state.isSettled) {
         const auto taken =
             m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
                 return MaybeAudited<bool>{.events = takeReportedStores(tx, call.actor.id, stores),
@@ -155,7 +155,8 @@ Result<void> JobQueue::prepareClaim(const domain::CallContext &call, const Claim
         if (!taken)
             return failure(taken);
     }
-    placeWaitingRequests(m_unitOfWork, call, RequestStatus::Approved);
+    if (state.hasRequestWithoutStore)
+        placeWaitingRequests(m_unitOfWork, call, RequestStatus::Approved);
     return {};
 }
 
@@ -375,7 +376,13 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     const auto type =
         job.type == api::JobType::Patch ? domain::RequestType::Patch : domain::RequestType::Read;
     const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
-    const storage::TransitionFields fields = endingOf(tx, job, outcome);
+    storage::TransitionFields fields = endingOf(tx, job, outcome);
+    const JobReport report = reportOf(job, outcome);
+    std::optional<TakenPatch> patch;
+    if (succeeded && job.type == api::JobType::Patch && job.secretId) {
+        patch = takeExecutedPatch(tx, job, report);
+        fields.replacedDates = patch->replacedDates;
+    }
     if (!storage::requests::transition(tx, requestId, RequestStatus::Approved, to, fields))
         return claimLost(job, u"job.complete"_s);
     if (succeeded && !outcome.receipt.isEmpty())
@@ -396,7 +403,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
         events.front().metadata.insert(u"outcome"_s, *fields.outcome);
     if (succeeded && api::jobPayloadFrom(job.payload).value().undo)
         storage::requests::nameUndo(tx, requestId);
-    for (AuditEvent &event : takeJobReport(tx, job, reportOf(job, outcome)))
+    for (AuditEvent &event : patch ? std::move(patch->events) : takeJobReport(tx, job, report))
         events.push_back(std::move(event));
     if (succeeded && m_fanOut) {
         const auto request = storage::requests::find(tx, requestId).value();

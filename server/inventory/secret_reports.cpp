@@ -317,16 +317,19 @@ Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
     return ids;
 }
 
+TakenPatch takeExecutedPatch(Transaction &tx, const api::Job &job, const JobReport &report)
+{
+    const auto taken = storage::secret_states::takeWrite(
+        tx, job.requestId.value(), report.after.value_or(domain::SecretState()),
+        {.before = report.before, .mayHaveBeenDeleted = report.mayHaveBeenDeleted});
+    return {.events = noticeOutsideChanges(tx, taken.differences, job.id, job.requestId),
+            .replacedDates = taken.replacedDates};
+}
+
 AuditEvents takeJobReport(Transaction &tx, const api::Job &job, const JobReport &report)
 {
     if (!job.secretId)
         return job.type == api::JobType::Discover ? endDiscovery(tx, job, report) : AuditEvents();
-    if (job.type == api::JobType::Patch && report.hasSucceeded) {
-        const auto differences = storage::secret_states::takeWrite(
-            tx, job.requestId.value(), report.after.value_or(domain::SecretState()),
-            {.before = report.before, .mayHaveBeenDeleted = report.mayHaveBeenDeleted});
-        return noticeOutsideChanges(tx, differences, job.id, job.requestId);
-    }
     // A claim that has lapsed has begun at an unknown time.
     if (!report.after || !job.claimedAt)
         return {};

@@ -33,7 +33,17 @@ struct JobReport
                                                            domain::DiscoveryReport report,
                                                            const std::optional<QUuid> &claimId);
 
-/// Takes the end of a job, in the transaction that has just ended the job and its request.
+struct TakenPatch
+{
+    std::vector<AuditEvent> events = {};
+    /// The request keeps these (storage::TakenWrite).
+    QString replacedDates = {};
+};
+
+/// Takes the end of a patch that has succeeded, between the end of its job and that of its request.
+[[nodiscard]] TakenPatch takeExecutedPatch(storage::Transaction &tx, const api::Job &job,
+                                           const JobReport &report);
+/// Takes the end of any other job, in the transaction that has just ended the job and its request.
 [[nodiscard]] std::vector<AuditEvent> takeJobReport(storage::Transaction &tx, const api::Job &job,
                                                     const JobReport &report);
 

@@ -308,9 +308,8 @@ std::vector<SecretDifference> secret_states::takeReport(Transaction &tx, const Q
     return effect ? saveEffects(tx, {*effect}) : std::vector<SecretDifference>();
 }
 
-std::vector<SecretDifference> secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
-                                                       const SecretState &after,
-                                                       domain::DonePatch patch)
+TakenWrite secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
+                                    const SecretState &after, domain::DonePatch patch)
 {
     using Kind = domain::DonePatch::Kind;
     static const QString findPatch = uR"(
@@ -318,8 +317,6 @@ std::vector<SecretDifference> secret_states::takeWrite(Transaction &tx, const QU
                r.target_keys, r.target_provider_type, r.target_provider_config,
                (SELECT u.replaced_dates FROM access_requests u WHERE u.id = r.undoes_id) AS undone
         FROM access_requests r WHERE r.id = ?)"_s;
-    static const QString keepDates =
-        u"UPDATE access_requests SET replaced_dates = ?::jsonb WHERE id = ?"_s;
 
     const Row request = tx.queryRow(findPatch, {requestId}).value();
     if (!request.isNull("undoes_id"_L1))
@@ -340,8 +337,8 @@ std::vector<SecretDifference> secret_states::takeWrite(Transaction &tx, const QU
     codec::JsonWriter json;
     writeValueDates(json.beginObject().key(u"before").beginObject(), effect.replaced.before);
     writeValueDates(json.endObject().key(u"after").beginObject(), effect.replaced.after);
-    tx.execute(keepDates, {QString::fromUtf8(json.endObject().endObject().take()), requestId});
-    return saveEffects(tx, {effect});
+    return {.differences = saveEffects(tx, {effect}),
+            .replacedDates = QString::fromUtf8(json.endObject().endObject().take())};
 }
 
 std::vector<SecretDifference> secret_states::markUnlisted(Transaction &tx,

@@ -38,6 +38,14 @@ struct GoneMissing
     int count = 0;
 };
 
+struct TakenWrite
+{
+    std::vector<domain::SecretDifference> differences = {};
+    /// For the column replaced_dates of the request. The caller stores it with the request's end,
+    /// because a second update of that row would check all its foreign keys again.
+    QString replacedDates = {};
+};
+
 namespace secret_states {
 
 /// Adds or updates the listed secrets. `sightings` must contain each reference once. `startedAt` is
@@ -53,10 +61,8 @@ void excuse(Transaction &tx, const QUuid &storeId, const domain::DiscoveryReport
 [[nodiscard]] std::vector<domain::SecretDifference>
 takeReport(Transaction &tx, const QUuid &secretId, const domain::SecretReport &report);
 /// Takes the state that an executed patch has left. Fills in what the request tells of `patch`.
-[[nodiscard]] std::vector<domain::SecretDifference> takeWrite(Transaction &tx,
-                                                              const QUuid &requestId,
-                                                              const domain::SecretState &after,
-                                                              domain::DonePatch patch);
+[[nodiscard]] TakenWrite takeWrite(Transaction &tx, const QUuid &requestId,
+                                   const domain::SecretState &after, domain::DonePatch patch);
 
 /// Marks the secrets of the place as missing that the discovery has neither listed nor excused.
 [[nodiscard]] std::vector<domain::SecretDifference> markUnlisted(Transaction &tx,

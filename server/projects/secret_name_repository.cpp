@@ -28,17 +28,27 @@ QString secret_names::column(const QString &storeId)
         .arg(storeId);
 }
 
-api::SecretNames secret_names::from(std::span<const Row> rows)
+QString secret_names::columnOfOneRow(const QString &storeId)
+{
+    return u" sb_naming_stores(ARRAY[%1]) AS named_stores "_s.arg(storeId);
+}
+
+std::vector<api::NamedStore> secret_names::storesFrom(std::span<const Row> rows)
 {
     std::vector<api::NamedStore> stores;
     for (const Row &row : rows)
         readColumn(row, "named_stores"_L1, stores);
-    return api::SecretNames(std::move(stores));
+    return stores;
+}
+
+api::SecretNames secret_names::from(std::span<const Row> rows)
+{
+    return api::SecretNames(storesFrom(rows));
 }
 
 api::SecretNames secret_names::load(Transaction &tx, const std::optional<QUuid> &storeId)
 {
-    static const QString listStores = u"SELECT sb_naming_stores(ARRAY[?::uuid]) AS named_stores"_s;
+    static const QString listStores = u"SELECT"_s + columnOfOneRow(u"?::uuid"_s);
 
     return from(tx.query(listStores, {storeId}));
 }

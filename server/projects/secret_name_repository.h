@@ -19,7 +19,10 @@ namespace secret_names {
 /// rows. Only one row has a value, so the SELECT that it stands in must have no LIMIT. It cannot
 /// have FOR UPDATE either.
 [[nodiscard]] QString column(const QString &storeId);
-/// Reads that column.
+/// The same for a statement with one row.
+[[nodiscard]] QString columnOfOneRow(const QString &storeId);
+/// These read that column.
+[[nodiscard]] std::vector<api::NamedStore> storesFrom(std::span<const Row> rows);
 [[nodiscard]] api::SecretNames from(std::span<const Row> rows);
 
 /// For a row with these columns of a request: provider_type, cluster_name, kv_mount, effective_ref

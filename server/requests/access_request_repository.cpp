@@ -23,14 +23,13 @@ namespace {
 const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
 const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
 
-/// CASE skips the functions for requests without timed access or undo. Also has the names of
-/// the store.
+/// CASE skips the functions for requests without timed access or undo.
 const QString accessColumns = uR"(
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
          THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
          THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running,
-    CASE WHEN r.undone_by_id IS NOT NULL THEN sb_undo(r.undone_by_id) END AS undo, sb_store_names(r.store_id) AS store_names)"_s;
+    CASE WHEN r.undone_by_id IS NOT NULL THEN sb_undo(r.undone_by_id) END AS undo)"_s;
 
 /// For `requestFrom`.
 const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
@@ -50,7 +49,10 @@ const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + req
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
 
-const QString selectRequest = u"SELECT "_s + allColumns + fromRequests;
+/// For `requestWithStoreFrom`.
+const QString columnsWithStore = allColumns + u", sb_store_names(r.store_id) AS store_names"_s;
+
+const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 
 /// Returns the ids as an array of PostgreSQL.
 QString arrayOf(const auto &ids)
@@ -72,18 +74,39 @@ template <typename Request> Request requestFrom(const Row &row)
     readColumn(row, "access_ends_at"_L1, request.accessEndsAt);
     readColumn(row, "access_is_running"_L1, request.accessIsRunning);
     request.emergency = emergencyFrom(row);
-    readColumn(row, "store_names"_L1, request.storeNames);
-    if (!request.clusterName && request.storeNames.contains(QString()))
-        request.unnamedStore = true;
     readColumn(row, "undo"_L1, request.undo);
     request.pipelineText = domain::pipelineText(request.pipelineRun);
     return request;
 }
 
-void addSecretName(const api::SecretNames &names, api::AccessRequest &request)
+void setStoreNames(api::AccessRequest &request, QStringList names)
 {
-    request.secretName = names.nameOf(domain::placeOf(request).location, request.storeId);
+    request.storeNames = std::move(names);
+    if (!request.clusterName && request.storeNames.contains(QString()))
+        request.unnamedStore = true;
 }
+
+/// Gives requests the names of their store and their secret, from secret_names::column.
+class RequestNames
+{
+public:
+    explicit RequestNames(std::span<const Row> rows)
+        : m_stores(secret_names::storesFrom(rows)), m_names(m_stores)
+    {}
+
+    void addTo(api::AccessRequest &request) const
+    {
+        const auto store =
+            std::ranges::find(m_stores, request.storeId.value_or(QUuid()), &api::NamedStore::id);
+        if (store != m_stores.end())
+            setStoreNames(request, QStringList{store->name} + store->aliases);
+        request.secretName = m_names.nameOf(domain::placeOf(request).location, request.storeId);
+    }
+
+private:
+    std::vector<api::NamedStore> m_stores;
+    api::SecretNames m_names;
+};
 
 /// Adds what `quorumColumn` says about a request with several groups.
 void addQuorum(const Row &row, api::AccessRequest &request)
@@ -102,9 +125,16 @@ domain::AccessRequest storedRequestFrom(const Row &row)
     return request;
 }
 
-std::optional<domain::AccessRequest> storedRequestFrom(const std::optional<Row> &row)
+domain::AccessRequest requestWithStoreFrom(const Row &row)
 {
-    return row ? std::optional(storedRequestFrom(*row)) : std::nullopt;
+    domain::AccessRequest request = storedRequestFrom(row);
+    setStoreNames(request, row.textList("store_names"_L1));
+    return request;
+}
+
+std::optional<domain::AccessRequest> requestWithStoreFrom(const std::optional<Row> &row)
+{
+    return row ? std::optional(requestWithStoreFrom(*row)) : std::nullopt;
 }
 
 /// Oldest vote first.
@@ -119,11 +149,8 @@ const QString votesColumn = uR"(
         ORDER BY a.created_at, a.id)) AS votes)"_s;
 
 /// The groups of each vote in `votesColumn`.
-const QString voteGroupsColumn = uR"(
-    CASE WHEN r.further_groups <> '[]' THEN to_jsonb(ARRAY(
-        SELECT (CASE WHEN a.decision <> 'approve' THEN 0 WHEN r.status = 'pending' THEN sb_voter_groups(r, a.approver_id)
-                     ELSE coalesce(a.counted_for, 0) END)::text
-        FROM approvals a WHERE a.request_id = r.id ORDER BY a.created_at, a.id)) END AS vote_groups)"_s;
+const QString voteGroupsColumn =
+    u"CASE WHEN r.further_groups <> '[]' THEN sb_vote_groups(r) END AS vote_groups"_s;
 
 /// Reads `votesColumn` and `voteGroupsColumn`.
 void addGroupedVotes(const Row &row, domain::AccessRequest &request)
@@ -138,14 +165,12 @@ void addGroupedVotes(const Row &row, domain::AccessRequest &request)
     domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
 }
 
-/// Returns a statement without its condition. `columns` must have the quorum.
+/// Returns a statement without its condition. `columns` must have the quorum and the stores.
 QString openStatement(RequestExtras extras, const QString &columns)
 {
-    return u"SELECT "_s + allColumns + u", "_s + secret_names::column(u"r.store_id"_s) + u", "_s +
-           columns +
-           uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
-               (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
-           request_warnings::columns(extras) + fromRequests + request_warnings::joinSameSecrets;
+    return u"SELECT "_s + allColumns + u", "_s + columns +
+           u", r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled, "_s +
+           request_warnings::columns(extras) + fromRequests + request_warnings::joins(extras);
 }
 
 QString openOneStatement(RequestExtras extras)
@@ -155,18 +180,23 @@ QString openOneStatement(RequestExtras extras)
                               : votesColumn + u", "_s + voteGroupsColumn;
     // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
     return u"SELECT * FROM ("_s +
-           openStatement(extras, quorumColumn + u", r.key_results, "_s + votes) +
+           openStatement(extras, quorumColumn + u", r.key_results, "_s + votes + u',' +
+                                     secret_names::columnOfOneRow(u"r.store_id"_s)) +
            u"WHERE r.id = ?) AS opened"_s;
 }
 
-OpenedRequest openedFrom(const Row &row, RequestExtras extras, const api::SecretNames &names)
+OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras,
+                         const RequestNames &names)
 {
     OpenedRequest opened{.request = storedRequestFrom(row),
                          .isOverdue = row.flag("overdue"_L1),
                          .isRequesterEnabled = row.flag("requester_enabled"_L1)};
-    addSecretName(names, opened.request);
+    names.addTo(opened.request);
     opened.warnings = request_warnings::from(row, opened.request, extras);
-    opened.request.note = row.text("note"_L1);
+    opened.request.note = opened.warnings.jobNote;
+    // Few requests are undos, and this is a large part of a statement.
+    opened.warnings.isWrittenAfterUndo =
+        opened.request.undoesId && request_warnings::isWrittenAfterUndo(tx, opened.request.id);
     addQuorum(row, opened.request);
     return opened;
 }
@@ -237,18 +267,19 @@ std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid
 {
     static const QString findRequest = selectRequest + u"WHERE r.id = ?"_s;
 
-    return storedRequestFrom(tx.queryRow(findRequest, {id}));
+    return requestWithStoreFrom(tx.queryRow(findRequest, {id}));
 }
 
 std::optional<domain::AccessRequest> requests::findForTimeline(Transaction &tx, const QUuid &id)
 {
-    static const QString findRequest = u"SELECT "_s + allColumns + u", "_s + votesColumn + u", "_s +
-                                       voteGroupsColumn + fromRequests + u"WHERE r.id = ?"_s;
+    static const QString findRequest = u"SELECT "_s + columnsWithStore + u", "_s + votesColumn +
+                                       u", "_s + voteGroupsColumn + fromRequests +
+                                       u"WHERE r.id = ?"_s;
 
     const auto row = tx.queryRow(findRequest, {id});
     if (!row)
         return std::nullopt;
-    domain::AccessRequest request = storedRequestFrom(*row);
+    domain::AccessRequest request = requestWithStoreFrom(*row);
     addGroupedVotes(*row, request);
     return request;
 }
@@ -262,7 +293,7 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     const auto row = tx.queryRow(statements.at(static_cast<std::size_t>(extras)), {id});
     if (!row)
         return std::nullopt;
-    OpenedRequest opened = openedFrom(*row, extras, secret_names::from(std::span(&*row, 1)));
+    OpenedRequest opened = openedFrom(tx, *row, extras, RequestNames(std::span(&*row, 1)));
     domain::AccessRequest &request = opened.request;
     readColumn(*row, "key_results"_L1, request.keyChanges);
     addGroupedVotes(*row, request);
@@ -276,19 +307,20 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
 {
     static const QString openRequests =
         request_warnings::withServedStores() +
-        openStatement(RequestExtras::ForMany,
-                      u"(SELECT "_s + quorumColumn + uR"( WHERE ?::boolean) AS quorum,
-                      (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name)"_s) +
+        openStatement(RequestExtras::ForMany, u"(SELECT "_s + quorumColumn +
+                                                  uR"( WHERE ?::boolean) AS quorum,
+                      (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,)"_s +
+                                                  secret_names::column(u"r.store_id"_s)) +
         u"WHERE r.id = ANY (:ids::uuid[])"_s;
 
     QHash<QUuid, OpenedRequest> found;
     if (ids.isEmpty())
         return found;
     const auto rows = tx.query(openRequests, {{"ids", arrayOf(ids)}, withQuorum});
-    const api::SecretNames names = secret_names::from(rows);
+    const RequestNames names(rows);
     for (const Row &row : rows) {
         OpenedRequest &opened = found[row.uuid("id"_L1)] =
-            openedFrom(row, RequestExtras::ForMany, names);
+            openedFrom(tx, row, RequestExtras::ForMany, names);
         opened.projectName = row.text("project_name"_L1);
     }
     return found;
@@ -302,19 +334,19 @@ QHash<QUuid, domain::AccessRequest> requests::findMany(Transaction &tx, const QS
     if (ids.isEmpty())
         return found;
     for (const Row &row : tx.query(findRequests, {arrayOf(ids)}))
-        found.insert(row.uuid("id"_L1), storedRequestFrom(row));
+        found.insert(row.uuid("id"_L1), requestWithStoreFrom(row));
     return found;
 }
 
 QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, const QSet<QUuid> &ids)
 {
-    static const QString findRequests = u"SELECT "_s + allColumns + u", r.key_results, "_s +
+    static const QString findRequests = u"SELECT "_s + columnsWithStore + u", r.key_results, "_s +
                                         votesColumn + fromRequests +
                                         u"WHERE r.id = ANY (?::uuid[])"_s;
 
     QHash<QUuid, domain::AccessRequest> found;
     for (const Row &row : tx.query(findRequests, {arrayOf(ids)})) {
-        domain::AccessRequest &request = found[row.uuid("id"_L1)] = storedRequestFrom(row);
+        domain::AccessRequest &request = found[row.uuid("id"_L1)] = requestWithStoreFrom(row);
         readColumn(row, "votes"_L1, request.approvals.emplace());
         readColumn(row, "key_results"_L1, request.keyChanges);
     }
@@ -335,7 +367,7 @@ std::optional<domain::AccessRequest> requests::findForUpdate(Transaction &tx, co
 {
     static const QString lockRequest = selectRequest + u"WHERE r.id = ? FOR NO KEY UPDATE OF r"_s;
 
-    return storedRequestFrom(tx.queryRow(lockRequest, {id}));
+    return requestWithStoreFrom(tx.queryRow(lockRequest, {id}));
 }
 
 std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterId)
@@ -427,10 +459,10 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
                                               viewer.userId,
                                               {"ids", arrayOf(found.items)},
                                               filter.decidedByMe});
-    const api::SecretNames names = secret_names::from(rows);
+    const RequestNames names(rows);
     for (const Row &row : rows) {
         requests.items.push_back(requestFrom<api::AccessRequest>(row));
-        addSecretName(names, requests.items.back());
+        names.addTo(requests.items.back());
         requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
         addQuorum(row, requests.items.back());
         requests.items.back().mayDecide =

@@ -122,7 +122,8 @@ namespace requests {
 /// Also has the votes, each with the name of its group.
 [[nodiscard]] std::optional<domain::AccessRequest> findForTimeline(Transaction &tx,
                                                                    const QUuid &id);
-/// Returns the request with its votes, and all that its warnings need. One SELECT.
+/// Returns the request with its votes, and all that its warnings need. One SELECT, and a second for
+/// an undo.
 [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
                                                 RequestExtras extras = RequestExtras::None);
 /// The same for several requests, without their votes and the times of their keys.

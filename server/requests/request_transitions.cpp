@@ -34,6 +34,7 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
             version_after = coalesce(?::text, version_after),
             version_read = coalesce(?::text, version_read),
             key_results = ?::jsonb -> 0,
+            replaced_dates = coalesce(?::jsonb, replaced_dates),
             decided_at = CASE WHEN ?::boolean THEN coalesce(decided_at, now()) ELSE decided_at END,
             finished_at = CASE WHEN ?::boolean THEN now() ELSE finished_at END
         WHERE id = ? AND status = ?)"_s;
@@ -43,7 +44,8 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
                        fields.versionBefore, fields.versionAfter, fields.versionRead,
                        fields.keyResults ? std::optional(jsonText(std::vector{*fields.keyResults}))
                                          : std::nullopt,
-                       isDecision(to), isFinal(to), id, api::toWord(from)}) == 1;
+                       fields.replacedDates, isDecision(to), isFinal(to), id, api::toWord(from)}) ==
+           1;
 }
 
 void requests::setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatures)

@@ -22,6 +22,8 @@ struct TransitionFields
     std::optional<QString> versionAfter = {};
     std::optional<QString> versionRead = {};
     std::optional<api::KeyChanges> keyResults = {};
+    /// JSON that an undo of this patch needs (secret_states::takeWrite).
+    std::optional<QString> replacedDates = {};
 };
 
 namespace requests {

@@ -3,7 +3,9 @@
 #include "shared/codec/file_text.h"
 #include "shared/codec/json_reader.h"
 
+#include <array>
 #include <chrono>
+#include <functional>
 #include <libpq-fe.h>
 #include <limits>
 #include <stdexcept>
@@ -128,7 +130,12 @@ int Row::indexOf(QLatin1StringView column) const
         if (column == QLatin1StringView(PQfname(m_answer.get(), near)))
             return m_column = near;
     }
-    const int index = PQfnumber(m_answer.get(), column.data());
+    // All rows of a list are read alike, so the place where this name was last found comes next.
+    thread_local std::array<int, 1021> lastPlaces{};
+    int &index = lastPlaces.at(std::hash<const char *>()(column.data()) % lastPlaces.size());
+    if (index < 0 || index >= columns ||
+        column != QLatin1StringView(PQfname(m_answer.get(), index)))
+        index = PQfnumber(m_answer.get(), column.data());
     if (index < 0)
         throw std::logic_error("no column " + nameOf(column));
     return m_column = index;

@@ -1,6 +1,5 @@
 #include "server/requests/query/request_warnings_repository.h"
 
-#include "server/agents/job_repository.h"
 #include "server/inventory/secret_page_repository.h"
 #include "server/platform/database/json_text.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -57,19 +56,8 @@ const QString quorumReachable = uR"(
             SELECT FROM sb_role_holders(r, r.approver_role_id) h WHERE sb_may_vote(r, h.user_id)
             LIMIT r.min_approvers) AS voters) END AS quorum_reachable)"_s;
 
-/// SQL columns about the job of request `r` and earlier changes. A patch counts as held up only
-/// behind one that should have been done by now.
-const QString orderOfJobs = uR"(
-    CASE WHEN r.type = 'read' AND r.status = 'executed'
-         THEN (SELECT c.has_passed_change FROM sync_jobs c WHERE c.id = r.job_id) END AS passed_change,
-    CASE WHEN r.status <> 'approved' THEN false
-         WHEN r.type = 'read'
-         THEN (SELECT sb_waits_for_change(c.secret_id, c.created_at) FROM sync_jobs c WHERE c.id = r.job_id AND c.status = 'queued')
-         ELSE EXISTS (
-        SELECT FROM sync_jobs c JOIN sync_jobs other ON )"_s +
-                            changesSecret.arg(u"same.ids"_s) + uR"(
-        WHERE c.id = r.job_id AND c.status = 'queued'
-          AND other.created_at < least(c.created_at, now() - interval '1 minute')) END AS held_up)"_s;
+const QString jobFacts =
+    u"CASE WHEN r.job_id IS NOT NULL THEN sb_job_facts(r.job_id, same.ids) END AS job_facts"_s;
 
 /// SQL condition for RequestWarnings::isWrittenAfterUndo.
 const QString writtenAfterUndo = uR"(r.undoes_id IS NOT NULL AND (%1
@@ -91,10 +79,10 @@ const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_n
     OR r.effective_ref ~ '[%?#!\\]')"_s;
 
 /// SQL columns that cost a call only for the requests that need them. Nobody can have used a value
-/// of a pending request. %1 gives the agents, and %2 the keys whose times are of interest.
+/// of a pending request. %1 gives the agents, and %2 the facts of the secret.
 const QString called = uR"(
     CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS agents,
-    CASE WHEN r.status IN ('pending', 'approved') THEN sb_secret_facts(r.secret_id, %2) END AS secret_facts,
+    CASE WHEN r.status IN ('pending', 'approved') THEN %2 END AS secret_facts,
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
     CASE WHEN r.status = 'pending' AND r.order_agent_id IS NOT NULL THEN jsonb_build_object(
         'approve', ARRAY(SELECT signer FROM unnest(sb_signers(r, 'approve')) AS signer WHERE sb_groups_by_grants(r, signer) <> 0),
@@ -172,6 +160,18 @@ QList<QUuid> signerIdsIn(const QJsonValue &list)
 
 } // namespace
 
+QString request_warnings::joins(RequestExtras extras)
+{
+    static const QString joinSame = uR"(
+        CROSS JOIN LATERAL (SELECT CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS ids OFFSET 0) AS same )"_s;
+
+    // A function would set up its statement again for each row of a list.
+    return extras == RequestExtras::ForMany
+               ? joinSame.arg(
+                     u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s)
+               : joinSame.arg(u"sb_same_secrets(r.secret_id)"_s);
+}
+
 QString request_warnings::withServedStores()
 {
     return uR"(
@@ -188,13 +188,18 @@ QString request_warnings::columns(RequestExtras extras)
         isMany
             ? u"(SELECT agents FROM served WHERE (store, provider, name, in_detail) IS NOT DISTINCT FROM (%1))"_s
             : u"sb_agents_for(%1)"_s;
-    QStringList list{rival,
-                     called.arg(agents.arg(agentsWanted), isMany ? u"'[]'"_s : u"r.target_keys"_s)};
+    // Lists show neither the times of keys nor whether an agent is asked for the keys.
+    const QString facts = isMany
+                              ? u"(SELECT CASE WHEN s.merged_into IS NULL THEN sb_known_facts(s, "
+                                u"same.ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
+                                "FROM secrets s WHERE s.id = r.secret_id)"_s
+                              : u"sb_secret_facts(r.secret_id, r.target_keys)"_s;
+    QStringList list{rival, called.arg(agents.arg(agentsWanted), facts)};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else
         list += {newerChange, ownerGone, mayRequest, anyInspector, urgentCall};
-    list += {orderOfJobs, binaryValue, QString(writtenAfterUndo + u" AS written_after_undo"_s)};
+    list += {jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
         list += history;
     return list.join(u", "_s);
@@ -206,16 +211,19 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
     const QJsonObject agents = row.jsonObject("agents"_L1);
     const QJsonObject traces = row.jsonObject("traces"_L1);
     const QJsonObject foreign = row.jsonObject("foreign_values"_L1);
+    const QJsonObject job = row.jsonObject("job_facts"_L1);
     const QString ability = abilityFor(request);
     RequestWarnings found{.values = tracesFrom(traces),
                           .rival = otherRequestIn(row.jsonObject("rival"_L1)),
-                          .isHeldUp = row.flag("held_up"_L1),
-                          .hasPassedChange = row.flag("passed_change"_L1),
+                          .isHeldUp = request.status == api::RequestStatus::Approved &&
+                                      job["held_up"_L1].toBool(),
+                          .hasPassedChange = request.status == api::RequestStatus::Executed &&
+                                             job["passed_change"_L1].toBool(),
+                          .jobNote = job["note"_L1].toString(),
                           .hasBinaryValue = row.flag("binary_value"_L1),
                           .hasGeneratingAgent = agents["generate"_L1].toBool(),
                           .lacksAbleAgent = !ability.isEmpty() && !agents[ability].toBool(),
                           .isChangedSince = row.flag("changed_since"_L1),
-                          .isWrittenAfterUndo = row.flag("written_after_undo"_L1),
                           .hasRequesterAccess = foreign["requester_has_access"_L1].toBool(),
                           .isColleagueDisabled = foreign["colleague_disabled"_L1].toBool(),
                           .secret = secretFactsFrom(row.jsonObject("secret_facts"_L1)),
@@ -284,8 +292,9 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
 
 bool request_warnings::isWrittenAfterUndo(Transaction &tx, const QUuid &undoId)
 {
-    static const QString findWrite = u"SELECT r.id FROM access_requests r"_s + joinSameSecrets +
-                                     u"WHERE r.id = ? AND "_s + writtenAfterUndo;
+    static const QString findWrite = u"SELECT r.id FROM access_requests r"_s +
+                                     joins(RequestExtras::None) + u"WHERE r.id = ? AND "_s +
+                                     writtenAfterUndo;
 
     return tx.queryRow(findWrite, {undoId}).has_value();
 }

@@ -46,6 +46,8 @@ struct RequestWarnings
     bool isHeldUp = false;
     /// For an executed read: it has not waited for an earlier change, which no agent could take.
     bool hasPassedChange = false;
+    /// What an agent has said of the job that is queued or has succeeded.
+    QString jobNote = {};
     /// It would write bytes that are no text to AWS.
     bool hasBinaryValue = false;
     /// A live agent can make the values that the request wants to have made.
@@ -102,8 +104,7 @@ enum class RequestExtras {
 namespace request_warnings {
 
 /// Follows the table `r` in a statement with `columns`. Only open requests have warnings.
-inline const QString joinSameSecrets = QStringLiteral(uR"(
-    CROSS JOIN LATERAL (SELECT CASE WHEN r.status IN ('pending', 'approved') THEN sb_same_secrets(r.secret_id) END AS ids OFFSET 0) AS same )");
+[[nodiscard]] QString joins(RequestExtras extras);
 
 /// Returns the WITH clause that RequestExtras::ForMany needs. It asks once for the agents of each
 /// store among the requests `:ids`.

@@ -499,14 +499,15 @@ private Q_SLOTS:
         QCOMPARE(test::sqlValue(m_owner, scans).toInt(), before + 1);
     }
 
-    /// PostgreSQL plans the queries in a function of the language SQL again for every statement.
+    /// PostgreSQL plans the queries in a function of the language SQL again for every statement. It
+    /// inlines those that return rows.
     void functionsKeepTheirPlans()
     {
-        QCOMPARE(test::sqlValue(m_owner,
-                                "SELECT string_agg(p.proname, ', ') FROM pg_proc p "
-                                "JOIN pg_language l ON l.oid = p.prolang "
-                                "WHERE p.proname LIKE 'sb@_%' ESCAPE '@' "
-                                "AND l.lanname = 'sql' AND p.prosrc ~* 'FROM [a-z_]+ [a-z]\\M'"),
+        QCOMPARE(test::sqlValue(m_owner, "SELECT string_agg(p.proname, ', ') FROM pg_proc p "
+                                         "JOIN pg_language l ON l.oid = p.prolang "
+                                         "WHERE p.proname LIKE 'sb@_%' ESCAPE '@' "
+                                         "AND l.lanname = 'sql' AND NOT p.proretset AND p.prosrc "
+                                         "~* 'FROM [a-z_]+ [a-z]\\M'"),
                  QString());
     }
 };
