@@ -43,16 +43,13 @@ BEGIN
                                        'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
 END $$;
 
-CREATE OR REPLACE FUNCTION sb_secret_facts(wanted uuid, keys jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$ DECLARE
-    s secrets;
-BEGIN
-    SELECT * INTO s FROM secrets WHERE id = wanted;
-    IF s.merged_into IS NOT NULL THEN
-        SELECT * INTO s FROM secrets WHERE id = s.merged_into;
-    END IF;
-    RETURN sb_known_facts(s, NULL, keys) || jsonb_build_object('is_refreshing', EXISTS (
-        SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
-                                  AND j.created_at > now() - interval '1 minute'));
+CREATE OR REPLACE FUNCTION sb_secret_facts(wanted uuid, keys jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$ BEGIN
+    RETURN (
+        SELECT CASE WHEN s.merged_into IS NOT NULL THEN sb_secret_facts(s.merged_into, keys)
+                    ELSE sb_known_facts(s, NULL, keys) || jsonb_build_object('is_refreshing', EXISTS (
+                        SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
+                                                  AND j.created_at > now() - interval '1 minute')) END
+        FROM secrets s WHERE s.id = wanted);
 END $$;
 
 -- The groups of each vote, oldest first.
@@ -88,8 +85,11 @@ END $$;
 -- PostgreSQL inlines it into the plans of its callers.
 CREATE OR REPLACE FUNCTION sb_agents_of(store uuid, provider text, wanted text)
 RETURNS TABLE (id uuid, abilities jsonb, last_seen_at timestamptz, trouble text) LANGUAGE sql STABLE ROWS 2 AS $$
-    SELECT a.id, a.abilities, a.last_seen_at, l.report ->> 'trouble' FROM served_stores l JOIN agents a ON a.id = l.agent_id
-    WHERE l.store_id = coalesce(store, sb_store_called(provider, wanted)) AND coalesce(l.report ->> 'paused', 'patches') = 'patches'
+    SELECT a.id, a.abilities, a.last_seen_at, told.report ->> 'trouble'
+    FROM served_stores l JOIN agents a ON a.id = l.agent_id
+    -- The heartbeat has the health. With `l.report`, each use would search two lists.
+    CROSS JOIN LATERAL (SELECT sb_report_of(a.stores, l.provider_type, l.reported_name) OFFSET 0) AS told (report)
+    WHERE l.store_id = coalesce(store, sb_store_called(provider, wanted)) AND coalesce(told.report ->> 'paused', 'patches') = 'patches'
     UNION ALL
     SELECT a.id, a.abilities, a.last_seen_at, NULL FROM agents a
     WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)

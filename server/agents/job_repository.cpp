@@ -29,9 +29,9 @@ const QString laneOf = uR"(
     sb_job_lane(c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
                 c.required_ability) COLLATE "C")"_s;
 
-/// The lane of job `c`, when it is due, and the columns that `isForMe` reads.
+/// The lane of job `c`, its place there, and the columns that `isForMe` reads.
 const QString laneColumns = uR"(
-    %lane AS lane, c.created_at, c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates,
+    %lane AS lane, c.id, c.status, c.created_at, c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates,
     c.write_version, c.required_ability)"_s;
 
 /// A recursive table with the first queued job of each lane. Reads no other job.
@@ -111,18 +111,23 @@ const QString claimPattern = uR"(
             CROSS JOIN LATERAL sb_report_of(me.stores, s.provider_type, s.reported_name) AS told (report)
             WHERE :stores::jsonb IS NULL OR told.report IS NOT NULL
         ), %firsts, served AS MATERIALIZED (
-            SELECT c.lane FROM lanes c CROSS JOIN me WHERE %mine
+            SELECT c.lane, c.id, c.status, c.created_at
+            FROM (SELECT * FROM lanes
+                  UNION ALL
+                  SELECT %columns FROM sync_jobs c
+                  WHERE c.status = 'claimed' AND c.claim_expires_at <= now() AND c.attempts < :max_attempts
+                    AND c.idle_claims + (NOT c.claim_used)::integer < :max_idle_claims AND %ready
+                  OFFSET 0) c
+            CROSS JOIN me WHERE %mine
         ), heads AS (
             SELECT served.lane, head.created_at, head.id
             FROM served CROSS JOIN LATERAL (
                 SELECT c.created_at, c.id FROM sync_jobs c
                 WHERE c.status = 'queued' AND %lane = served.lane AND %ready
                 ORDER BY c.created_at, c.id LIMIT 1) head
+            WHERE served.status = 'queued'
             UNION ALL
-            SELECT NULL, c.created_at, c.id
-            FROM me CROSS JOIN sync_jobs c
-            WHERE c.status = 'claimed' AND c.claim_expires_at <= now() AND c.attempts < :max_attempts
-              AND c.idle_claims + (NOT c.claim_used)::integer < :max_idle_claims AND %mine AND %ready
+            SELECT NULL, created_at, id FROM served WHERE status = 'claimed'
         ), next AS (
             SELECT picked.id
             FROM (SELECT * FROM heads ORDER BY created_at, id) oldest CROSS JOIN LATERAL (

@@ -95,11 +95,14 @@ KnownState knownValueFrom(const Row &row)
             .providerType = row.text("provider_type"_L1)};
 }
 
-/// `%1` selects the IDs. The rows are for `effectOn`.
-const QString lockKnownStates = u"SELECT"_s + knownValueColumns + uR"(,
+/// Columns of a row `s` for `effectOn`.
+const QString knownStateColumns = knownValueColumns + uR"(,
            s.own_due_at, s.never_due, s.changed_outside_at, s.last_seen_at, s.missing_at, s.expires_at_source, s.form, s.key_names, s.key_count, s.keys_known_at,
            nullif(s.known_since, '-infinity') AS known_since, nullif(s.known_until, '-infinity') AS known_until,
-           sb_is_being_written(s.id) AS is_being_written, now() AS now
+           sb_is_being_written(s.id) AS is_being_written, now() AS now )"_s;
+
+/// `%1` selects the IDs.
+const QString lockKnownStates = u"SELECT"_s + knownStateColumns + uR"(
     FROM secrets s WHERE s.id = %1 ORDER BY s.secret_ref COLLATE "C" FOR NO KEY UPDATE)"_s;
 
 std::optional<domain::ReportEffect> effectOn(const Row &row, const SecretReport &report)
@@ -312,27 +315,29 @@ TakenWrite secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
                                     const SecretState &after, domain::DonePatch patch)
 {
     using Kind = domain::DonePatch::Kind;
-    static const QString findPatch = uR"(
-        SELECT r.secret_id, r.due_at, r.undoes_id, r.removed_keys @> r.target_keys AS only_removes,
+    static const QString lockWithPatch = u"SELECT"_s + knownStateColumns + uR"(,
+               r.due_at, r.undoes_id, r.removed_keys @> r.target_keys AS only_removes,
                r.target_keys, r.target_provider_type, r.target_provider_config,
                (SELECT u.replaced_dates FROM access_requests u WHERE u.id = r.undoes_id) AS undone
-        FROM access_requests r WHERE r.id = ?)"_s;
+        FROM access_requests r, secrets s
+        WHERE r.id = :request AND s.id = (SELECT sb_secret_id(secret_id) FROM access_requests WHERE id = :request)
+        FOR NO KEY UPDATE OF s)"_s;
 
-    const Row request = tx.queryRow(findPatch, {requestId}).value();
-    if (!request.isNull("undoes_id"_L1))
+    const Row row = tx.queryRow(lockWithPatch, {{"request", requestId}}).value();
+    if (!row.isNull("undoes_id"_L1))
         patch.kind = Kind::Undo;
-    else if (request.flag("only_removes"_L1))
+    else if (row.flag("only_removes"_L1))
         patch.kind = Kind::Removal;
-    patch.keys = request.textList("target_keys"_L1);
+    patch.keys = row.textList("target_keys"_L1);
     patch.isOfWholeSecret =
-        api::isOfWholeSecret(request.text("target_provider_type"_L1),
-                             request.jsonObject("target_provider_config"_L1), patch.keys);
-    patch.dueAt = request.optionalTime("due_at"_L1);
-    if (const QJsonObject undone = request.jsonObject("undone"_L1); !undone.isEmpty())
+        api::isOfWholeSecret(row.text("target_provider_type"_L1),
+                             row.jsonObject("target_provider_config"_L1), patch.keys);
+    patch.dueAt = row.optionalTime("due_at"_L1);
+    if (const QJsonObject undone = row.jsonObject("undone"_L1); !undone.isEmpty())
         patch.undone = domain::ReplacedDates{.before = valueDatesFrom(undone["before"_L1]),
                                              .after = valueDatesFrom(undone["after"_L1])};
     const SecretReport report{.kind = SecretReport::Kind::Write, .seen = after, .patch = patch};
-    const auto effect = effectOnSecret(tx, request.uuid("secret_id"_L1), report).value();
+    const auto effect = effectOn(row, report).value();
 
     codec::JsonWriter json;
     writeValueDates(json.beginObject().key(u"before").beginObject(), effect.replaced.before);

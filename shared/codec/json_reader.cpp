@@ -5,6 +5,7 @@
 #include "shared/codec/json_schema.h"
 #include "shared/codec/json_tree.h"
 
+#include <algorithm>
 #include <charconv>
 #include <rapidjson/error/en.h>
 
@@ -21,8 +22,21 @@ using core::Result;
 
 /// Converts numbers itself. With full precision, rapidjson reads 0e40 as -2.4e229. Without it,
 /// rapidjson loses digits.
-struct JsonDocument::Tree : JsonTree
+/// A base class, because the pool must exist before its tree and outlive it.
+struct JsonTreeMemory
 {
+    /// RapidJSON's usual chunk has 64 KiB, all of which would be wiped for the shortest text.
+    explicit JsonTreeMemory(qsizetype textSize)
+        : pool(static_cast<std::size_t>(std::clamp<qsizetype>(3 * textSize, 512, 65'536)))
+    {}
+
+    JsonPool pool;
+};
+
+struct JsonDocument::Tree : JsonTreeMemory, JsonTree
+{
+    explicit Tree(qsizetype textSize) : JsonTreeMemory(textSize), JsonTree(&pool) {}
+
     rapidjson::ParseResult parse(QByteArrayView utf8)
     {
         rapidjson::ParseResult result;
@@ -138,7 +152,7 @@ Result<JsonDocument> JsonDocument::parse(QByteArrayView utf8, qsizetype maxValue
 {
     if (const char *fault = validateShape(utf8, maxValues))
         return invalidJson(fault);
-    auto tree = std::make_unique<Tree>();
+    auto tree = std::make_unique<Tree>(utf8.size());
     if (const auto parsed = tree->parse(utf8); parsed.IsError()) {
         const bool isEncoding = parsed.Code() == rapidjson::kParseErrorStringInvalidEncoding;
         return failure(

@@ -67,17 +67,16 @@ void ChangeChannel::ring()
     (void)::eventfd_write(m_bell, once);
 }
 
-/// Returns true if `ring` was called, and false if the socket has data or the time is over.
+/// Waits until `ring` is called or the socket has data. Returns false if the time is over first.
 bool ChangeChannel::waitFor(int socket, int milliseconds)
 {
     pollfd watched[] = {{.fd = m_bell, .events = POLLIN, .revents = 0},
                         {.fd = socket, .events = POLLIN, .revents = 0}};
-    ::poll(watched, 2, milliseconds);
-    if ((watched[0].revents & POLLIN) == 0)
-        return false;
+    const bool isReady = ::poll(watched, 2, milliseconds) > 0;
     eventfd_t rung = 0;
-    (void)::eventfd_read(m_bell, &rung);
-    return true;
+    if ((watched[0].revents & POLLIN) != 0)
+        (void)::eventfd_read(m_bell, &rung);
+    return isReady;
 }
 
 void ChangeChannel::run()
@@ -105,12 +104,12 @@ void ChangeChannel::serve()
     connection.run(QStringLiteral("LISTEN sb_changes"));
     m_onChange();
     while (!m_stopping) {
-        const bool rang = waitFor(connection.socket(), aliveCheckMilliseconds);
-        if (rang && m_announce) {
+        const bool isSilent = !waitFor(connection.socket(), aliveCheckMilliseconds);
+        if (m_announce) {
             ::poll(nullptr, 0, gatherMilliseconds);
             m_announce = false;
             connection.run(QStringLiteral("NOTIFY sb_changes"));
-        } else if (!rang) {
+        } else if (isSilent) {
             connection.run(QStringLiteral("SELECT 1"));
         }
         if (connection.takeForeignNotifications())
