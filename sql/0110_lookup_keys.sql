@@ -44,9 +44,12 @@ BEGIN
     keys := sb_lookup_keys(request.project_id, request.effective_ref,
                            coalesce(sb_store_names(request.store_id), jsonb_build_array(request.cluster_name)));
     IF wanted IS NOT NULL THEN
+        -- For a list of keys, PostgreSQL would read all grants of the role if most roles have few.
         RETURN QUERY
-        SELECT DISTINCT g.user_id FROM held_roles g
-        WHERE sb_lookup_key(g.scope) COLLATE "C" = ANY (keys) AND g.role_id = wanted AND sb_scope_covers(g.scope, request);
+        SELECT DISTINCT g.user_id
+        FROM unnest(keys) AS one (key) CROSS JOIN LATERAL (
+            SELECT * FROM held_roles h WHERE sb_lookup_key(h.scope) COLLATE "C" = one.key AND h.role_id = wanted OFFSET 0) AS g
+        WHERE sb_scope_covers(g.scope, request);
         RETURN;
     END IF;
     -- Steps through the index from one role to the next. So neither thousands of developers nor hundreds of roles are read.

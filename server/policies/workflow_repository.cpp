@@ -89,7 +89,8 @@ PoliciesAndWorkflows workflows::listWithPoliciesFor(Transaction &tx,
         WITH candidates AS MATERIALIZED (
             SELECT * FROM policy_rules WHERE sb_lookup_key(selector) COLLATE "C" = ANY ((SELECT sb_lookup_keys(?, ?, ?::jsonb))::text[])) )"_s +
                                     selectRules(uR"((
-            SELECT * FROM workflow_definitions WHERE is_default OR id = ANY (ARRAY(SELECT workflow_id FROM candidates))))"_s,
+            SELECT found.* FROM (SELECT workflow_id FROM candidates UNION SELECT id FROM workflow_definitions WHERE is_default) AS wanted (id)
+            CROSS JOIN LATERAL (SELECT * FROM workflow_definitions WHERE id = wanted.id OFFSET 0) AS found))"_s,
                                                 u"candidates"_s);
 
     const QStringList names = place.storeId

@@ -20,8 +20,6 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 
-/// Converts numbers itself. With full precision, rapidjson reads 0e40 as -2.4e229. Without it,
-/// rapidjson loses digits.
 /// A base class, because the pool must exist before its tree and outlive it.
 struct JsonTreeMemory
 {
@@ -33,6 +31,8 @@ struct JsonTreeMemory
     JsonPool pool;
 };
 
+/// Converts numbers itself. With full precision, rapidjson reads 0e40 as -2.4e229. Without it,
+/// rapidjson loses digits.
 struct JsonDocument::Tree : JsonTreeMemory, JsonTree
 {
     explicit Tree(qsizetype textSize) : JsonTreeMemory(textSize), JsonTree(&pool) {}

@@ -128,10 +128,11 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
 std::vector<Reach> reachesInEmergency(Transaction &tx, const RequestViewer &viewer,
                                       RequestFilter filter)
 {
+    // With `=`, PostgreSQL may expect an early match, and read all requests if there is none.
     static const QString listScopes = uR"(
         SELECT DISTINCT g.scope FROM held_roles g
-        WHERE g.user_id = ? AND (SELECT true FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = g.role_id
-                                 ORDER BY r.emergency_role_id LIMIT 1))"_s;
+        WHERE g.user_id = ? AND (SELECT r.emergency_role_id = g.role_id FROM access_requests r
+                                 WHERE r.status = 'pending' AND r.emergency_role_id >= g.role_id ORDER BY r.emergency_role_id LIMIT 1))"_s;
 
     std::vector<Reach> reaches;
     if (!viewer.canUseEmergency || !narrow(filter.status, u"pending"_s))
@@ -202,8 +203,11 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
     Conditions all = conditionsOf(reach);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
+    // PostgreSQL knows neither the roles nor the stores when it plans. IS TRUE makes it begin with
+    // the store, since the role may be that of all approvers.
     if (filter.mayDecide)
-        all.add(mayWaitForViewer, {viewer.userId});
+        all.add((reach.clusterName ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
+                {viewer.userId});
     all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
     if (filter.isOpen)
         all.add(u"r.status IN ('pending', 'approved') OR "_s + hasRunningAccess);

@@ -97,7 +97,7 @@ const QString mayRequest = uR"(
               AND sb_scope_covers(g.scope, r)) AS may_request)"_s;
 
 const QString ownerGone = uR"(
-    EXISTS (SELECT FROM projects p WHERE p.id = r.project_id AND p.status = 'archived') AS project_archived,
+    EXISTS (SELECT FROM projects p WHERE p.id = r.project_id AND p.status = 'archived' OFFSET 0) AS project_archived,
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 

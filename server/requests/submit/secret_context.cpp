@@ -18,7 +18,9 @@ const QString selectStores = uR"(
     candidates AS MATERIALIZED (
         SELECT s.id, s.name, sb_store_names(s.id) AS names, s.default_mount, s.created_at,
                meant.id IS NULL AND sb_is_in_discovered_place(s.id, coalesce(:mount, s.default_mount), :ref) AS is_listed
-        FROM meant JOIN stores s ON s.provider_type = :provider AND coalesce(s.id = meant.id, NOT s.is_forgotten)),
+        FROM meant CROSS JOIN LATERAL (SELECT * FROM stores WHERE id = meant.id
+                                       UNION ALL SELECT * FROM stores WHERE meant.id IS NULL AND NOT is_forgotten OFFSET 0) AS s
+        WHERE s.provider_type = :provider),
     stores_meant AS MATERIALIZED (
         SELECT meant.id IS NOT NULL AS is_meant, jsonb_build_object(
                    'stores', (SELECT jsonb_agg(c ORDER BY c.created_at, c.id) FROM candidates c),
@@ -90,7 +92,8 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                 const std::optional<QUuid> &storeId,
                                 const std::optional<QUuid> &namedProject)
 {
-    // Has a row for each claim, and for each other environment of the projects.
+    // Has a row for each claim, and for each other environment of the projects. With plain joins,
+    // PostgreSQL would read up to some thousand environments and targets.
     static const QString findContext = selectStores + u"SELECT stores_meant.*, "_s +
                                        columnsOf<api::Project>(u"p"_s) +
                                        uR"(, e.name AS environment, e.type,
@@ -98,10 +101,10 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                        columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
         FROM stores_meant
         LEFT JOIN projects p ON p.id = ANY (:project::uuid || ARRAY(
-            SELECT e.project_id FROM environment_targets t JOIN environments e ON e.id = t.environment_id WHERE )"_s +
+            SELECT (SELECT e.project_id FROM environments e WHERE e.id = t.environment_id) FROM environment_targets t WHERE )"_s +
                                        matchesSecretByIndex + uR"())
-        LEFT JOIN environments e ON e.project_id = p.id
-        LEFT JOIN store_targets t ON t.environment_id = e.id AND )"_s +
+        LEFT JOIN LATERAL (SELECT * FROM environments WHERE project_id = p.id OFFSET 0) AS e ON true
+        LEFT JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t ON )"_s +
                                        matchesSecret + u" ORDER BY t.id"_s;
 
     const auto rows = tx.query(findContext, {{"provider", location.providerType},
