@@ -55,12 +55,12 @@ class Access(PageTest):
         self.approve(self.ask("prod/db"), "carl")
         self.cannot_approve(self.ask("other/db"), "carl")
         change = "--generate NEW --reason x"
-        self.type(f"sbctl request patch vault crm/prod/b {change}", "ana")
+        self.type(f"sbctl request patch vault crm/prod/b {change}", "carl")
         outside = f"sbctl request patch vault other/db --project shop {change}"
-        self.type(outside, "ana", exit_code=4)
+        self.type(outside, "carl", exit_code=4)
         # The reason why the page asks for a prefix.
-        self.sbctl("ada", "grant", "add", "ana@example.org", "developer", "--scope", "project=shop")
-        self.type(outside, "ana")
+        self.sbctl("ada", "grant", "add", "carl@example.org", "developer", "--scope", "project=shop")
+        self.type(outside, "carl")
 
     def policies(self):
         for heading in ("Policies and workflows", "Checking your rules", "No approval for development", "Ticket numbers"):
@@ -72,15 +72,12 @@ class Access(PageTest):
 
     def groups(self):
         self.section("Several groups")
-        self.approve(self.ask("crm/prod/c"), "ana", "carl")
-        # The policy for production has a lower priority, and two of the folder's approvers are not enough.
-        request = self.ask("crm/prod/d")
-        self.sbctl("ana", "approve", request)
-        self.type(f"sbctl approve {request}", "ben", exit_code=None)
-        self.approve(request, "carl")
-        again = "sbctl protect crm/prod/ --approver ben@example.org --yes --approvals"
-        self.assertIn("1 of crm/prod approvers + 1 of security", self.type(f"{again} 1"))
-        self.assertIn("changed by hand", self.type(f"{again} 2", exit_code=6))
+        self.approve(self.ask("crm/prod/c"), "ana", "ben", "carl")
+        again = "sbctl protect crm/prod/ --approver ben@example.org --yes --approvals 1"
+        self.assertIn("changed by hand", self.type(f"{again} --weaken", exit_code=6))
+        self.type("sbctl workflow update crm/prod --min-approvers 1 --yes")
+        self.assertIn("1 of crm/prod approvers + 1 of security", self.type(again))
+        self.approve(self.ask("crm/prod/d"), "ben", "carl")
 
     def absence(self):
         self.section("Reminders")

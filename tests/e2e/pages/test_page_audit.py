@@ -28,7 +28,8 @@ class Audit(DailyUse):
 
         today = datetime.date.today()
         self.replaced = {"2026-07-01": str(today - datetime.timedelta(2)), "2026-10-01": str(today + datetime.timedelta(2))}
-        self.follow_section("audit", "Reports", "ana")
+        # The page's line stands for the only one: the other read was outside production.
+        self.assertEqual(self.follow_section("audit", "Reports", "ana").count("dora@example.org"), 1)
         self.assertIn("shop/prod approvers", [row["role"] for row in self.rows_of("access.csv")])
         self.assertEqual([row["secret"] for row in self.rows_of("requests.csv")], ["shop/prod/db"] * 4)
         self.assertEqual([row["type"] for row in self.rows_of("requests.csv") if row["revealed_at"]], ["read"])

@@ -2,9 +2,10 @@
 """Types docs/coverage.md and docs/configuration-as-code.md."""
 
 import pathlib
+import re
 import unittest
 
-from manual_pages import PageTest, blocks_of, recipes_of
+from manual_pages import PageTest, blocks_of, recipes_of, section_of
 
 # What docs/coverage.md takes for granted.
 SHOP = """
@@ -42,6 +43,7 @@ class Rules(PageTest):
         self.open_site(anna="", ben="")
         self.add_store({"prod/db": {"A": "1"}}, provider="vault", name="eu-1")
         self.files()
+        self.pipeline()
         self.grants()
         self.watches()
 
@@ -59,6 +61,23 @@ class Rules(PageTest):
         self.sbctl("ben", "approve", request)
         self.sbctl("ada", "request", "watch", request)
         self.assertEqual(list(self.stored("prod/db")), ["A", "B"])
+
+    def pipeline(self):
+        check, apply = blocks_of("configuration-as-code", "In a pipeline")
+        text = section_of("configuration-as-code", "In a pipeline")
+        permissions = " ".join(f"--permission {name}" for name in re.findall(r"`(\w+\.\w+)`", text))
+        self.type(f"sbctl role create rules {permissions}; sbctl user add pr@example.org --service; sbctl user add main@example.org --service; "
+                  "sbctl grant add main@example.org rules; for job in pr main; do sbctl token create $job@example.org ci --token-file $job; done")
+        dry_run = re.search("`(sbctl apply --dry-run.*?)`", text).group(1)
+        for approvals, exit_code in ((3, 0), (0, 8)):
+            self.write("config/standard.yaml", f"workflows: [{{name: standard, is_default: true, min_approvers: {approvals}}}]")
+            self.assertIn("~ workflow standard", self.type(f"SB_TOKEN_FILE=pr {check}"))
+            for command in (dry_run, apply):
+                self.type(f"SB_TOKEN_FILE=main {command}", exit_code=exit_code)
+            self.assertEqual(self.sbctl_json("ada", "workflow", "show", "standard")["min_approvers"], 3)
+        self.write("config/standard.yaml", "workflows: [{name: standard, mistyped: 1}]")
+        self.type(f"SB_TOKEN_FILE=pr {check}", exit_code=1)
+        self.type("rm config/standard.yaml")
 
     def grants(self):
         (recipe,) = recipes_of("configuration-as-code", "Grants")
