@@ -365,6 +365,19 @@ private Q_SLOTS:
         QCOMPARE(historyIn(""), 1);
     }
 
+    void aTargetKeepsTheAliasOfAForgottenStore()
+    {
+        const PlayedAgent agent(*m_fixture, vaultCalled("prod"));
+        revoke(agent);
+        QCOMPARE(rename("prod", u"eu"_s).status, 200);
+        QCOMPARE(m_fixture->send("DELETE", pathOf("eu"), {}).status, 204);
+        m_fixture->watchShop({{u"outside_changes"_s, true}});
+        m_fixture->sql("UPDATE environment_targets SET cluster_name = 'prod'");
+
+        const QJsonObject request = m_fixture->submit(changeIn("prod"));
+        QCOMPARE(request["target_scope"_L1]["environment"_L1].toString(), u"prod"_s);
+    }
+
     void aChangeInOneStoreExplainsNoneInAnother()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));

@@ -26,6 +26,8 @@ protected:
         /// The tables that no statement may scan whole.
         QByteArray endless = {};
         std::int64_t maxRowsRead = 0;
+        /// What a query writes is rolled back.
+        storage::Access access = storage::Access::ReadOnly;
     };
 
     void fill(const QByteArray &statements, const Watched &watched)
@@ -66,10 +68,9 @@ protected:
     {
         const std::int64_t before = rowsReadSoFar();
         {
-            storage::Transaction tx(m_db->database.connection(), storage::Access::ReadOnly);
+            storage::Transaction tx(m_db->database.connection(), m_watched.access);
             look(tx);
             tx.query(QStringLiteral("SELECT pg_stat_force_next_flush()"));
-            tx.commit();
         }
         // PostgreSQL publishes the counters after it has answered, and before its next statement.
         storage::Transaction(m_db->database.connection(), storage::Access::ReadOnly)
