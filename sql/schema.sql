@@ -14,6 +14,7 @@ CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
 
 CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
     seen_since timestamptz := now() - interval '5 minutes';
     live jsonb;
@@ -34,16 +35,17 @@ BEGIN
 END $$;
 
 CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, last_seen_at timestamp with time zone, trouble text)
-    LANGUAGE plpgsql STABLE ROWS 2
-    SET plan_cache_mode TO 'force_generic_plan'
-    AS $$ BEGIN
-    RETURN QUERY
-    SELECT a.id, a.abilities, a.last_seen_at, l.report ->> 'trouble' FROM served_stores l JOIN agents a ON a.id = l.agent_id
-    WHERE l.store_id = coalesce(store, (SELECT sb_store_called(provider, wanted))) AND coalesce(l.report ->> 'paused', 'patches') = 'patches'
+    LANGUAGE sql STABLE ROWS 2
+    AS $$
+    SELECT a.id, a.abilities, a.last_seen_at, told.report ->> 'trouble'
+    FROM served_stores l JOIN agents a ON a.id = l.agent_id
+    -- The heartbeat has the health. With `l.report`, each use would search two lists.
+    CROSS JOIN LATERAL (SELECT sb_report_of(a.stores, l.provider_type, l.reported_name) OFFSET 0) AS told (report)
+    WHERE l.store_id = coalesce(store, sb_store_called(provider, wanted)) AND coalesce(told.report ->> 'paused', 'patches') = 'patches'
     UNION ALL
     SELECT a.id, a.abilities, a.last_seen_at, NULL FROM agents a
-    WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted);
-END $$;
+    WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)
+$$;
 
 CREATE TABLE access_requests (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
@@ -178,6 +180,56 @@ BEGIN
                          AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
 END $$;
 
+CREATE TABLE secrets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    cluster_name text NOT NULL,
+    provider_type text NOT NULL,
+    secret_ref text NOT NULL,
+    provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
+    labels jsonb DEFAULT '{}'::jsonb NOT NULL,
+    version text,
+    checksum text,
+    created_at_source timestamp with time zone,
+    updated_at_source timestamp with time zone,
+    status text DEFAULT 'present'::text NOT NULL,
+    first_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    last_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    kv_mount text GENERATED ALWAYS AS (NULLIF((provider_config ->> 'kvMount'::text), ''::text)) STORED,
+    excused_at timestamp with time zone,
+    merged_into uuid,
+    is_discovered boolean DEFAULT true NOT NULL,
+    known_since timestamp with time zone DEFAULT now() NOT NULL,
+    known_until timestamp with time zone DEFAULT now() NOT NULL,
+    missing_at timestamp with time zone,
+    changed_at timestamp with time zone,
+    own_due_at timestamp with time zone,
+    never_due boolean DEFAULT false NOT NULL,
+    expires_at_source timestamp with time zone,
+    outside_changes boolean DEFAULT true NOT NULL,
+    changed_outside_at timestamp with time zone,
+    form text,
+    key_names text,
+    key_count integer,
+    keys_known_at timestamp with time zone,
+    search_text text GENERATED ALWAYS AS (lower(((((((secret_ref || ' '::text) || cluster_name) || ' '::text) || COALESCE((provider_config ->> 'kvMount'::text), ''::text)) || ' '::text) || provider_type))) STORED,
+    search_keys text GENERATED ALWAYS AS (COALESCE((' '::text || lower(key_names)), ''::text)) STORED,
+    store_id uuid,
+    version_created_at timestamp with time zone,
+    has_older_value boolean DEFAULT false NOT NULL,
+    is_age_exact boolean DEFAULT false NOT NULL,
+    other_version_at timestamp with time zone,
+    CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
+    CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
+);
+
+CREATE FUNCTION sb_due_at(s secrets, max_age bigint) RETURNS timestamp with time zone
+    LANGUAGE sql STABLE PARALLEL SAFE
+    AS $$
+    SELECT CASE WHEN s.status = 'present' AND NOT s.never_due THEN
+        coalesce(s.own_due_at, CASE WHEN s.provider_type <> 'gcp-sm' THEN s.expires_at_source END,
+                 least(s.expires_at_source, coalesce(s.changed_at, s.first_seen_at) + nullif(max_age, 0) * interval '1 second')) END
+$$;
+
 CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
@@ -210,6 +262,12 @@ BEGIN
                                       WHERE a.request_id = request.id AND NOT u.enabled));
 END $$;
 
+CREATE FUNCTION sb_group_roles(first_role uuid, further_groups jsonb) RETURNS text[]
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT ARRAY[coalesce(first_role::text, ''), further_groups -> 0 ->> 'role_id', further_groups -> 1 ->> 'role_id']
+$$;
+
 CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, role_id uuid, role_name text, needed integer)
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
@@ -224,29 +282,21 @@ CREATE FUNCTION sb_groups_by_grants(request access_requests, voter uuid) RETURNS
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
-        one record;
-        flags integer := 0;
-    BEGIN
-        IF ((request.allow_self_approval OR voter <> request.requester_id)
-            AND EXISTS (SELECT FROM users u WHERE u.id = voter AND u.enabled AND u.kind = 'person')
-            AND EXISTS (
-                SELECT FROM held_roles g JOIN roles r ON r.id = g.role_id
-                WHERE g.user_id = voter AND jsonb_exists(r.permissions, 'secret.approve')
-                  AND (g.scope = '{}' OR sb_scope_covers(g.scope, request)))) IS NOT TRUE THEN
-            RETURN 0;
-        END IF;
-        IF request.approver_role_id IS NULL AND coalesce(request.further_groups, '[]') = '[]' THEN
-            RETURN 1;
-        END IF;
-        FOR one IN SELECT * FROM sb_groups(request) LOOP
-            IF one.role_id IS NULL OR EXISTS (
-                SELECT FROM held_roles g
-                WHERE g.user_id = voter AND g.role_id = one.role_id AND (g.scope = '{}' OR sb_scope_covers(g.scope, request))) THEN
-                flags := flags | one.flag;
-            END IF;
-        END LOOP;
-        RETURN flags;
-    END $$;
+    role_ids uuid[];
+    approves boolean;
+BEGIN
+    SELECT array_agg(g.role_id), bool_or((SELECT jsonb_exists(o.permissions, 'secret.approve') FROM roles o WHERE o.id = g.role_id))
+    INTO role_ids, approves
+    FROM held_roles g
+    WHERE g.user_id = voter AND (request.allow_self_approval OR voter <> request.requester_id) AND sb_scope_covers(g.scope, request)
+      AND EXISTS (SELECT FROM users u WHERE u.id = voter AND u.enabled AND u.kind = 'person');
+    IF approves IS NOT TRUE THEN
+        RETURN 0;
+    ELSIF request.approver_role_id IS NULL AND coalesce(request.further_groups, '[]') = '[]' THEN
+        RETURN 1;
+    END IF;
+    RETURN (SELECT coalesce(sum(g.flag), 0) FROM sb_groups(request) g WHERE g.role_id IS NULL OR g.role_id = ANY (role_ids));
+END $$;
 
 CREATE FUNCTION sb_guard_further_look() RETURNS trigger
     LANGUAGE plpgsql
@@ -270,11 +320,11 @@ END $$;
 
 CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
-    AS $$ DECLARE
-    same uuid[] := sb_same_secrets(wanted);
-BEGIN
-    RETURN EXISTS (SELECT FROM sync_jobs j WHERE j.secret_id = ANY (same) AND j.finished_at IS NULL AND j.job_type = 'patch'
-                                             AND (j.status = 'claimed' OR j.handed_out));
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+    RETURN EXISTS (SELECT FROM unnest(sb_same_secrets(wanted)) AS one (id) WHERE EXISTS (
+        SELECT FROM sync_jobs j WHERE j.secret_id = one.id AND j.finished_at IS NULL AND j.job_type = 'patch'
+                                  AND (j.status = 'claimed' OR j.handed_out) OFFSET 0));
 END $$;
 
 CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
@@ -323,6 +373,21 @@ CREATE FUNCTION sb_is_signed_with(signatures jsonb, keys jsonb) RETURNS boolean
         WHERE position(decode(substring(line #>> '{}' FROM 'AAAA[A-Za-z0-9+/=]+'), 'base64')
                        IN decode(regexp_replace(signature, '-----[A-Z ]+-----', '', 'g'), 'base64')) > 0);
 END $_$;
+
+CREATE FUNCTION sb_job_facts(job uuid, same uuid[]) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+    RETURN (
+        SELECT jsonb_build_object(
+            'note', CASE WHEN c.status IN ('queued', 'succeeded') THEN c.note END, 'passed_change', c.has_passed_change,
+            'held_up', CASE WHEN c.status <> 'queued' THEN false
+                            WHEN c.job_type = 'read' THEN sb_waits_for_change(c.secret_id, c.created_at)
+                            ELSE EXISTS (SELECT FROM sync_jobs other
+                                         WHERE other.secret_id = ANY (same) AND other.finished_at IS NULL AND other.job_type = 'patch'
+                                           AND other.created_at < least(c.created_at, now() - interval '1 minute')) END)
+        FROM sync_jobs c WHERE c.id = job);
+END $$;
 
 CREATE FUNCTION sb_job_lane(store uuid, provider text, cluster text, agent uuid, payload jsonb, job_type text, generates boolean, write_version text, required_ability text) RETURNS text
     LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
@@ -373,6 +438,7 @@ END $$;
 
 CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
     AS $$ BEGIN
     IF keys = '[]' THEN
         RETURN NULL;
@@ -386,6 +452,39 @@ CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
               CROSS JOIN LATERAL jsonb_array_elements_text(n.target_keys) AS named (name)
               WHERE (keys IS NULL OR jsonb_exists(keys, named.name)) AND NOT jsonb_exists(n.removed_keys, named.name)
               GROUP BY named.name) AS times);
+END $$;
+
+CREATE FUNCTION sb_known_facts(s secrets, same uuid[], keys jsonb) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ DECLARE
+    facts jsonb := '{}';
+BEGIN
+    IF s.status <> 'present' AND (s.missing_at IS NOT NULL OR sb_is_in_discovered_place(s.store_id, s.kv_mount, s.secret_ref)) THEN
+        same := coalesce(same, sb_same_secrets(s.id));
+        facts := jsonb_build_object('is_unseen', NOT EXISTS (SELECT FROM secrets o WHERE o.id = ANY (same) AND o.status = 'present'));
+    END IF;
+    IF num_nonnulls(s.key_names, s.missing_at, s.changed_outside_at) = 0 THEN
+        RETURN facts;
+    END IF;
+    same := coalesce(same, sb_same_secrets(s.id));
+    IF s.changed_outside_at IS NOT NULL THEN
+        facts := facts || jsonb_build_object('is_changed_outside', NOT EXISTS (SELECT FROM unnest(same) AS one (id) WHERE EXISTS (
+            SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.created_at > s.changed_outside_at AND n.status = 'executed' OFFSET 0)));
+    END IF;
+    -- A write whose result no agent has told makes the knowledge worthless.
+    IF EXISTS (SELECT FROM unnest(same) AS one (id) WHERE EXISTS (
+                   SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.type = 'patch' AND n.finished_at > s.known_since
+                                                   AND (n.status = 'executed' OR n.outcome = 'unknown') OFFSET 0)) THEN
+        RETURN facts;
+    ELSIF s.missing_at IS NOT NULL THEN
+        RETURN facts || jsonb_build_object('is_absent', true, 'known_at', sb_us(s.known_until),
+                                           'gone_at', CASE WHEN s.status = 'missing' THEN sb_us(s.missing_at) END);
+    ELSIF s.key_names IS NULL THEN
+        RETURN facts;
+    END IF;
+    RETURN facts || jsonb_build_object('form', s.form, 'key_names', s.key_names, 'key_count', s.key_count,
+                                       'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
 END $$;
 
 CREATE FUNCTION sb_lacks_values(request access_requests) RETURNS boolean
@@ -438,6 +537,28 @@ CREATE FUNCTION sb_looks(first_id uuid) RETURNS SETOF uuid
         WHERE f.id = first_id AND look.access_request_id = first_id;
     END $$;
 
+CREATE FUNCTION sb_lookup_key(scope jsonb) RETURNS text
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT left(coalesce('p' || (scope ->> 'project_id'), 'f' || lower(scope ->> 'secret_ref_prefix' COLLATE "C"),
+                         's' || (scope ->> 'cluster_name'), ''), 100)
+$$;
+
+CREATE FUNCTION sb_lookup_keys(project uuid, ref text, store_names jsonb) RETURNS text[]
+    LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
+    AS $$ DECLARE
+    folder text := left('f' || lower(ref COLLATE "C"), 100);
+    keys text[] := ARRAY['', 'p' || project];
+BEGIN
+    FOR size IN 2 .. length(folder) LOOP
+        keys := array_append(keys, left(folder, size));
+    END LOOP;
+    FOR place IN 0 .. jsonb_array_length(store_names) - 1 LOOP
+        keys := array_append(keys, left('s' || (store_names ->> place), 100));
+    END LOOP;
+    RETURN keys;
+END $$;
+
 CREATE FUNCTION sb_may_reject(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -474,6 +595,27 @@ CREATE FUNCTION sb_name_key(name text) RETURNS text
         '', 'g'),
         '[\u00A0\u1680\u2000-\u200A\u202F\u205F\u2800\u3000]', ' ', 'g'), NFC))
     $$;
+
+CREATE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    AS $$ DECLARE
+    ids uuid[];
+BEGIN
+    -- A few stores cost less than the choice among them.
+    IF array_position(wanted, NULL) IS NULL AND EXISTS (SELECT FROM stores OFFSET 5) THEN
+        ids := ARRAY(SELECT n.store_id FROM store_names n
+                     WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
+                     UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2));
+    ELSE
+        ids := ARRAY(SELECT id FROM stores);
+    END IF;
+    RETURN (SELECT json_agg(named) FROM (
+                SELECT s.id, s.provider_type, s.name, coalesce(s.default_mount, '') AS default_mount, s.is_forgotten,
+                       ARRAY(SELECT former.name FROM store_aliases former WHERE former.store_id = s.id) AS aliases
+                FROM stores s WHERE s.id = ANY (ids)) AS named);
+END $$;
 
 CREATE FUNCTION sb_notify_of_request() RETURNS trigger
     LANGUAGE plpgsql
@@ -528,6 +670,101 @@ CREATE FUNCTION sb_pass_on_look() RETURNS trigger
         RETURN NULL;
     END $_$;
 
+CREATE TABLE environment_targets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    environment_id uuid NOT NULL,
+    provider_type text NOT NULL,
+    cluster_name text,
+    kv_mount text,
+    secret_ref_prefix text NOT NULL
+);
+
+CREATE TABLE environment_watches (
+    environment_id uuid NOT NULL,
+    max_age_seconds bigint DEFAULT 0 NOT NULL,
+    outside_changes boolean DEFAULT false NOT NULL,
+    notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    told jsonb DEFAULT '{}'::jsonb NOT NULL,
+    told_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
+    CONSTRAINT environment_watches_max_age_seconds_check CHECK ((max_age_seconds >= 0))
+);
+
+CREATE TABLE store_aliases (
+    provider_type text NOT NULL,
+    name text NOT NULL,
+    store_id uuid NOT NULL
+);
+
+CREATE TABLE stores (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    provider_type text NOT NULL,
+    name text NOT NULL,
+    default_mount text,
+    default_mount_since timestamp with time zone,
+    auto_discover boolean DEFAULT true NOT NULL,
+    last_discovery_at timestamp with time zone,
+    discovery_note text DEFAULT ''::text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    discover_interval_seconds integer,
+    is_forgotten boolean DEFAULT false NOT NULL
+);
+
+CREATE VIEW store_targets AS
+ SELECT t.id,
+    t.environment_id,
+    t.provider_type,
+    COALESCE(s.name, t.cluster_name) AS cluster_name,
+    t.kv_mount,
+    t.secret_ref_prefix
+   FROM (environment_targets t
+     LEFT JOIN (store_aliases a
+     JOIN stores s ON (((s.id = a.store_id) AND (NOT s.is_forgotten)))) ON (((a.provider_type = t.provider_type) AND (a.name = t.cluster_name))));
+
+CREATE VIEW secret_claims AS
+ SELECT s.id AS secret_id,
+    t.environment_id,
+    t.secret_ref_prefix,
+    (((length(t.secret_ref_prefix) * 4) + (((t.cluster_name IS NOT NULL))::integer * 2)) + ((t.kv_mount IS NOT NULL))::integer) AS claim_rank
+   FROM (store_targets t
+     JOIN secrets s ON (((s.secret_ref ~>=~ t.secret_ref_prefix) AND (s.secret_ref ~<~ (t.secret_ref_prefix || repeat(chr(1114111), 2))))))
+  WHERE ((s.provider_type = t.provider_type) AND ((t.cluster_name IS NULL) OR (t.cluster_name = s.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = s.kv_mount)) AND (s.status <> 'unknown'::text));
+
+CREATE VIEW secret_environments AS
+ SELECT DISTINCT ON (secret_claims.secret_id) secret_claims.secret_id,
+    secret_claims.environment_id
+   FROM secret_claims
+  ORDER BY secret_claims.secret_id, secret_claims.claim_rank DESC;
+
+CREATE VIEW placed_secrets AS
+ SELECT s.id AS secret_id,
+    e.environment_id,
+    sb_due_at(s.*, w.max_age_seconds) AS due_at
+   FROM ((secrets s
+     LEFT JOIN secret_environments e ON ((e.secret_id = s.id)))
+     LEFT JOIN environment_watches w USING (environment_id));
+
+CREATE FUNCTION sb_placed_secrets(ids uuid[]) RETURNS SETOF placed_secrets
+    LANGUAGE plpgsql STABLE ROWS 20
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ DECLARE
+    sizes integer[];
+BEGIN
+    IF cardinality(ids) > 1000 AND cardinality(ids) > (SELECT reltuples / 10 FROM pg_class WHERE oid = 'secrets'::regclass) THEN
+        RETURN QUERY SELECT * FROM placed_secrets;
+    ELSIF cardinality(ids) > 0 THEN
+        sizes := sb_prefix_lengths();
+        RETURN QUERY
+        SELECT s.id, winner.environment_id, sb_due_at(s, winner.max_age_seconds)
+        FROM secrets s LEFT JOIN LATERAL (
+            SELECT c.environment_id, (SELECT w.max_age_seconds FROM environment_watches w WHERE w.environment_id = c.environment_id)
+            FROM secret_claims c
+            WHERE c.secret_id = s.id AND c.secret_ref_prefix = ANY (ARRAY(SELECT left(s.secret_ref, size) FROM unnest(sizes) AS size))
+            ORDER BY c.claim_rank DESC LIMIT 1) AS winner ON true
+        WHERE s.id = ANY (ids);
+    END IF;
+END $$;
+
 CREATE FUNCTION sb_places_at(places jsonb, mount text, ref text) RETURNS jsonb
     LANGUAGE plpgsql IMMUTABLE
     AS $$ BEGIN
@@ -549,44 +786,57 @@ CREATE FUNCTION sb_position(transaction_id xid8) RETURNS xid8
     LANGUAGE sql STABLE
     RETURN transaction_id;
 
+CREATE FUNCTION sb_prefix_lengths() RETURNS integer[]
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN ARRAY(
+        WITH RECURSIVE used (size) AS (
+            SELECT min(length(secret_ref_prefix)) FROM environment_targets
+            UNION ALL
+            SELECT (SELECT min(length(t.secret_ref_prefix)) FROM environment_targets t WHERE length(t.secret_ref_prefix) > used.size)
+            FROM used WHERE used.size IS NOT NULL)
+        SELECT size FROM used WHERE size IS NOT NULL);
+END $$;
+
 CREATE FUNCTION sb_quorum(request access_requests, most_named integer) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ DECLARE
-        given integer[] := sb_approvals(request);
-        lacking record := sb_shortfall(request, given);
-        one record;
-        person record;
-        people jsonb;
-        listed jsonb := '[]';
-        seen uuid[] := '{}';
-        possible integer[] := given;
-    BEGIN
-        FOR one IN SELECT * FROM sb_groups(request) LOOP
-            people := '[]';
-            IF request.status = 'pending' AND one.flag & lacking.flags <> 0 THEN
-                FOR person IN
-                    SELECT u.id, coalesce(nullif(u.display_name, ''), u.email) AS name
-                    FROM sb_role_holders(request, one.role_id) h JOIN users u ON u.id = h.user_id
-                    WHERE NOT EXISTS (SELECT FROM approvals a WHERE a.request_id = request.id AND a.approver_id = u.id)
-                    ORDER BY 2, 1
-                LOOP
-                    CONTINUE WHEN NOT sb_may_vote(request, person.id);
-                    people := people || to_jsonb(person.name);
-                    IF person.id <> ALL (seen) THEN
-                        seen := seen || person.id;
-                        possible := possible || sb_voter_groups(request, person.id);
-                    END IF;
-                    EXIT WHEN jsonb_array_length(people) >= greatest(most_named, lacking.missing);
-                END LOOP;
-            END IF;
-            listed := listed || jsonb_build_object(
-                'role_id', one.role_id, 'role_name', one.role_name, 'needed', one.needed, 'people', people,
-                'approvals', (SELECT count(*) FROM unnest(given) AS voter WHERE voter & one.flag <> 0));
-        END LOOP;
-        RETURN jsonb_build_object(
-            'groups', listed, 'missing', lacking.missing, 'open', lacking.flags,
-            'unreachable', CASE WHEN request.status = 'pending' THEN (sb_shortfall(request, possible)).flags ELSE 0 END);
-    END $$;
+    given integer[] := sb_approvals(request);
+    lacking record := sb_shortfall(request, given);
+    one record;
+    person record;
+    flags integer;
+    people jsonb;
+    listed jsonb := '[]';
+    seen uuid[] := '{}';
+    possible integer[] := given;
+BEGIN
+    FOR one IN SELECT g.*, (SELECT count(*) FROM unnest(given) AS voter WHERE voter & g.flag <> 0) AS approvals FROM sb_groups(request) g LOOP
+        people := '[]';
+        IF request.status = 'pending' AND one.flag & lacking.flags <> 0 THEN
+            FOR person IN
+                SELECT h.user_id AS id, (SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = h.user_id) AS name
+                FROM sb_role_holders(request, one.role_id) h
+                WHERE h.user_id <> ALL (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = request.id))
+                ORDER BY 2, 1
+            LOOP
+                flags := sb_voter_groups(request, person.id);
+                CONTINUE WHEN flags = 0;
+                people := people || to_jsonb(person.name);
+                IF person.id <> ALL (seen) THEN
+                    seen := seen || person.id;
+                    possible := possible || flags;
+                END IF;
+                EXIT WHEN jsonb_array_length(people) >= greatest(most_named, lacking.missing);
+            END LOOP;
+        END IF;
+        listed := listed || jsonb_build_object('role_id', one.role_id, 'role_name', one.role_name, 'needed', one.needed, 'people', people,
+                                               'approvals', one.approvals);
+    END LOOP;
+    RETURN jsonb_build_object(
+        'groups', listed, 'missing', lacking.missing, 'open', lacking.flags,
+        'unreachable', CASE WHEN request.status = 'pending' THEN (sb_shortfall(request, possible)).flags ELSE 0 END);
+END $$;
 
 CREATE FUNCTION sb_refuse_change() RETURNS trigger
     LANGUAGE plpgsql
@@ -643,12 +893,9 @@ CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TA
     LANGUAGE plpgsql STABLE ROWS 20
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
-    role_ids uuid[] := ARRAY[wanted];
     signers uuid[];
+    keys text[];
 BEGIN
-    IF wanted IS NULL THEN
-        role_ids := ARRAY(SELECT r.id FROM roles r WHERE jsonb_exists(r.permissions, 'secret.approve'));
-    END IF;
     IF request.order_agent_id IS NOT NULL AND request.status = 'pending' THEN
         signers := sb_signers(request, 'approve');
         IF wanted = request.emergency_role_id THEN
@@ -657,16 +904,34 @@ BEGIN
         RETURN QUERY
         SELECT DISTINCT g.user_id
         FROM unnest(signers) AS one (id) CROSS JOIN LATERAL (SELECT * FROM held_roles h WHERE h.user_id = one.id OFFSET 0) AS g
-        WHERE g.role_id = ANY (role_ids) AND sb_scope_covers(g.scope, request);
+        WHERE coalesce(g.role_id = wanted, (SELECT jsonb_exists(o.permissions, 'secret.approve') FROM roles o WHERE o.id = g.role_id))
+          AND sb_scope_covers(g.scope, request);
         RETURN;
     END IF;
+    keys := sb_lookup_keys(request.project_id, request.effective_ref,
+                           coalesce(sb_store_names(request.store_id), jsonb_build_array(request.cluster_name)));
+    IF wanted IS NOT NULL THEN
+        -- For a list of keys, PostgreSQL would read all grants of the role if most roles have few.
+        RETURN QUERY
+        SELECT DISTINCT g.user_id
+        FROM unnest(keys) AS one (key) CROSS JOIN LATERAL (
+            SELECT * FROM held_roles h WHERE sb_lookup_key(h.scope) COLLATE "C" = one.key AND h.role_id = wanted OFFSET 0) AS g
+        WHERE sb_scope_covers(g.scope, request);
+        RETURN;
+    END IF;
+    -- Steps through the index from one role to the next. So neither thousands of developers nor hundreds of roles are read.
     RETURN QUERY
+    WITH RECURSIVE granted (key, role_id) AS (
+        SELECT unnest(keys) COLLATE "C", '00000000-0000-0000-0000-000000000000'::uuid
+        UNION ALL
+        SELECT granted.key, further.role_id FROM granted CROSS JOIN LATERAL (
+            SELECT u.role_id FROM user_roles u WHERE sb_lookup_key(u.scope) COLLATE "C" = granted.key AND u.role_id > granted.role_id
+            ORDER BY u.role_id LIMIT 1) AS further)
     SELECT DISTINCT g.user_id
-    -- OFFSET keeps the search on the index, whatever the number of roles.
-    FROM unnest(role_ids) AS one (id) CROSS JOIN LATERAL (SELECT * FROM held_roles WHERE role_id = one.id OFFSET 0) AS g
-    -- sb_scope_covers implies the first two conditions. They cost less, and leave it few grants.
-    WHERE (g.scope ->> 'project_id' = request.project_id::text) IS NOT FALSE
-      AND starts_with(request.effective_ref, sb_folded_name(request.target_provider_type, g.scope ->> 'secret_ref_prefix')) IS NOT FALSE
+    FROM granted CROSS JOIN LATERAL (
+        SELECT * FROM held_roles h WHERE sb_lookup_key(h.scope) COLLATE "C" = granted.key AND h.role_id = granted.role_id OFFSET 0) AS g
+    WHERE granted.role_id <> '00000000-0000-0000-0000-000000000000'
+      AND (SELECT jsonb_exists(o.permissions, 'secret.approve') FROM roles o WHERE o.id = granted.role_id)
       AND sb_scope_covers(g.scope, request);
 END $$;
 
@@ -674,10 +939,7 @@ CREATE FUNCTION sb_same_secrets(wanted uuid) RETURNS uuid[]
     LANGUAGE plpgsql STABLE
     SET enable_seqscan TO 'off'
     AS $$ BEGIN
-    RETURN ARRAY(
-        SELECT o.id FROM secrets s JOIN secrets o ON o.provider_type = s.provider_type AND o.secret_ref = s.secret_ref
-        WHERE s.id = wanted AND (o.kv_mount = s.kv_mount) IS NOT FALSE
-          AND o.store_id IS NOT DISTINCT FROM s.store_id AND o.cluster_name = s.cluster_name);
+    RETURN ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = wanted);
 END $$;
 
 CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS boolean
@@ -706,42 +968,13 @@ CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
 
 CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
-    AS $$ DECLARE
-    s secrets;
-    same uuid[];
-    facts jsonb;
-BEGIN
-    SELECT * INTO s FROM secrets WHERE id = wanted;
-    IF s.merged_into IS NOT NULL THEN
-        SELECT * INTO s FROM secrets WHERE id = s.merged_into;
-    END IF;
-    facts := jsonb_build_object('is_refreshing', EXISTS (
-        SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
-                                  AND j.created_at > now() - interval '1 minute'));
-    IF s.status <> 'present' AND (s.missing_at IS NOT NULL OR sb_is_in_discovered_place(s.store_id, s.kv_mount, s.secret_ref)) THEN
-        same := sb_same_secrets(s.id);
-        facts := facts || jsonb_build_object('is_unseen', NOT EXISTS (SELECT FROM secrets o WHERE o.id = ANY (same) AND o.status = 'present'));
-    END IF;
-    IF num_nonnulls(s.key_names, s.missing_at, s.changed_outside_at) = 0 THEN
-        RETURN facts;
-    END IF;
-    same := coalesce(same, sb_same_secrets(s.id));
-    IF s.changed_outside_at IS NOT NULL THEN
-        facts := facts || jsonb_build_object('is_changed_outside', NOT EXISTS (
-            SELECT FROM access_requests n WHERE n.secret_id = ANY (same) AND n.created_at > s.changed_outside_at AND n.status = 'executed'));
-    END IF;
-    -- A write whose result no agent has told makes the knowledge worthless.
-    IF EXISTS (SELECT FROM access_requests n WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND n.finished_at > s.known_since
-                                               AND (n.status = 'executed' OR n.outcome = 'unknown')) THEN
-        RETURN facts;
-    ELSIF s.missing_at IS NOT NULL THEN
-        RETURN facts || jsonb_build_object('is_absent', true, 'known_at', sb_us(s.known_until),
-                                           'gone_at', CASE WHEN s.status = 'missing' THEN sb_us(s.missing_at) END);
-    ELSIF s.key_names IS NULL THEN
-        RETURN facts;
-    END IF;
-    RETURN facts || jsonb_build_object('form', s.form, 'key_names', s.key_names, 'key_count', s.key_count,
-                                       'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
+    AS $$ BEGIN
+    RETURN (
+        SELECT CASE WHEN s.merged_into IS NOT NULL THEN sb_secret_facts(s.merged_into, keys)
+                    ELSE sb_known_facts(s, NULL, keys) || jsonb_build_object('is_refreshing', EXISTS (
+                        SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
+                                                  AND j.created_at > now() - interval '1 minute')) END
+        FROM secrets s WHERE s.id = wanted);
 END $$;
 
 CREATE FUNCTION sb_secret_id(wanted uuid) RETURNS uuid
@@ -995,6 +1228,15 @@ BEGIN
                   FROM secret_wraps WHERE request_id = request) w);
 END $$;
 
+CREATE FUNCTION sb_vote_groups(r access_requests) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN to_jsonb(ARRAY(
+        SELECT (CASE WHEN a.decision <> 'approve' THEN 0 WHEN r.status = 'pending' THEN sb_voter_groups(r, a.approver_id)
+                     ELSE coalesce(a.counted_for, 0) END)::text
+        FROM approvals a WHERE a.request_id = r.id ORDER BY a.created_at, a.id));
+END $$;
+
 CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS integer
     LANGUAGE sql STABLE
     AS $$
@@ -1173,123 +1415,12 @@ CREATE TABLE discoveries (
     finished_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
-CREATE TABLE environment_targets (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    environment_id uuid NOT NULL,
-    provider_type text NOT NULL,
-    cluster_name text,
-    kv_mount text,
-    secret_ref_prefix text NOT NULL
-);
-
-CREATE TABLE environment_watches (
-    environment_id uuid NOT NULL,
-    max_age_seconds bigint DEFAULT 0 NOT NULL,
-    outside_changes boolean DEFAULT false NOT NULL,
-    notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    told jsonb DEFAULT '{}'::jsonb NOT NULL,
-    told_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
-    CONSTRAINT environment_watches_max_age_seconds_check CHECK ((max_age_seconds >= 0))
-);
-
-CREATE TABLE secrets (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    cluster_name text NOT NULL,
-    provider_type text NOT NULL,
-    secret_ref text NOT NULL,
-    provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
-    labels jsonb DEFAULT '{}'::jsonb NOT NULL,
-    version text,
-    checksum text,
-    created_at_source timestamp with time zone,
-    updated_at_source timestamp with time zone,
-    status text DEFAULT 'present'::text NOT NULL,
-    first_seen_at timestamp with time zone DEFAULT now() NOT NULL,
-    last_seen_at timestamp with time zone DEFAULT now() NOT NULL,
-    kv_mount text GENERATED ALWAYS AS (NULLIF((provider_config ->> 'kvMount'::text), ''::text)) STORED,
-    excused_at timestamp with time zone,
-    merged_into uuid,
-    is_discovered boolean DEFAULT true NOT NULL,
-    known_since timestamp with time zone DEFAULT now() NOT NULL,
-    known_until timestamp with time zone DEFAULT now() NOT NULL,
-    missing_at timestamp with time zone,
-    changed_at timestamp with time zone,
-    own_due_at timestamp with time zone,
-    never_due boolean DEFAULT false NOT NULL,
-    expires_at_source timestamp with time zone,
-    outside_changes boolean DEFAULT true NOT NULL,
-    changed_outside_at timestamp with time zone,
-    form text,
-    key_names text,
-    key_count integer,
-    keys_known_at timestamp with time zone,
-    search_text text GENERATED ALWAYS AS (lower(((((((secret_ref || ' '::text) || cluster_name) || ' '::text) || COALESCE((provider_config ->> 'kvMount'::text), ''::text)) || ' '::text) || provider_type))) STORED,
-    search_keys text GENERATED ALWAYS AS (COALESCE((' '::text || lower(key_names)), ''::text)) STORED,
-    store_id uuid,
-    version_created_at timestamp with time zone,
-    has_older_value boolean DEFAULT false NOT NULL,
-    is_age_exact boolean DEFAULT false NOT NULL,
-    other_version_at timestamp with time zone,
-    CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
-    CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
-);
-
-CREATE TABLE store_aliases (
-    provider_type text NOT NULL,
-    name text NOT NULL,
-    store_id uuid NOT NULL
-);
-
-CREATE TABLE stores (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    provider_type text NOT NULL,
-    name text NOT NULL,
-    default_mount text,
-    default_mount_since timestamp with time zone,
-    auto_discover boolean DEFAULT true NOT NULL,
-    last_discovery_at timestamp with time zone,
-    discovery_note text DEFAULT ''::text NOT NULL,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    discover_interval_seconds integer,
-    is_forgotten boolean DEFAULT false NOT NULL
-);
-
-CREATE VIEW store_targets AS
- SELECT t.id,
-    t.environment_id,
-    t.provider_type,
-    COALESCE(s.name, t.cluster_name) AS cluster_name,
-    t.kv_mount,
-    t.secret_ref_prefix
-   FROM (environment_targets t
-     LEFT JOIN (store_aliases a
-     JOIN stores s ON ((s.id = a.store_id))) ON (((a.provider_type = t.provider_type) AND (a.name = t.cluster_name))));
-
-CREATE VIEW secret_environments AS
- SELECT DISTINCT ON (s.id) s.id AS secret_id,
-    t.environment_id
-   FROM (store_targets t
-     JOIN secrets s ON (((s.secret_ref ~>=~ t.secret_ref_prefix) AND (s.secret_ref ~<~ (t.secret_ref_prefix || repeat(chr(1114111), 2))))))
-  WHERE ((s.provider_type = t.provider_type) AND ((t.cluster_name IS NULL) OR (t.cluster_name = s.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = s.kv_mount)) AND (s.status <> 'unknown'::text))
-  ORDER BY s.id, (length(t.secret_ref_prefix)) DESC, (num_nonnulls(t.cluster_name, t.kv_mount)) DESC, (t.cluster_name IS NULL);
-
 CREATE VIEW due_secrets AS
- SELECT dated.secret_id,
-    dated.environment_id,
-    dated.due_at
-   FROM ( SELECT s.id AS secret_id,
-            e.environment_id,
-            COALESCE(s.own_due_at,
-                CASE
-                    WHEN (s.provider_type <> 'gcp-sm'::text) THEN s.expires_at_source
-                    ELSE NULL::timestamp with time zone
-                END, LEAST(s.expires_at_source, (COALESCE(s.changed_at, s.first_seen_at) + ((NULLIF(w.max_age_seconds, 0))::double precision * '00:00:01'::interval)))) AS due_at
-           FROM ((secrets s
-             LEFT JOIN secret_environments e ON ((e.secret_id = s.id)))
-             LEFT JOIN environment_watches w USING (environment_id))
-          WHERE ((s.status = 'present'::text) AND (NOT s.never_due))) dated
-  WHERE (dated.due_at IS NOT NULL);
+ SELECT placed_secrets.secret_id,
+    placed_secrets.environment_id,
+    placed_secrets.due_at
+   FROM placed_secrets
+  WHERE (placed_secrets.due_at IS NOT NULL);
 
 CREATE TABLE emergencies (
     request_id uuid NOT NULL,
@@ -1631,6 +1762,13 @@ CREATE VIEW running_accesses AS
     request_accesses.is_stopped
    FROM request_accesses
   WHERE ((NOT request_accesses.is_stopped) AND (request_accesses.ends_at > now()) AND (request_accesses.ends_at > clock_timestamp()));
+
+CREATE VIEW same_secrets AS
+ SELECT s.id AS secret_id,
+    o.id AS same_id
+   FROM (secrets s
+     JOIN secrets o ON (((o.provider_type = s.provider_type) AND (o.secret_ref = s.secret_ref))))
+  WHERE (((o.kv_mount = s.kv_mount) IS NOT FALSE) AND (NOT (o.store_id IS DISTINCT FROM s.store_id)) AND (o.cluster_name = s.cluster_name));
 
 CREATE TABLE schema_additions (
     number integer NOT NULL,
@@ -2348,6 +2486,16 @@ CREATE INDEX access_requests_newest ON access_requests USING btree (created_at D
 
 CREATE INDEX access_requests_open ON access_requests USING btree (secret_id) WHERE ((type = 'patch'::text) AND (status = ANY (ARRAY['pending'::text, 'approved'::text])));
 
+CREATE INDEX access_requests_pending_by_emergency_role ON access_requests USING btree (emergency_role_id) WHERE ((status = 'pending'::text) AND (emergency_role_id IS NOT NULL));
+
+CREATE INDEX access_requests_pending_by_project ON access_requests USING btree (project_id) WHERE (status = 'pending'::text);
+
+CREATE INDEX access_requests_pending_by_ref ON access_requests USING btree (effective_ref text_pattern_ops) WHERE (status = 'pending'::text);
+
+CREATE INDEX access_requests_pending_by_role ON access_requests USING gin (sb_group_roles(approver_role_id, further_groups)) WITH (fastupdate=off) WHERE (status = 'pending'::text);
+
+CREATE INDEX access_requests_pending_by_store ON access_requests USING btree (store_id) WHERE (status = 'pending'::text);
+
 CREATE INDEX access_requests_to_expire ON access_requests USING btree (expires_at) WHERE (status = ANY (ARRAY['pending'::text, 'approved'::text]));
 
 CREATE INDEX access_requests_with_access ON access_requests USING btree (requester_id, secret_id) WHERE (access_seconds IS NOT NULL);
@@ -2392,9 +2540,17 @@ CREATE INDEX emergencies_open ON emergencies USING btree (request_id) WHERE (rev
 
 CREATE INDEX environment_targets_by_environment ON environment_targets USING btree (environment_id);
 
+CREATE INDEX environment_targets_by_length ON environment_targets USING btree (length(secret_ref_prefix));
+
+CREATE INDEX environment_targets_by_prefix ON environment_targets USING btree (secret_ref_prefix text_pattern_ops);
+
 CREATE UNIQUE INDEX environment_targets_claim_once ON environment_targets USING btree (provider_type, COALESCE(cluster_name, ''::text), COALESCE(kv_mount, ''::text), secret_ref_prefix);
 
+CREATE INDEX environment_watches_by_age ON environment_watches USING btree (max_age_seconds);
+
 CREATE UNIQUE INDEX environments_by_look ON environments USING btree (project_id, sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX environments_by_project_text ON environments USING btree (((project_id)::text));
 
 CREATE INDEX failed_attempts_by_minute ON failed_attempts USING btree (minute);
 
@@ -2446,6 +2602,8 @@ CREATE INDEX outside_changes_to_tell ON outside_changes USING btree (job_id) WHE
 
 CREATE UNIQUE INDEX policy_rules_by_look ON policy_rules USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
 
+CREATE INDEX policy_rules_by_lookup_key ON policy_rules USING btree (sb_lookup_key(selector) COLLATE "C");
+
 CREATE INDEX policy_rules_by_workflow ON policy_rules USING btree (workflow_id);
 
 CREATE INDEX policy_rules_in_order ON policy_rules USING btree (priority DESC, created_at, id);
@@ -2453,6 +2611,8 @@ CREATE INDEX policy_rules_in_order ON policy_rules USING btree (priority DESC, c
 CREATE UNIQUE INDEX policy_rules_name ON policy_rules USING btree (name);
 
 CREATE UNIQUE INDEX projects_by_look ON projects USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX projects_oldest ON projects USING btree (created_at, id);
 
 CREATE INDEX provider_logins_by_end ON provider_logins USING btree (expires_at);
 
@@ -2492,11 +2652,15 @@ CREATE INDEX secrets_by_place ON secrets USING btree (provider_type, secret_ref)
 
 CREATE INDEX secrets_by_ref ON secrets USING btree (secret_ref text_pattern_ops);
 
+CREATE INDEX secrets_changed_outside ON secrets USING btree (changed_outside_at) WHERE (changed_outside_at IS NOT NULL);
+
 CREATE INDEX secrets_in_order ON secrets USING btree (cluster_name, secret_ref, id) INCLUDE (kv_mount, provider_type) WHERE (status <> 'unknown'::text);
 
 CREATE UNIQUE INDEX secrets_place ON secrets USING btree (cluster_name, provider_type, secret_ref, kv_mount, store_id) NULLS NOT DISTINCT WHERE (merged_into IS NULL);
 
-CREATE INDEX secrets_without_mount ON secrets USING btree (provider_type, cluster_name) WHERE ((kv_mount IS NULL) AND (merged_into IS NULL));
+CREATE INDEX secrets_present_by_store ON secrets USING btree (store_id) WHERE (status = 'present'::text);
+
+CREATE INDEX secrets_without_mount ON secrets USING btree (provider_type, cluster_name, store_id) INCLUDE (secret_ref) WHERE ((kv_mount IS NULL) AND (merged_into IS NULL));
 
 CREATE INDEX security_keys_of_secret ON security_keys USING btree (totp_secret_id);
 
@@ -2543,6 +2707,8 @@ CREATE UNIQUE INDEX sync_jobs_one_live_per_request ON sync_jobs USING btree (req
 CREATE INDEX user_identities_by_external_id ON user_identities USING btree (issuer, external_id);
 
 CREATE INDEX user_roles_by_end ON user_roles USING btree (ends_at) WHERE (ends_at IS NOT NULL);
+
+CREATE INDEX user_roles_by_lookup_key ON user_roles USING btree (sb_lookup_key(scope) COLLATE "C", role_id);
 
 CREATE INDEX user_roles_by_role ON user_roles USING btree (role_id);
 
