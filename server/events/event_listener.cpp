@@ -23,9 +23,10 @@ bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
 {
     if (event.audience)
         return domain::maySee(identity, *event.audience) || !event.audience->place.storeId;
-    const QString &resource = event.audit.resource;
-    const bool isOfDiscovery = resource.startsWith(u"job:") || resource.startsWith(u"cluster:");
-    return !isOfDiscovery || domain::mayHear(identity, event);
+    const auto isAbout = [&](QStringView type) { return event.audit.resource.startsWith(type); };
+    const bool keepsRights =
+        isAbout(u"job:") || isAbout(u"cluster:") || isAbout(u"secret:") || isAbout(u"agent:");
+    return !keepsRights || domain::mayHear(identity, event);
 }
 
 } // namespace

@@ -55,22 +55,27 @@ core::Failure refused(const api::Job &job, const QString &action, core::Error er
     return auditedRefusal(std::move(error), action, jobResource(job.id), correlationOf(job));
 }
 
-bool isOfVault(const api::Job &job)
+api::JobPayload payloadOf(const api::Job &job)
 {
-    return api::jobPayloadFrom(job.payload).value().providerType == "vault"_L1;
+    return api::jobPayloadFrom(job.payload).value();
+}
+
+bool isOfVault(const api::JobPayload &payload)
+{
+    return payload.providerType == "vault"_L1;
 }
 
 /// Agents of version 0.2.0 do not say whether the secret exists. Those for Vault also have versions
 /// of deleted secrets.
 storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
 {
-    if (!record.exists && (record.version.isEmpty() || !isOfVault(job)))
+    if (!record.exists && (record.version.isEmpty() || !isOfVault(payloadOf(job))))
         record.exists = !record.version.isEmpty();
     return record;
 }
 
 /// Older agents tell only the versions of a patch. In Vault, the version 0 is no secret.
-JobReport reportOf(const api::Job &job, const JobOutcome &outcome)
+JobReport reportOf(const api::Job &job, const api::JobPayload &payload, const JobOutcome &outcome)
 {
     JobReport report{.hasSucceeded = outcome.succeeded,
                      .error = outcome.error,
@@ -80,20 +85,20 @@ JobReport reportOf(const api::Job &job, const JobOutcome &outcome)
         return report;
     if (!report.before && !outcome.versionBefore.isEmpty() && outcome.versionBefore != "0"_L1) {
         report.before = domain::SecretState{.version = outcome.versionBefore};
-        report.mayHaveBeenDeleted = isOfVault(job);
+        report.mayHaveBeenDeleted = isOfVault(payload);
     }
     if (!report.after || !report.after->exists)
         report.after = domain::SecretState{.version = outcome.versionAfter};
     return report;
 }
 
-std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const JobOutcome &outcome)
+std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const api::JobPayload &payload,
+                                            const JobOutcome &outcome)
 {
     const bool isPatch = job.type == api::JobType::Patch;
     const auto &before = isPatch ? outcome.secretBefore : outcome.secret;
     if (!before || !outcome.secret || !outcome.secret->keys || (before->exists && !before->keys))
         return std::nullopt;
-    const api::JobPayload payload = api::jobPayloadFrom(job.payload).value();
     const QStringList keys = payload.keys.value_or(QStringList());
     // Such a patch sets one value, even if a read finds other keys before or after it.
     if (api::isOfWholeSecret(payload.providerType, payload.providerConfig, keys) ||
@@ -107,10 +112,11 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const JobOutcom
 }
 
 /// An agent must not tell them of a locked secret. If one does, the server does not keep them.
-void keepUnchangedKeys(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
+void keepUnchangedKeys(Transaction &tx, const api::Job &job, const api::JobPayload &payload,
+                       const JobOutcome &outcome)
 {
     if (job.type == api::JobType::Patch && outcome.succeeded && outcome.unchangedKeys &&
-        api::jobPayloadFrom(job.payload).value().order.isEmpty())
+        payload.order.isEmpty())
         storage::known_values::addUnchangedKeys(tx, job.requestId.value(), *outcome.unchangedKeys);
 }
 
@@ -342,8 +348,6 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &jo
     storage::TransitionFields fields;
     if (!outcome.succeeded)
         fields.failureReason = outcome.error;
-    else
-        fields.keyResults = keyResultsOf(job, outcome);
     if (isPatch && !outcome.versionAfter.isEmpty()) {
         fields.versionBefore = outcome.versionBefore;
         fields.versionAfter = outcome.versionAfter;
@@ -370,14 +374,17 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
                                succeeded ? outcome.note : outcome.error))
         return claimLost(job, u"job.complete"_s);
     if (!job.requestId)
-        return takeJobReport(tx, job, reportOf(job, outcome));
+        return takeJobReport(tx, job, reportOf(job, {}, outcome));
 
     const QUuid requestId = *job.requestId;
     const auto type =
         job.type == api::JobType::Patch ? domain::RequestType::Patch : domain::RequestType::Read;
     const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
     storage::TransitionFields fields = endingOf(tx, job, outcome);
-    const JobReport report = reportOf(job, outcome);
+    const api::JobPayload payload = payloadOf(job);
+    if (succeeded)
+        fields.keyResults = keyResultsOf(job, payload, outcome);
+    const JobReport report = reportOf(job, payload, outcome);
     std::optional<TakenPatch> patch;
     if (succeeded && job.type == api::JobType::Patch && job.secretId) {
         patch = takeExecutedPatch(tx, job, report);
@@ -387,7 +394,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
         return claimLost(job, u"job.complete"_s);
     if (succeeded && !outcome.receipt.isEmpty())
         storage::requests::setReceipt(tx, requestId, outcome.receipt);
-    keepUnchangedKeys(tx, job, outcome);
+    keepUnchangedKeys(tx, job, payload, outcome);
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
     if (domain::shredsWraps(type, to))
@@ -401,7 +408,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
          .actor = u"system"_s}};
     if (fields.outcome)
         events.front().metadata.insert(u"outcome"_s, *fields.outcome);
-    if (succeeded && api::jobPayloadFrom(job.payload).value().undo)
+    if (succeeded && payload.undo)
         storage::requests::nameUndo(tx, requestId);
     for (AuditEvent &event : patch ? std::move(patch->events) : takeJobReport(tx, job, report))
         events.push_back(std::move(event));

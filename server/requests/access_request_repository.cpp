@@ -54,6 +54,10 @@ const QString columnsWithStore = allColumns + u", sb_store_names(r.store_id) AS 
 
 const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 
+/// SQL condition for the requests `r` of the parameter %1. The subquery hides their number from
+/// PostgreSQL, which would otherwise plan the statement anew for each short list.
+const QString isAmongIds = u"r.id = ANY ((SELECT %1::uuid[])::uuid[])"_s;
+
 /// Returns the ids as an array of PostgreSQL.
 QString arrayOf(const auto &ids)
 {
@@ -311,7 +315,7 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
                                                   uR"( WHERE ?::boolean) AS quorum,
                       (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,)"_s +
                                                   secret_names::column(u"r.store_id"_s)) +
-        u"WHERE r.id = ANY (:ids::uuid[])"_s;
+        u"WHERE "_s + isAmongIds.arg(u":ids"_s);
 
     QHash<QUuid, OpenedRequest> found;
     if (ids.isEmpty())
@@ -328,7 +332,7 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
 
 QHash<QUuid, domain::AccessRequest> requests::findMany(Transaction &tx, const QSet<QUuid> &ids)
 {
-    static const QString findRequests = selectRequest + u"WHERE r.id = ANY (?::uuid[])"_s;
+    static const QString findRequests = selectRequest + u"WHERE "_s + isAmongIds.arg(u'?');
 
     QHash<QUuid, domain::AccessRequest> found;
     if (ids.isEmpty())
@@ -417,9 +421,8 @@ QHash<QUuid, RequestSubject> requests::subjectsOf(Transaction &tx, const QSet<QU
 QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                    const RequestViewer &viewer)
 {
-    static const QString listVisible =
-        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND ("_s +
-        maySeeCondition + uR"(
+    static const QString listVisible = u"SELECT r.id FROM access_requests r WHERE "_s +
+                                       isAmongIds.arg(u'?') + u" AND ("_s + maySeeCondition + uR"(
         OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
                     SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = :viewer::uuid))
                 THEN sb_may_use_emergency(r, :viewer::uuid) END))"_s;

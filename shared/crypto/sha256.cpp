@@ -1,8 +1,8 @@
 #include "shared/crypto/sha256.h"
 
 #include <openssl/evp.h>
-#include <openssl/hmac.h>
 #include <openssl/sha.h>
+#include <sodium.h>
 #include <stdexcept>
 
 namespace sb::crypto {
@@ -41,13 +41,14 @@ QByteArray sha256(const QByteArray &bytes)
 QByteArray hmacSha256(std::span<const unsigned char> key, QByteArrayView message)
 {
     QByteArray digest(SHA256_DIGEST_LENGTH, Qt::Uninitialized);
-    unsigned int size = 0;
-    // An empty key is valid, but OpenSSL requires a non-null pointer.
+    // An empty key is valid, but libsodium requires a non-null pointer.
     static const unsigned char none = 0;
-    if (!HMAC(algorithm(), key.empty() ? &none : key.data(), static_cast<int>(key.size()),
-              spanOf(message).data(), spanOf(message).size(),
-              reinterpret_cast<unsigned char *>(digest.data()), &size))
-        throw std::runtime_error("OpenSSL refused HMAC-SHA-256");
+    // Every call checks its login with this. OpenSSL's HMAC takes several times as long to set up.
+    crypto_auth_hmacsha256_state state;
+    crypto_auth_hmacsha256_init(&state, key.empty() ? &none : key.data(), key.size());
+    crypto_auth_hmacsha256_update(&state, spanOf(message).data(), spanOf(message).size());
+    crypto_auth_hmacsha256_final(&state, reinterpret_cast<unsigned char *>(digest.data()));
+    sodium_memzero(&state, sizeof state);
     return digest;
 }
 

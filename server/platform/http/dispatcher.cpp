@@ -19,6 +19,8 @@ constexpr Milliseconds wakeGathering{10};
 constexpr Milliseconds streamWakeGathering{60};
 /// Number of checks for overdue calls within the longest wait.
 constexpr int shedLooks = 16;
+/// Parked calls are retried in this many groups, so that they do not all fill the queue at once.
+constexpr int retryLooks = 16;
 /// Users' calls that may come before an agent that asks for work.
 constexpr int maxPeopleInARow = 8;
 
@@ -42,7 +44,7 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
         runParked(m_parked, false);
         runParked(m_parkedStreams, false);
     });
-    m_retry.start(m_settings.parkedRetry);
+    m_retry.start(m_settings.parkedRetry / retryLooks);
     connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
     m_shed.start(m_settings.maxWait / shedLooks);
     m_streamWake.setSingleShot(true);
@@ -132,7 +134,7 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
     const std::lock_guard lock(pool.mutex);
     Calls &queue = pool.queueOf(workerPool);
     call->queuedSince.start();
-    call->rounds = parkedOf(*call).rounds;
+    call->wakeUps = parkedOf(*call).wakeUps;
     if (takesTurns(workerPool)) {
         insertInTurn(queue, call);
         if (std::ssize(queue) > (isPassword ? m_settings.passwordQueue : m_settings.normalQueue)) {
@@ -214,6 +216,13 @@ bool Dispatcher::isOverdue(const Call &call) const
            Milliseconds(call.queuedSince.elapsed()) > m_settings.maxWait;
 }
 
+bool Dispatcher::isRetryDue(const Call &call) const
+{
+    // The next look would come too late.
+    return Milliseconds(call.ranSince.elapsed()) >=
+           m_settings.parkedRetry - m_settings.parkedRetry / retryLooks;
+}
+
 /// A call that was parked keeps its last response. Any other call gets a 503.
 void Dispatcher::shed(Call &call) const
 {
@@ -235,8 +244,10 @@ void Dispatcher::perform(Call &call) const
     // The only catch in a worker thread. No exception may end the process.
     try {
         const auto &mayHaveResult = call.response.wait.mayHaveResult;
-        if (!call.isWoken || !mayHaveResult || mayHaveResult())
-            call.response = call.task.work();
+        if (mayHaveResult && !isRetryDue(call) && !mayHaveResult())
+            return;
+        call.ranSince.start();
+        call.response = call.task.work();
     } catch (const std::exception &error) {
         call.response = m_translate(error, call.task.requestId);
     }
@@ -274,9 +285,8 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
             call->deadline = now + wait;
         if (now < *call->deadline) {
             Parked &parked = parkedOf(*call);
-            // A call that ran during a round may have missed its reason.
-            call->isWoken = call->rounds.retries == parked.rounds.retries;
-            if (call->rounds == parked.rounds)
+            // A call that ran during a wake-up may have missed its reason.
+            if (call->wakeUps == parked.wakeUps)
                 parked.calls.push_back(call);
             else
                 enqueue(call);
@@ -315,14 +325,16 @@ Dispatcher::Parked &Dispatcher::parkedOf(const Call &call)
 void Dispatcher::runParked(Parked &parked, bool isWakeUp)
 {
     const auto now = std::chrono::steady_clock::now();
-    ++(isWakeUp ? parked.rounds.wakeUps : parked.rounds.retries);
+    if (isWakeUp)
+        ++parked.wakeUps;
     for (const std::shared_ptr<Call> &call : std::exchange(parked.calls, {})) {
-        call->isWoken = isWakeUp;
         const bool isOver = now >= call->deadline.value() || call->task.isGone();
         if (isOver)
             call->task.done(std::move(call->response));
-        else
+        else if (isWakeUp || isRetryDue(*call))
             enqueue(call);
+        else
+            parked.calls.push_back(call);
     }
 }
 

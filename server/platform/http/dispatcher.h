@@ -33,7 +33,7 @@ struct WorkerSettings
     qsizetype passwordQueue = 32;
     /// A call that waited longer than this gets a 503 and is not run.
     Milliseconds maxWait{8'000};
-    /// Interval at which parked calls run again without a wake-up.
+    /// A parked call runs again after about this time, even without a wake-up.
     Milliseconds parkedRetry{2'000};
 };
 
@@ -113,15 +113,6 @@ Q_SIGNALS:
     void hasWork();
 
 private:
-    /// Counts how often parked calls have run.
-    struct Rounds
-    {
-        quint64 wakeUps = 0;
-        quint64 retries = 0;
-
-        bool operator==(const Rounds &) const = default;
-    };
-
     struct Call
     {
         Task task;
@@ -132,10 +123,10 @@ private:
         std::optional<std::chrono::steady_clock::time_point> deadline;
         /// Last response of the handler. A parked call gets it if the wait ends without a result.
         Response response;
-        /// Those of its parked calls, when the call was last queued.
-        Rounds rounds = {};
-        /// It is queued because of a wake-up, not because its time has come.
-        bool isWoken = false;
+        /// When the handler has last begun to run.
+        QElapsedTimer ranSince;
+        /// Parked::wakeUps when the call was last queued.
+        quint64 wakeUps = 0;
     };
 
     using Calls = std::deque<std::shared_ptr<Call>>;
@@ -143,7 +134,7 @@ private:
     struct Parked
     {
         Calls calls;
-        Rounds rounds;
+        quint64 wakeUps = 0;
     };
 
     struct Pool
@@ -171,6 +162,7 @@ private:
     void loop(Pool &pool);
     void perform(Call &call) const;
     [[nodiscard]] bool isOverdue(const Call &call) const;
+    [[nodiscard]] bool isRetryDue(const Call &call) const;
     void shed(Call &call) const;
     void shedOverdue();
     [[nodiscard]] Pool &poolOf(WorkerPool workerPool) const;

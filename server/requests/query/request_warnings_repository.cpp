@@ -177,7 +177,7 @@ QString request_warnings::withServedStores()
     return uR"(
         WITH served AS MATERIALIZED (
             SELECT *, sb_agents_for(store, provider, name, in_detail) AS agents
-            FROM (SELECT DISTINCT %1 FROM access_requests r WHERE r.id = ANY (:ids::uuid[]) AND r.status IN ('pending', 'approved'))
+            FROM (SELECT DISTINCT %1 FROM access_requests r WHERE r.id = ANY ((SELECT :ids::uuid[])::uuid[]) AND r.status IN ('pending', 'approved'))
                 AS wanted (store, provider, name, in_detail)) )"_s.arg(agentsWanted);
 }
 
