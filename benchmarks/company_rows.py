@@ -172,7 +172,10 @@ def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
         SELECT id, requester, type, status, 'OPS-1234: rotate the password, as planned', 'OPS-1234', 'vault', ref, ref,
                jsonb_build_array(key), 'store-' || store, secret_id, pg_temp.id('project', team), h.environment, h.environment, true,
                pg_temp.id('policy ' || r.environment, r.n), r.name, pg_temp.id('workflow ' || r.environment, r.n), r.name, r.min_approvers,
-               r.role_id, CASE WHEN r.role_id IS NULL THEN '' ELSE 'approver' END, r.further_groups, pg_temp.id('on call', 0), 'on call',
+               r.role_id, CASE WHEN r.role_id IS NULL THEN '' ELSE 'approver' END,
+               -- As in a working day, about one pending request in four needs two groups.
+               CASE WHEN status <> 'pending' OR turn % {PENDING_PER_TEAM} = 0 THEN r.further_groups ELSE '[]' END,
+               pg_temp.id('on call', 0), 'on call',
                is_emergency, 4 * 3600, '["email:approvers", "email:requester"]', false, true, 604800, 3600, 300, 1209600,
                CASE WHEN status IN ('executed', 'failed') THEN pg_temp.id('job', h.n) END,
                at + CASE status WHEN 'pending' THEN interval '1 year' ELSE interval '14 days' END,
