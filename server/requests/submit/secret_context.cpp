@@ -93,19 +93,21 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                 const std::optional<QUuid> &namedProject)
 {
     // Has a row for each claim, and for each other environment of the projects. With plain joins,
-    // PostgreSQL would read up to some thousand environments and targets.
-    static const QString findContext = selectStores + u"SELECT stores_meant.*, "_s +
-                                       columnsOf<api::Project>(u"p"_s) +
-                                       uR"(, e.name AS environment, e.type,
+    // PostgreSQL would read up to some thousand projects, environments and targets.
+    static const QString findContext =
+        selectStores + u"SELECT stores_meant.*, "_s + columnsOf<api::Project>(u"p"_s) +
+        uR"(, e.name AS environment, e.type,
                (SELECT true FROM environment_targets t WHERE t.environment_id = e.id LIMIT 1) AS has_targets, )"_s +
-                                       columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
+        columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
         FROM stores_meant
-        LEFT JOIN projects p ON p.id = ANY (:project::uuid || ARRAY(
+        LEFT JOIN (
+            SELECT :project::uuid UNION
             SELECT (SELECT e.project_id FROM environments e WHERE e.id = t.environment_id) FROM environment_targets t WHERE )"_s +
-                                       matchesSecretByIndex + uR"())
+        matchesSecretByIndex + uR"() AS wanted (id) ON wanted.id IS NOT NULL
+        LEFT JOIN LATERAL (SELECT * FROM projects WHERE id = wanted.id OFFSET 0) AS p ON true
         LEFT JOIN LATERAL (SELECT * FROM environments WHERE project_id = p.id OFFSET 0) AS e ON true
         LEFT JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t ON )"_s +
-                                       matchesSecret + u" ORDER BY t.id"_s;
+        matchesSecret + u" ORDER BY t.id"_s;
 
     const auto rows = tx.query(findContext, {{"provider", location.providerType},
                                              {"ref", location.effectiveRef},
