@@ -40,6 +40,8 @@ protected:
             if (!statement.trimmed().isEmpty())
                 runSql(m_owner, statement);
         }
+        // Otherwise the scans of these statements may be published during the first measurement.
+        runSql(m_owner, "SELECT pg_stat_force_next_flush()");
     }
 
     [[nodiscard]] std::int64_t rowsReadSoFar() const

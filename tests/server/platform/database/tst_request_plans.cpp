@@ -97,8 +97,7 @@ const QByteArray seed = R"(
     INSERT INTO audit_events (actor, action, resource, status, correlation_id)
     SELECT 'user:' || md5('developer' || n)::uuid, 'request.submit', 'request:' || request, 'success', request FROM work;
     DROP TABLE teams, people, work;
-    VACUUM ANALYZE;
-    SELECT pg_stat_force_next_flush())";
+    VACUUM ANALYZE)";
 
 /// As `md5(name)::uuid`.
 QUuid idOf(const QByteArray &name)
