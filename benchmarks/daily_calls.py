@@ -74,7 +74,8 @@ READS = [
     *[(who, SECRETS + "&search=team-7/+key_3&with_keys=true", SEARCH) for who in ("developer", "admin")],
     ("developer", "secrets?search=secret-2&limit=6&status=present", SEARCH),
     ("developer", "secret-names?secret_name={secret_name}", SAME),
-    ("developer", "secret-names?secret_name={secret:.8}", SAME),
+    # A text without a store is searched in all stores.
+    ("developer", "secret-names?secret_name={secret:.8}", SEARCH),
     ("developer", "secrets/{secret}", SAME),
     *[(who, "secrets/{secret}/" + part, SAME) for who in ("developer", "admin") for part in ("details", "history?limit=50")],
     ("approver", "requests?secret_id={secret}&open=true&with_summary=true&limit=1000", SAME),

@@ -24,6 +24,8 @@ MAX_SIZE_RATIO = 1.25
 WARM_UP_ROUNDS = 6
 # The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
 SETTINGS: dict[str, Any] = RESTING | {"DATABASE_MAX_CONNS": "10"}
+# These look at each open request, job or agent, of which a larger company has more. Their tests check that they read no history.
+WITH_OPEN_WORK = {"SB_METRICS_REFRESH", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL", "SB_WORKER_JOBS_RECOVERY_INTERVAL"}
 MAILS = "a submission with its mails"
 SUBMISSIONS = 18
 
@@ -64,7 +66,7 @@ def idle_second(name: str, visits: list[Visit], settings: dict[str, str], second
         time.sleep(seconds)
         for samples, visit, first in zip((small, large), visits, before):
             samples.add(first, visit.cpu(), 0, seconds)
-    return name, Expect.SAME, small, large
+    return name, Expect.SEARCH if WITH_OPEN_WORK & settings.keys() else Expect.SAME, small, large
 
 
 def mails(visit: Visit) -> Samples:

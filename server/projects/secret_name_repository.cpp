@@ -53,6 +53,14 @@ api::SecretNames secret_names::load(Transaction &tx, const std::optional<QUuid> 
     return from(tx.query(listStores, {storeId}));
 }
 
+api::SecretNames secret_names::loadCalled(Transaction &tx, const QString &store)
+{
+    static const QString listStores = uR"(
+        SELECT sb_naming_stores(ARRAY(SELECT store_id FROM store_names WHERE :store IN (name, provider_type))) AS named_stores)"_s;
+
+    return from(tx.query(listStores, {{"store", store}}));
+}
+
 QString secret_names::ofRequest(const api::SecretNames &names, const Row &row)
 {
     return names.nameOf({.providerType = row.text("provider_type"_L1),

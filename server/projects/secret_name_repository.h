@@ -14,10 +14,12 @@ namespace secret_names {
 /// One statement, for any number of names. With a store, the result only writes the names of
 /// secrets in that store, and does not grow with the number of others.
 [[nodiscard]] api::SecretNames load(Transaction &tx, const std::optional<QUuid> &storeId = {});
+/// The same for the stores that the text before the colon of a name can mean.
+[[nodiscard]] api::SecretNames loadCalled(Transaction &tx, const QString &store);
 
-/// Returns a column that saves that statement, for the stores that the SQL `storeId` gives for the
-/// rows. Only one row has a value, so the SELECT that it stands in must have no LIMIT. It cannot
-/// have FOR UPDATE either.
+/// Returns a column that saves the statement of `load`, for the stores that the SQL `storeId` gives
+/// for the rows. Only one row has a value, so the SELECT that it stands in must have no LIMIT. It
+/// cannot have FOR UPDATE either.
 [[nodiscard]] QString column(const QString &storeId);
 /// The same for a statement with one row.
 [[nodiscard]] QString columnOfOneRow(const QString &storeId);

@@ -73,9 +73,8 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
 class TypedName
 {
 public:
-    TypedName(Transaction &tx, const domain::Caller &caller, QString text)
-        : m_tx(tx), m_caller(caller), m_text(std::move(text)),
-          m_names(storage::secret_names::load(tx))
+    TypedName(Transaction &tx, const domain::Caller &caller, QString text, api::SecretNames names)
+        : m_tx(tx), m_caller(caller), m_text(std::move(text)), m_names(std::move(names))
     {}
 
     Result<api::ResolvedSecret> resolve(const api::NameParts &parts) const
@@ -143,12 +142,13 @@ private:
             if (!parts.mount || isTypeWithMounts(store.providerType))
                 types.insert(store.providerType);
         }
+        const auto onlyStore = stores.size() == 1 ? std::optional(stores.front().id) : std::nullopt;
         std::vector<PlaceInStore> places;
         for (const QString &type : types) {
             const domain::Location sent{.providerType = type,
                                         .kvMount = parts.mount,
                                         .effectiveRef = api::foldedName(type, parts.path)};
-            for (PlaceInStore &one : placesInStores(m_tx, sent)) {
+            for (PlaceInStore &one : placesInStores(m_tx, sent, onlyStore)) {
                 if (isAmongStores(stores, one.place))
                     places.push_back(std::move(one));
             }
@@ -290,8 +290,11 @@ Result<api::ResolvedSecret> resolveSecretName(const UnitOfWork &unitOfWork,
         return failure(parts);
     if (parts->path.isEmpty())
         return failure(ErrorCode::InvalidTarget, u"The name has no path."_s);
-    return unitOfWork.read(
-        [&](Transaction &tx) { return TypedName(tx, call.actor, text.trimmed()).resolve(*parts); });
+    return unitOfWork.read([&](Transaction &tx) {
+        api::SecretNames names = parts->store ? storage::secret_names::loadCalled(tx, *parts->store)
+                                              : storage::secret_names::load(tx);
+        return TypedName(tx, call.actor, text.trimmed(), std::move(names)).resolve(*parts);
+    });
 }
 
 Result<void> checkPathIsNoName(Transaction &tx, const domain::Caller &caller,

@@ -17,7 +17,7 @@ const QString selectStores = uR"(
     WITH meant AS MATERIALIZED (SELECT coalesce(:store_id::uuid, sb_store_called(:provider, :name)) AS id),
     candidates AS MATERIALIZED (
         SELECT s.id, s.name, sb_store_names(s.id) AS names, s.default_mount, s.created_at,
-               meant.id IS NULL AND sb_is_in_discovered_place(s.id, coalesce(:mount, s.default_mount), :ref) AS is_listed
+               (meant.id IS NULL OR :store_id IS NOT NULL) AND sb_is_in_discovered_place(s.id, coalesce(:mount, s.default_mount), :ref) AS is_listed
         FROM meant CROSS JOIN LATERAL (SELECT * FROM stores WHERE id = meant.id
                                        UNION ALL SELECT * FROM stores WHERE meant.id IS NULL AND NOT is_forgotten OFFSET 0) AS s
         WHERE s.provider_type = :provider),

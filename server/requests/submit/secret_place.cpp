@@ -287,9 +287,12 @@ void addRow(SecretPlace &found, const SecretContext &context)
 
 } // namespace
 
-std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Location &sent)
+std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Location &sent,
+                                         const std::optional<QUuid> &onlyStore)
 {
-    const SecretContext context = storage::findSecretContext(tx, sent, std::nullopt, std::nullopt);
+    SecretContext context = storage::findSecretContext(tx, sent, onlyStore, std::nullopt);
+    if (context.meant)
+        context.stores = {*context.meant};
     std::vector<PlaceInStore> places;
     places.reserve(context.stores.size());
     for (const StoreFacts &store : context.stores) {

@@ -70,9 +70,11 @@ struct PlaceInStore
     bool wasSeen = false;
 };
 
-/// Returns one entry for each store of the type. `sent` names no store.
+/// Returns one entry for each store of the type. `sent` names no store. With `onlyStore`, returns
+/// only the entry for that store, which then counts as the only one of its type.
 [[nodiscard]] std::vector<PlaceInStore> placesInStores(storage::Transaction &tx,
-                                                       const domain::Location &sent);
+                                                       const domain::Location &sent,
+                                                       const std::optional<QUuid> &onlyStore);
 
 /// Whether a policy or target would decide about the secret if its store, which has no name, had
 /// one that no store has. Whoever wrote that rule may have meant this store.
