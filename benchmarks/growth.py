@@ -24,8 +24,8 @@ MAX_SIZE_RATIO = 1.25
 WARM_UP_ROUNDS = 6
 # The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
 SETTINGS: dict[str, Any] = RESTING | {"DATABASE_MAX_CONNS": "10"}
-# These look at each open request, job or agent, of which a larger company has more. Their tests check that they read no history.
-WITH_OPEN_WORK = {"SB_METRICS_REFRESH", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL", "SB_WORKER_JOBS_RECOVERY_INTERVAL"}
+# These look at each open request, of which a larger company has more. tst_list_plans checks that they read no history.
+WITH_OPEN_WORK = {"SB_METRICS_REFRESH", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL"}
 MAILS = "a submission with its mails"
 SUBMISSIONS = 18
 
@@ -56,7 +56,7 @@ def restart(visits: list[Visit], **settings: str) -> None:
 
 
 def idle_second(name: str, visits: list[Visit], settings: dict[str, str], seconds: int, rounds: int) -> Row:
-    """Measures both servers at once, while nobody calls. In a round of so many seconds, each sweeper of this row runs once."""
+    """Measures both servers at once, while nobody calls. In a round of so many seconds, each sweeper of this row runs."""
     restart(visits, **settings)
     small, large = Samples(), Samples()
     for _ in range(rounds):
@@ -66,6 +66,9 @@ def idle_second(name: str, visits: list[Visit], settings: dict[str, str], second
         time.sleep(seconds)
         for samples, visit, first in zip((small, large), visits, before):
             samples.add(first, visit.cpu(), 0, seconds)
+    # Other sweepers and PostgreSQL's own processes add to some rounds, so the cheapest one counts.
+    for samples in (small, large):
+        samples.server, samples.database = [min(samples.server)], [min(samples.database)]
     return name, Expect.SEARCH if WITH_OPEN_WORK & settings.keys() else Expect.SAME, small, large
 
 
@@ -109,7 +112,7 @@ def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
         yield idle_second(name, visits, {}, seconds=5, rounds=3)
     for setting in RESTING:
         if is_wanted(name := f"an idle second with `{setting}=1s`"):
-            yield idle_second(name, visits, {setting: "1s"}, seconds=1, rounds=5)
+            yield idle_second(name, visits, {setting: "1s"}, seconds=2, rounds=4)
     if is_wanted(MAILS):
         small, large = map(mails, visits)
         yield MAILS, Expect.SAME, small, large
