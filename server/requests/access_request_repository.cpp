@@ -332,7 +332,7 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
 
 QHash<QUuid, domain::AccessRequest> requests::findMany(Transaction &tx, const QSet<QUuid> &ids)
 {
-    static const QString findRequests = selectRequest + u"WHERE "_s + isAmongIds.arg(u'?');
+    static const QString findRequests = selectRequest + u"WHERE "_s + isAmongIds.arg(u"?"_s);
 
     QHash<QUuid, domain::AccessRequest> found;
     if (ids.isEmpty())
@@ -422,7 +422,7 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                    const RequestViewer &viewer)
 {
     static const QString listVisible = u"SELECT r.id FROM access_requests r WHERE "_s +
-                                       isAmongIds.arg(u'?') + u" AND ("_s + maySeeCondition + uR"(
+                                       isAmongIds.arg(u"?"_s) + u" AND ("_s + maySeeCondition + uR"(
         OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
                     SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = :viewer::uuid))
                 THEN sb_may_use_emergency(r, :viewer::uuid) END))"_s;
