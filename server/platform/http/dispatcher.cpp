@@ -331,11 +331,40 @@ void Dispatcher::runParked(Parked &parked, bool isWakeUp)
         const bool isOver = now >= call->deadline.value() || call->task.isGone();
         if (isOver)
             call->task.done(std::move(call->response));
-        else if (isWakeUp || isRetryDue(*call))
+        else if ((isWakeUp && !call->response.wait.mayHaveResult) || isRetryDue(*call))
             enqueue(call);
         else
             parked.calls.push_back(call);
     }
+    if (isWakeUp && !parked.calls.empty())
+        runThoseWithResult(parked);
+}
+
+/// One task asks for all parked calls. A task for each would fill the queue after every commit.
+void Dispatcher::runThoseWithResult(Parked &parked)
+{
+    // The calls stay parked, and may run meanwhile. So the worker gets copies of their tests.
+    using Question = std::pair<std::shared_ptr<Call>, std::function<bool()>>;
+    const auto questions = std::make_shared<std::vector<Question>>();
+    for (const std::shared_ptr<Call> &call : parked.calls)
+        questions->emplace_back(call, call->response.wait.mayHaveResult);
+    run({.workerPool = WorkerPool::Asking,
+         .work =
+             [questions] {
+                 for (Question &question : *questions) {
+                     if (!question.second())
+                         question.second = nullptr;
+                 }
+                 return Response();
+             },
+         .done =
+             [this, &parked, questions](const Response &) {
+                 for (const auto &[call, isWanted] : std::exchange(*questions, {})) {
+                     if (isWanted && std::erase(parked.calls, call) > 0)
+                         enqueue(call);
+                 }
+             },
+         .isGone = [] { return false; }});
 }
 
 void Dispatcher::releaseParked()

@@ -174,6 +174,7 @@ private:
     void finish(const std::shared_ptr<Call> &call);
     [[nodiscard]] Parked &parkedOf(const Call &call);
     void runParked(Parked &parked, bool isWakeUp);
+    void runThoseWithResult(Parked &parked);
 
     WorkerSettings m_settings;
     ExceptionTranslator m_translate;

@@ -89,6 +89,7 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
                                                    const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Explanation> {
+        tx.planOnce();
         const auto request = m_query.details(tx, call, id);
         if (!request)
             return failure(request);

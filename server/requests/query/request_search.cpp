@@ -203,11 +203,11 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
     Conditions all = conditionsOf(reach);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
-    // PostgreSQL knows neither the roles nor the stores when it plans. IS TRUE makes it begin with
-    // the store, since the role may be that of all approvers.
+    // PostgreSQL does not know the roles when it plans. IS TRUE makes it begin with the scope,
+    // since the role may be that of all approvers.
+    const bool isNarrow = filter.projectId || reach.refPrefix || reach.clusterName;
     if (filter.mayDecide)
-        all.add((reach.clusterName ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
-                {viewer.userId});
+        all.add((isNarrow ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer), {viewer.userId});
     all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
     if (filter.isOpen)
         all.add(u"r.status IN ('pending', 'approved') OR "_s + hasRunningAccess);
@@ -338,7 +338,6 @@ domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
 domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
                                    const RequestFilter &filter, const domain::PageRequest &page)
 {
-    tx.planForTheseValues();
     std::vector<Candidate> found;
     std::vector<Reach> reaches =
         filter.mayUseEmergency ? reachesInEmergency(tx, viewer, filter) : reachesOf(viewer, filter);
@@ -349,6 +348,9 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
     }
     if (filter.secretId)
         reaches = forEachRowOf(tx, *filter.secretId, reaches);
+    if (reaches.empty())
+        return {};
+    tx.planForTheseValues();
     for (const Reach &reach : reaches) {
         // One row more than requested shows that there is a next page.
         const int share =
