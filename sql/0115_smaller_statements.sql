@@ -95,3 +95,22 @@ RETURNS TABLE (id uuid, abilities jsonb, last_seen_at timestamptz, trouble text)
     WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)
 $$;
 ALTER FUNCTION sb_agents_for SET plan_cache_mode = force_generic_plan;
+
+-- Reads the names of the store only for a scope that has one.
+CREATE OR REPLACE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS boolean LANGUAGE sql STABLE AS $$
+    SELECT scope = '{}'::jsonb OR (
+        (request.kv_mount IS NULL OR request.is_default_mount OR jsonb_exists(scope, 'kv_mount')
+         OR (request.is_owned AND jsonb_exists_any(scope, '{project_id,environment,environment_type}')))
+        AND scope <@ jsonb_strip_nulls(jsonb_object(ARRAY[
+            'project_id', request.project_id::text,
+            'environment', nullif(request.environment, ''),
+            'environment_type', request.environment_type,
+            'provider_type', nullif(request.target_provider_type, ''),
+            'secret_ref_prefix', CASE WHEN starts_with(request.effective_ref, sb_folded_name(
+                                               request.target_provider_type, nullif(scope ->> 'secret_ref_prefix', '')))
+                                      THEN scope ->> 'secret_ref_prefix' END,
+            'cluster_name', CASE WHEN request.store_id IS NULL THEN nullif(request.cluster_name, '')
+                                 WHEN coalesce(scope ->> 'cluster_name', '') = '' THEN NULL
+                                 WHEN jsonb_exists(sb_store_names(request.store_id), scope ->> 'cluster_name') THEN scope ->> 'cluster_name' END,
+            'kv_mount', nullif(request.kv_mount, '')])))
+$$;

@@ -56,27 +56,25 @@ bool audit_stream::hasRowAt(Transaction &tx, domain::EventPosition position)
 std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                                                            domain::EventPosition after, int limit)
 {
-    // Looks up the related request only for the rows of the page.
+    // Runs after each commit. With subqueries instead of joins, and with values that PostgreSQL
+    // does not know when it plans, one plan serves all calls.
+    static const QString idOfResource = uR"(
+        CASE WHEN e.resource ~ '^[a-z]+:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN split_part(e.resource, ':', 2)::uuid END)"_s;
     static const QString listEvents = selectEvents + uR"(,
-               coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display,
+               coalesce((SELECT coalesce(nullif(display_name, ''), email) FROM users WHERE id = %2),
+                        (SELECT name FROM agents WHERE id = %3), (SELECT name FROM scim_tokens WHERE id = %4), '') AS actor_display,
                CASE split_part(e.resource, ':', 1)
-                   WHEN 'request' THEN r.id
-                   WHEN 'wrap' THEN w.request_id
-                   WHEN 'job' THEN j.request_id
+                   WHEN 'request' THEN (SELECT id FROM access_requests WHERE id = e.resource_id)
+                   WHEN 'wrap' THEN (SELECT request_id FROM secret_wraps WHERE id = e.resource_id)
+                   WHEN 'job' THEN (SELECT request_id FROM sync_jobs WHERE id = e.resource_id)
                END AS access_request
-        FROM (SELECT *, http_request_id AS request_id FROM audit_events
-              WHERE (xid, seq) > (?::xid8, ?::bigint) AND status <> 'denied'
+        FROM (SELECT *, http_request_id AS request_id, %1 AS resource_id FROM audit_events e
+              WHERE (xid, seq) > ((SELECT ?::xid8), (SELECT ?::bigint)) AND status <> 'denied'
                 AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
               ORDER BY xid, seq
-              LIMIT ?) e)"_s + joinActors +
-                                      uR"(
-        LEFT JOIN access_requests r
-            ON r.id = CASE WHEN e.resource ~ '^request:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 9)::uuid END
-        LEFT JOIN secret_wraps w
-            ON w.id = CASE WHEN e.resource ~ '^wrap:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 6)::uuid END
-        LEFT JOIN sync_jobs j
-            ON j.id = CASE WHEN e.resource ~ '^job:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 5)::uuid END
-        ORDER BY e.xid, e.seq)"_s;
+              LIMIT (SELECT ?::bigint)) e
+        ORDER BY e.xid, e.seq)"_s.arg(idOfResource, idOfActor(u"user"_s), idOfActor(u"agent"_s),
+                                                     idOfActor(u"scim_token"_s));
 
     std::vector<domain::ChangeEvent> events;
     for (const Row &row : tx.query(listEvents, {xidText(after), after.seq, limit})) {
