@@ -957,8 +957,8 @@ CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS bo
                                                request.target_provider_type, nullif(scope ->> 'secret_ref_prefix', '')))
                                       THEN scope ->> 'secret_ref_prefix' END,
             'cluster_name', CASE WHEN request.store_id IS NULL THEN nullif(request.cluster_name, '')
-                                 WHEN scope ->> 'cluster_name' <> '' AND jsonb_exists(sb_store_names(request.store_id), scope ->> 'cluster_name')
-                                 THEN scope ->> 'cluster_name' END,
+                                 WHEN coalesce(scope ->> 'cluster_name', '') = '' THEN NULL
+                                 WHEN jsonb_exists(sb_store_names(request.store_id), scope ->> 'cluster_name') THEN scope ->> 'cluster_name' END,
             'kv_mount', nullif(request.kv_mount, '')])))
 $$;
 
