@@ -130,10 +130,10 @@ int Row::indexOf(QLatin1StringView column) const
         if (column == QLatin1StringView(PQfname(m_answer.get(), near)))
             return m_column = near;
     }
-    // All rows of a list are read alike, so the place where this name was last found comes next.
+    // All rows of a list are read alike, so a name is usually where the row before has had it.
     thread_local std::array<int, 1021> lastPlaces{};
     int &index = lastPlaces.at(std::hash<const char *>()(column.data()) % lastPlaces.size());
-    if (index < 0 || index >= columns ||
+    if (m_index == 0 || index < 0 || index >= columns ||
         column != QLatin1StringView(PQfname(m_answer.get(), index)))
         index = PQfnumber(m_answer.get(), column.data());
     if (index < 0)
