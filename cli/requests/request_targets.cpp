@@ -62,6 +62,15 @@ client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const Re
     return made;
 }
 
+/// With `asks`, ends the command unless the person goes on in spite of the warnings.
+void showWarnings(const QStringList &lines, bool asks)
+{
+    for (const QString &line : lines)
+        (asks ? print : printError)(line);
+    if (asks && !lines.isEmpty() && !askYesNo(u"Request it anyway?"_s, Usual::No))
+        stop(u"Nothing was requested."_s, exit_codes::refused);
+}
+
 } // namespace
 
 QStringList secretWarnings(const api::RequestPreview &preview)
@@ -117,10 +126,7 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         lines += warnings;
         hint = hint.isEmpty() ? preview.justificationHint : hint;
     }
-    for (const QString &line : lines)
-        (asks ? print : printError)(line);
-    if (asks && !lines.isEmpty() && !askYesNo(u"Request it anyway?"_s, Usual::No))
-        stop(u"Nothing was requested."_s, exit_codes::refused);
+    showWarnings(lines, asks);
     if (!asksForReason(given, targets.front()))
         return;
     const QString reason = typedReason(hint);

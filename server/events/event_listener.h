@@ -49,7 +49,8 @@ private:
     domain::Caller m_identity;
     domain::EventPosition m_position;
     bool m_isBehind = false;
-    /// Unset at first: the rights may have changed between the login's check and the first position.
+    /// Unset at first: the rights may have changed between the login's check and the first
+    /// position.
     std::optional<std::chrono::steady_clock::time_point> m_checked;
 };
 
