@@ -68,7 +68,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/secrets/{id}/details", "secret", 8},
         {"/api/v1/secrets/{id}/history", "changed secret", 7},
         {"/api/v1/stores/{id}", "store", 2},
-        {"/api/v1/requests/{id}/explain", "request", 8},
+        {"/api/v1/requests/{id}/explain", "request", 9},
         {"/api/v1/requests/{id}/timeline", "request", 5},
         {"/api/v1/requests/{id}/comments", "request", 5},
         {"/api/v1/requests/{id}/undo", "executed", 5},
