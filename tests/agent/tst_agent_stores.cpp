@@ -4,6 +4,7 @@
 
 #include <atomic>
 
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QTest>
 
@@ -175,6 +176,39 @@ private Q_SLOTS:
         QVERIFY(!lastBeat().contains("paused"));
         bringRootBack();
         QTRY_VERIFY_WITH_TIMEOUT(isWell(), 30'000);
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+    }
+
+    /// The server keeps what it handles last, and might handle two at once in either order.
+    void heartbeatWaitsForTheOneBefore()
+    {
+        m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
+
+        struct Seen
+        {
+            QDeadlineTimer open{0};
+            std::atomic<bool> hasOverlap = false;
+            std::atomic<bool> hasFault = false;
+        };
+
+        const auto seen = std::make_shared<Seen>();
+        m_fixture->plane.intercept(
+            [seen](const ScriptedRequest &request) -> std::optional<ScriptedResponse> {
+                if (!request.target.endsWith("/heartbeat"))
+                    return std::nullopt;
+                if (!seen->open.hasExpired())
+                    seen->hasOverlap = true;
+                seen->open.setRemainingTime(std::chrono::seconds(2));
+                seen->hasFault = request.body.contains("\"trouble\":\"SB_FILE_ROOT");
+                return ScriptedResponse{.status = 204, .delay = std::chrono::seconds(3)};
+            });
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > 0, 30'000);
+        takeRootAway();
+        const QUuid job = addPatch(u"file"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(seen->hasFault, 30'000);
+        QVERIFY(!seen->hasOverlap);
+        bringRootBack();
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
