@@ -6,6 +6,8 @@
 #include "shared/crypto/key_match.h"
 #include "shared/process/json_log.h"
 
+#include <utility>
+
 #include <QElapsedTimer>
 
 namespace sb::agent {
@@ -238,6 +240,10 @@ void Agent::checkLock()
 
 void Agent::beat()
 {
+    // The server may handle two heartbeats in either order, and would then keep the older news.
+    m_isNextBeatDue = std::exchange(m_isBeating, true);
+    if (m_isNextBeatDue)
+        return;
     takeNewCertificate();
     renewSecret();
     std::vector<client::ServedStore> stores = m_watch.served();
@@ -263,6 +269,9 @@ void Agent::beat()
                         else
                             m_beat.start(*answer ? std::chrono::milliseconds(**answer)
                                                  : m_config.heartbeatInterval);
+                        m_isBeating = false;
+                        if (m_isNextBeatDue)
+                            beat();
                     });
 }
 

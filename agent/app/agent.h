@@ -103,6 +103,8 @@ private:
     QTimer m_lockCheck;
     /// Context of all pending calls. stop() destroys it, which ends them.
     std::unique_ptr<QObject> m_callContext;
+    bool m_isBeating = false;
+    bool m_isNextBeatDue = false;
     bool m_isClaiming = false;
     /// The server ignores excluded providers, so no jobs are claimed until all stores serve.
     bool m_isHandedAll = false;
