@@ -70,7 +70,7 @@ class Demo(programs.ProgramTest):
             self.assertEqual(self.sbctl_json(person, "request", "approve", waiting["billing/prod/payments"])["status"], "pending")
         self.sbctl("emil", "request", "emergency", waiting["billing/prod/payments"], "--reason", "Nobody from security answers")
 
-        linked = re.search(rf"{self.url}/requests/(\S+)", said).group(1)
+        linked = re.search(rf"completes this request: {self.url}/requests/(\S+)", said).group(1)
         before = self.secret("shop/prod/database")
         self.sbctl("ben", "request", "approve", linked)
         self.sbctl("dora", "request", "watch", linked)
