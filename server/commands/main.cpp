@@ -1,6 +1,7 @@
 #include "server/commands/command_line.h"
 #include "server/commands/commands.h"
 #include "server/platform/database/storage_error.h"
+#include "server/platform/http/epoll_loop.h"
 #include "shared/core/build_version.h"
 #include "shared/core/utf8_locale.h"
 #include "shared/process/json_log.h"
@@ -85,9 +86,10 @@ int main(int argc, char *argv[])
     // user.
     ::prctl(PR_SET_DUMPABLE, 0);
     sb::core::chooseUtf8();
-    // Uses Qt's own poll(2) loop. The GLib event loop costs more per wakeup and is not needed here.
+    // For the other threads. The GLib event loop costs more per wakeup than Qt's own.
     qputenv("QT_NO_GLIB", "1");
     sb::process::ignoreBrokenPipes();
+    QCoreApplication::setEventDispatcher(new sb::http::EpollLoop);
     const QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(u"sb-server"_s);
     const auto line = commandLineFrom(QCoreApplication::arguments().sliced(1));

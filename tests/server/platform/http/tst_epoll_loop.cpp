@@ -1,0 +1,226 @@
+// Timers, notifiers and posted events in the event loop of the server. The tests that start
+// sb-server use that loop too.
+#include "server/platform/http/epoll_loop.h"
+
+#include <array>
+#include <chrono>
+#include <memory>
+#include <sys/socket.h>
+#include <thread>
+#include <unistd.h>
+#include <vector>
+
+#include <QElapsedTimer>
+#include <QSocketNotifier>
+#include <QTest>
+#include <QThread>
+#include <QTimer>
+
+using namespace std::chrono_literals;
+using namespace sb;
+
+namespace {
+
+struct SocketPair
+{
+    SocketPair() { QCOMPARE(::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()), 0); }
+
+    SocketPair(const SocketPair &) = delete;
+    SocketPair &operator=(const SocketPair &) = delete;
+
+    ~SocketPair()
+    {
+        ::close(ends[0]);
+        ::close(ends[1]);
+    }
+
+    void send() const { QCOMPARE(::write(ends[1], "x", 1), 1); }
+
+    std::array<int, 2> ends{};
+};
+
+/// Runs the test in a thread with the loop.
+void inEpollThread(const std::function<void()> &test)
+{
+    const std::unique_ptr<QThread> thread(QThread::create(test));
+    thread->setEventDispatcher(new http::EpollLoop);
+    thread->start();
+    thread->wait();
+}
+
+/// Returns false if nothing has ended the loop within 20 seconds.
+bool runs(QEventLoop &loop)
+{
+    QTimer limit;
+    QObject::connect(&limit, &QTimer::timeout, &loop, [&] { loop.exit(1); });
+    limit.start(20s);
+    return loop.exec() == 0;
+}
+
+} // namespace
+
+class TestEpollLoop : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void timersFireInOrderAndNeverEarly()
+    {
+        inEpollThread([] {
+            QEventLoop loop;
+            QElapsedTimer clock;
+            clock.start();
+            QList<int> fired;
+            QTimer stopped;
+            connect(&stopped, &QTimer::timeout, &loop, [&] { fired.append(-1); });
+            stopped.start(1ms);
+            stopped.stop();
+            for (const int ms : {10, 20, 60}) {
+                QTimer::singleShot(ms, &loop, [&, ms] {
+                    fired.append(clock.elapsed() >= ms ? ms : 0);
+                    if (fired.size() == 3)
+                        loop.quit();
+                });
+            }
+            QVERIFY(runs(loop));
+            QCOMPARE(fired, (QList{10, 20, 60}));
+            stopped.start(1h);
+            QVERIFY(stopped.remainingTimeAsDuration() > 59min);
+        });
+    }
+
+    void timerRepeatsButNotWithinItsOwnHandler()
+    {
+        inEpollThread([] {
+            QEventLoop loop;
+            QTimer timer;
+            int count = 0;
+            connect(&timer, &QTimer::timeout, &loop, [&] {
+                const int before = ++count;
+                QCoreApplication::processEvents();
+                QCOMPARE(count, before);
+                if (count == 5)
+                    loop.quit();
+            });
+            timer.start(0ms);
+            QVERIFY(runs(loop));
+        });
+    }
+
+    void handlerMayDeleteATimerThatIsDueToo()
+    {
+        inEpollThread([] {
+            std::array timers{std::make_unique<QTimer>(), std::make_unique<QTimer>()};
+            int count = 0;
+            for (std::size_t at = 0; at < 2; ++at) {
+                connect(timers.at(at).get(), &QTimer::timeout, timers.at(at).get(), [&, at] {
+                    ++count;
+                    timers.at(1 - at).reset();
+                });
+                timers.at(at)->start(0ms);
+            }
+            QCoreApplication::processEvents();
+            QCOMPARE(count, 1);
+        });
+    }
+
+    void readAndWriteOfOneSocketAreSeparate()
+    {
+        inEpollThread([] {
+            const SocketPair pair;
+            QSocketNotifier reader(pair.ends[0], QSocketNotifier::Read);
+            QSocketNotifier writer(pair.ends[0], QSocketNotifier::Write);
+            QByteArray heard;
+            connect(&reader, &QSocketNotifier::activated, &reader, [&] { heard += 'r'; });
+            connect(&writer, &QSocketNotifier::activated, &writer, [&] { heard += 'w'; });
+            const auto round = [&] {
+                QCoreApplication::processEvents();
+                return std::exchange(heard, {});
+            };
+            QCOMPARE(round(), "w");
+            pair.send();
+            QCOMPARE(round(), "rw");
+            writer.setEnabled(false);
+            QCOMPARE(round(), "r");
+            reader.setEnabled(false);
+            QCOMPARE(round(), "");
+            reader.setEnabled(true);
+            QCOMPARE(round(), "r");
+        });
+    }
+
+    void handlerMayDeleteANotifierThatIsReadyToo()
+    {
+        inEpollThread([] {
+            const std::array<SocketPair, 2> pairs;
+            std::array<std::unique_ptr<QSocketNotifier>, 2> readers;
+            int count = 0;
+            for (std::size_t at = 0; at < 2; ++at) {
+                readers.at(at) =
+                    std::make_unique<QSocketNotifier>(pairs.at(at).ends[0], QSocketNotifier::Read);
+                connect(readers.at(at).get(), &QSocketNotifier::activated, readers.at(at).get(),
+                        [&, at] {
+                            ++count;
+                            readers.at(1 - at).reset();
+                        });
+                pairs.at(at).send();
+            }
+            QCoreApplication::processEvents();
+            QCOMPARE(count, 1);
+        });
+    }
+
+    void socketsThatStayReadyDoNotHideOthers()
+    {
+        inEpollThread([] {
+            // More than one round takes.
+            const std::vector<SocketPair> pairs(300);
+            QEventLoop loop;
+            QSet<int> heard;
+            std::vector<std::unique_ptr<QSocketNotifier>> readers;
+            for (const SocketPair &pair : pairs) {
+                readers.push_back(
+                    std::make_unique<QSocketNotifier>(pair.ends[0], QSocketNotifier::Read));
+                connect(readers.back().get(), &QSocketNotifier::activated, &loop,
+                        [&, socket = pair.ends[0]] {
+                            heard.insert(socket);
+                            if (heard.size() == std::ssize(pairs))
+                                loop.quit();
+                        });
+                pair.send();
+            }
+            QVERIFY(runs(loop));
+        });
+    }
+
+    void noEventOfAnotherThreadIsLost()
+    {
+        inEpollThread([] {
+            QEventLoop loop;
+            int count = 0;
+            const std::jthread other([&] {
+                for (int sent = 0; sent < 2000; ++sent)
+                    QMetaObject::invokeMethod(
+                        &loop, [&] { ++count; }, Qt::BlockingQueuedConnection);
+                QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
+            });
+            QVERIFY(runs(loop));
+            QCOMPARE(count, 2000);
+        });
+    }
+
+    void objectsAreDeletedLater()
+    {
+        inEpollThread([] {
+            QEventLoop loop;
+            auto *object = new QObject;
+            connect(object, &QObject::destroyed, &loop, &QEventLoop::quit);
+            QTimer::singleShot(1ms, object, &QObject::deleteLater);
+            QVERIFY(runs(loop));
+        });
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEpollLoop)
+#include "tst_epoll_loop.moc"
