@@ -12,6 +12,16 @@ CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
         RETURN (SELECT NOT a.is_stopped AND a.ends_at > clock_timestamp() FROM request_accesses a WHERE a.request_id = first_id);
     END $$;
 
+CREATE FUNCTION sb_agents_at(store uuid, provider text) RETURNS TABLE(id uuid, abilities jsonb, last_seen_at timestamp with time zone, trouble text)
+    LANGUAGE sql STABLE ROWS 2
+    AS $$
+    SELECT a.id, a.abilities, a.last_seen_at, told.report ->> 'trouble'
+    FROM store_agents l JOIN agents a ON a.id = l.agent_id
+    -- The heartbeat has the health.
+    CROSS JOIN LATERAL (SELECT sb_report_of(a.stores, provider, l.reported_name) OFFSET 0) AS told (report)
+    WHERE l.store_id = store AND l.is_current AND a.status <> 'revoked' AND coalesce(told.report ->> 'paused', 'patches') = 'patches'
+$$;
+
 CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -19,14 +29,16 @@ CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail 
     seen_since timestamptz := now() - interval '5 minutes';
     live jsonb;
 BEGIN
-    IF in_detail THEN
-        SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
-                                  'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
-                                  'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
-        INTO live FROM sb_agents_of(store, provider, wanted) WHERE last_seen_at > seen_since HAVING count(*) > 0;
-    ELSE
-        SELECT '{"live": true}'::jsonb INTO live FROM sb_agents_of(store, provider, wanted) WHERE last_seen_at > seen_since LIMIT 1;
+    IF NOT in_detail THEN
+        PERFORM FROM sb_agents_at(store, provider) WHERE last_seen_at > seen_since LIMIT 1;
+        IF FOUND THEN
+            RETURN '{"live": true}';
+        END IF;
     END IF;
+    SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
+                              'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
+                              'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
+    INTO live FROM sb_agents_of(store, provider, wanted) WHERE last_seen_at > seen_since HAVING count(*) > 0;
     IF live IS NOT NULL THEN
         RETURN live;
     END IF;
@@ -37,11 +49,7 @@ END $$;
 CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
-    SELECT a.id, a.abilities, a.last_seen_at, told.report ->> 'trouble'
-    FROM served_stores l JOIN agents a ON a.id = l.agent_id
-    -- The heartbeat has the health. With `l.report`, each use would search two lists.
-    CROSS JOIN LATERAL (SELECT sb_report_of(a.stores, l.provider_type, l.reported_name) OFFSET 0) AS told (report)
-    WHERE l.store_id = coalesce(store, sb_store_called(provider, wanted)) AND coalesce(told.report ->> 'paused', 'patches') = 'patches'
+    SELECT * FROM sb_agents_at(coalesce(store, sb_store_called(provider, wanted)), provider)
     UNION ALL
     SELECT a.id, a.abilities, a.last_seen_at, NULL FROM agents a
     WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)
@@ -180,6 +188,12 @@ BEGIN
                          AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
 END $$;
 
+CREATE FUNCTION sb_decided_at(request uuid) RETURNS timestamp with time zone
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN (SELECT decided_at FROM access_requests WHERE id = request);
+END $$;
+
 CREATE TABLE secrets (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     cluster_name text NOT NULL,
@@ -281,6 +295,7 @@ CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, r
 CREATE FUNCTION sb_groups_by_grants(request access_requests, voter uuid) RETURNS integer
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
     AS $$ DECLARE
     role_ids uuid[];
     approves boolean;
@@ -316,6 +331,12 @@ BEGIN
     END IF;
     NEW.expires_at := least(NEW.expires_at, ending);
     RETURN NEW;
+END $$;
+
+CREATE FUNCTION sb_has_binary_value(request uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN (SELECT bool_or(w.is_binary) FROM secret_wraps w WHERE w.request_id = request AND w.superseded_at IS NULL);
 END $$;
 
 CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
@@ -601,20 +622,18 @@ CREATE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     AS $$ DECLARE
-    ids uuid[];
+    found_stores json;
 BEGIN
     -- A few stores cost less than the choice among them.
-    IF array_position(wanted, NULL) IS NULL AND EXISTS (SELECT FROM stores OFFSET 5) THEN
-        ids := ARRAY(SELECT n.store_id FROM store_names n
-                     WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
-                     UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2));
-    ELSE
-        ids := ARRAY(SELECT id FROM stores);
+    SELECT json_agg(named) INTO found_stores FROM named_stores named
+    WHERE array_position(wanted, NULL) IS NOT NULL OR NOT EXISTS (SELECT FROM stores OFFSET 5);
+    IF found_stores IS NOT NULL THEN
+        RETURN found_stores;
     END IF;
-    RETURN (SELECT json_agg(named) FROM (
-                SELECT s.id, s.provider_type, s.name, coalesce(s.default_mount, '') AS default_mount, s.is_forgotten,
-                       ARRAY(SELECT former.name FROM store_aliases former WHERE former.store_id = s.id) AS aliases
-                FROM stores s WHERE s.id = ANY (ids)) AS named);
+    RETURN (SELECT json_agg(named) FROM named_stores named WHERE named.id = ANY (ARRAY(
+                SELECT n.store_id FROM store_names n
+                WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
+                UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2))));
 END $$;
 
 CREATE FUNCTION sb_notify_of_request() RETURNS trigger
@@ -658,6 +677,14 @@ CREATE FUNCTION sb_notify_of_withdrawal() RETURNS trigger
         ON CONFLICT DO NOTHING;
         RETURN NULL;
     END $$;
+
+CREATE FUNCTION sb_order_signers(request access_requests) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN jsonb_build_object(
+        'approve', ARRAY(SELECT signer FROM unnest(sb_signers(request, 'approve')) AS signer WHERE sb_groups_by_grants(request, signer) <> 0),
+        'emergency', sb_signers(request, 'emergency'));
+END $$;
 
 CREATE FUNCTION sb_pass_on_look() RETURNS trigger
     LANGUAGE plpgsql
@@ -892,6 +919,7 @@ END $$;
 CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TABLE(user_id uuid)
     LANGUAGE plpgsql STABLE ROWS 20
     SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
     AS $$ DECLARE
     signers uuid[];
     keys text[];
@@ -966,12 +994,12 @@ CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT sha256(convert_to(scope::text, 'UTF8')) $$;
 
-CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb) RETURNS jsonb
+CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb, same uuid[] DEFAULT NULL::uuid[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
     RETURN (
         SELECT CASE WHEN s.merged_into IS NOT NULL THEN sb_secret_facts(s.merged_into, keys)
-                    ELSE sb_known_facts(s, NULL, keys) || jsonb_build_object('is_refreshing', EXISTS (
+                    ELSE sb_known_facts(s, same, keys) || jsonb_build_object('is_refreshing', EXISTS (
                         SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id AND j.status IN ('queued', 'claimed')
                                                   AND j.created_at > now() - interval '1 minute')) END
         FROM secrets s WHERE s.id = wanted);
@@ -1067,7 +1095,7 @@ BEGIN
 END $$;
 
 CREATE FUNCTION sb_some_approvers(request access_requests, most integer) RETURNS SETOF uuid
-    LANGUAGE plpgsql STABLE
+    LANGUAGE plpgsql STABLE ROWS 10
     AS $$ DECLARE
         one record;
         chosen uuid[] := '{}';
@@ -1150,6 +1178,7 @@ END $$;
 CREATE FUNCTION sb_take_turn() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
+    SET enable_seqscan TO 'off'
     AS $$ BEGIN
         SELECT requester_id INTO NEW.requester_id FROM access_requests WHERE id = NEW.request_id;
         SELECT greatest(now(), max(o.turn_at) + interval '10 seconds') INTO NEW.turn_at
@@ -1610,6 +1639,17 @@ CREATE TABLE login_counters (
     counted_since timestamp with time zone DEFAULT now() NOT NULL,
     signed_in_at timestamp with time zone
 );
+
+CREATE VIEW named_stores AS
+ SELECT s.id,
+    s.provider_type,
+    s.name,
+    COALESCE(s.default_mount, ''::text) AS default_mount,
+    s.is_forgotten,
+    ARRAY( SELECT former.name
+           FROM store_aliases former
+          WHERE (former.store_id = s.id)) AS aliases
+   FROM stores s;
 
 CREATE TABLE notification_outbox (
     id uuid DEFAULT gen_random_uuid() NOT NULL,

@@ -31,16 +31,19 @@ LinkState store_links::check(Transaction &tx, const QUuid &agentId,
                              const std::optional<QJsonArray> &stores)
 {
     static const QString findState = uR"(
-        SELECT EXISTS (
-            SELECT FROM agents a
-            WHERE a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores
-              AND CASE WHEN a.linked_stores IS NOT NULL OR a.scope_providers IS NOT NULL THEN true
-                       ELSE NOT EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) AND NOT EXISTS (SELECT FROM )"_s +
-                                     requestsForAgent + uR"() END) AS is_settled,
-            (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced)"_s;
+        SELECT a.id IS NOT NULL AS has_same_report, a.linked_stores IS NOT NULL OR a.scope_providers IS NOT NULL AS has_known_types,
+               (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced
+        FROM (SELECT) AS one LEFT JOIN agents a
+            ON a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores)"_s;
+    // Only for older agents, so the others need not pay for its tables.
+    static const QString findNews = uR"(
+        SELECT FROM agents a
+        WHERE a.id = ? AND (EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) OR EXISTS (SELECT FROM %1)))"_s
+                                        .arg(requestsForAgent);
 
     const Row row = tx.queryRow(findState, {agentId, storesText(stores)}).value();
-    return {.isSettled = row.flag("is_settled"_L1),
+    return {.isSettled = row.flag("has_same_report"_L1) &&
+                         (row.flag("has_known_types"_L1) || !tx.queryRow(findNews, {agentId})),
             .hasRequestWithoutStore = row.flag("has_unplaced"_L1)};
 }
 

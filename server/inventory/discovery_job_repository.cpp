@@ -113,7 +113,7 @@ std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const 
         SELECT s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
                CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL THEN s.version END AS known_version
         FROM secrets s CROSS JOIN LATERAL (
-            SELECT a.id FROM sb_agents_of(s.store_id, NULL, NULL) a
+            SELECT a.id FROM sb_agents_at(s.store_id, s.provider_type) a
             WHERE a.last_seen_at > now() - interval '5 minutes' AND jsonb_exists(a.abilities, 'inspect')
               AND (jsonb_exists(a.abilities, 'any_names')
                    OR s.secret_ref !~ CASE s.provider_type WHEN 'aws-sm' THEN '!' ELSE '[%?#\\]' END)

@@ -95,14 +95,14 @@ KnownState knownValueFrom(const Row &row)
             .providerType = row.text("provider_type"_L1)};
 }
 
-/// Columns of a row `s` for `effectOn`.
+/// Columns of a row `s` for `effectOn`, which also needs `is_being_written`.
 const QString knownStateColumns = knownValueColumns + uR"(,
            s.own_due_at, s.never_due, s.changed_outside_at, s.last_seen_at, s.missing_at, s.expires_at_source, s.form, s.key_names, s.key_count, s.keys_known_at,
-           nullif(s.known_since, '-infinity') AS known_since, nullif(s.known_until, '-infinity') AS known_until,
-           sb_is_being_written(s.id) AS is_being_written, now() AS now )"_s;
+           nullif(s.known_since, '-infinity') AS known_since, nullif(s.known_until, '-infinity') AS known_until, now() AS now )"_s;
 
 /// `%1` selects the IDs.
-const QString lockKnownStates = u"SELECT"_s + knownStateColumns + uR"(
+const QString lockKnownStates =
+    u"SELECT"_s + knownStateColumns + uR"(, sb_is_being_written(s.id) AS is_being_written
     FROM secrets s WHERE s.id = %1 ORDER BY s.secret_ref COLLATE "C" FOR NO KEY UPDATE)"_s;
 
 std::optional<domain::ReportEffect> effectOn(const Row &row, const SecretReport &report)
@@ -315,7 +315,8 @@ TakenWrite secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
                                     const SecretState &after, domain::DonePatch patch)
 {
     using Kind = domain::DonePatch::Kind;
-    static const QString lockWithPatch = u"SELECT"_s + knownStateColumns + uR"(,
+    static const QString lockWithPatch =
+        u"SELECT"_s + knownStateColumns + uR"(, true AS is_being_written,
                r.due_at, r.undoes_id, r.removed_keys @> r.target_keys AS only_removes,
                r.target_keys, r.target_provider_type, r.target_provider_config,
                (SELECT u.replaced_dates FROM access_requests u WHERE u.id = r.undoes_id) AS undone

@@ -169,12 +169,23 @@ void addGroupedVotes(const Row &row, domain::AccessRequest &request)
     domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
 }
 
-/// Returns a statement without its condition. `columns` must have the quorum and the stores.
-QString openStatement(RequestExtras extras, const QString &columns)
+/// Returns a statement without its condition. One subquery has all that `r` lacks, because each
+/// join hands on every column of `r`.
+QString openStatement(RequestExtras extras, const QStringList &columns)
 {
-    return u"SELECT "_s + allColumns + u", "_s + columns +
+    return u"SELECT "_s + (QStringList{allColumns} + columns).join(u", "_s) +
            u", r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled, "_s +
-           request_warnings::columns(extras) + fromRequests + request_warnings::joins(extras);
+           request_warnings::columns(extras) +
+           uR"(
+        FROM access_requests r CROSS JOIN LATERAL (
+            SELECT display_name, email, enabled, %1 FROM users WHERE id = r.requester_id OFFSET 0) AS u )"_s
+               .arg(request_warnings::sameIds(extras));
+}
+
+QString openManyStatement(const QStringList &columns)
+{
+    return request_warnings::withServedStores() + openStatement(RequestExtras::ForMany, columns) +
+           u"WHERE "_s + isAmongIds.arg(u":ids"_s);
 }
 
 QString openOneStatement(RequestExtras extras)
@@ -184,24 +195,21 @@ QString openOneStatement(RequestExtras extras)
                               : votesColumn + u", "_s + voteGroupsColumn;
     // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
     return u"SELECT * FROM ("_s +
-           openStatement(extras, quorumColumn + u", r.key_results, "_s + votes + u',' +
-                                     secret_names::columnOfOneRow(u"r.store_id"_s)) +
+           openStatement(extras, {quorumColumn, u"r.key_results"_s, votes,
+                                  secret_names::columnOfOneRow(u"r.store_id"_s)}) +
            u"WHERE r.id = ?) AS opened"_s;
 }
 
-OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras,
-                         const RequestNames &names)
+OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras)
 {
     OpenedRequest opened{.request = storedRequestFrom(row),
                          .isOverdue = row.flag("overdue"_L1),
                          .isRequesterEnabled = row.flag("requester_enabled"_L1)};
-    names.addTo(opened.request);
     opened.warnings = request_warnings::from(row, opened.request, extras);
     opened.request.note = opened.warnings.jobNote;
     // Few requests are undos, and this is a large part of a statement.
     opened.warnings.isWrittenAfterUndo =
         opened.request.undoesId && request_warnings::isWrittenAfterUndo(tx, opened.request.id);
-    addQuorum(row, opened.request);
     return opened;
 }
 
@@ -297,8 +305,10 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     const auto row = tx.queryRow(statements.at(static_cast<std::size_t>(extras)), {id});
     if (!row)
         return std::nullopt;
-    OpenedRequest opened = openedFrom(tx, *row, extras, RequestNames(std::span(&*row, 1)));
+    OpenedRequest opened = openedFrom(tx, *row, extras);
     domain::AccessRequest &request = opened.request;
+    RequestNames(std::span(&*row, 1)).addTo(request);
+    addQuorum(*row, request);
     readColumn(*row, "key_results"_L1, request.keyChanges);
     addGroupedVotes(*row, request);
     if (extras == RequestExtras::ForVoter)
@@ -309,13 +319,10 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
 QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid> &ids,
                                                bool withQuorum)
 {
-    static const QString openRequests =
-        request_warnings::withServedStores() +
-        openStatement(RequestExtras::ForMany, u"(SELECT "_s + quorumColumn +
-                                                  uR"( WHERE ?::boolean) AS quorum,
-                      (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,)"_s +
-                                                  secret_names::column(u"r.store_id"_s)) +
-        u"WHERE "_s + isAmongIds.arg(u":ids"_s);
+    static const QString openRequests = openManyStatement(
+        {u"(SELECT %1 WHERE ?::boolean) AS quorum"_s.arg(quorumColumn),
+         u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s,
+         secret_names::column(u"r.store_id"_s)});
 
     QHash<QUuid, OpenedRequest> found;
     if (ids.isEmpty())
@@ -324,8 +331,35 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
     const RequestNames names(rows);
     for (const Row &row : rows) {
         OpenedRequest &opened = found[row.uuid("id"_L1)] =
-            openedFrom(tx, row, RequestExtras::ForMany, names);
+            openedFrom(tx, row, RequestExtras::ForMany);
+        names.addTo(opened.request);
+        addQuorum(row, opened.request);
         opened.projectName = row.text("project_name"_L1);
+    }
+    return found;
+}
+
+QHash<QUuid, OpenedRequest> requests::openListed(Transaction &tx,
+                                                 std::span<const api::AccessRequest> listed)
+{
+    static const QString openRequests = openManyStatement({});
+
+    QHash<QUuid, const api::AccessRequest *> wanted;
+    for (const api::AccessRequest &request : listed) {
+        if (request.isPending() || request.status == api::RequestStatus::Approved)
+            wanted.insert(request.id, &request);
+    }
+    QHash<QUuid, OpenedRequest> found;
+    if (wanted.isEmpty())
+        return found;
+    for (const Row &row : tx.query(openRequests, {{"ids", arrayOf(wanted.keys())}})) {
+        const QUuid id = row.uuid("id"_L1);
+        const api::AccessRequest &known = *wanted.value(id);
+        domain::AccessRequest &request =
+            (found[id] = openedFrom(tx, row, RequestExtras::ForMany)).request;
+        request.quorum = known.quorum;
+        request.secretName = known.secretName;
+        setStoreNames(request, known.storeNames);
     }
     return found;
 }

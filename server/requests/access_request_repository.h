@@ -129,6 +129,10 @@ namespace requests {
 /// The same for several requests, without their votes and the times of their keys.
 [[nodiscard]] QHash<QUuid, OpenedRequest> openMany(Transaction &tx, const QSet<QUuid> &ids,
                                                    bool withQuorum);
+/// The same for the pending and approved requests of a list. They keep their quorum and their
+/// names.
+[[nodiscard]] QHash<QUuid, OpenedRequest> openListed(Transaction &tx,
+                                                     std::span<const api::AccessRequest> listed);
 
 /// Returns false if the row does not exist.
 [[nodiscard]] bool lock(Transaction &tx, const QUuid &id);

@@ -243,7 +243,8 @@ Connection::Prepared &Connection::prepared(const QString &sql)
 QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values)
 {
     auto &[query, parameters] = prepared(sql);
-    for (int place = 0; const SqlValue *value : inOrder(parameters, values)) {
+    const std::vector<const SqlValue *> ordered = inOrder(parameters, values);
+    for (int place = 0; const SqlValue *value : ordered) {
         const QVariant &bound = value->variant();
         // The statement would end there.
         if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
@@ -256,8 +257,13 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     QueryResult answer{.rows = rowsOf(query), .changed = query.numRowsAffected()};
     // Otherwise the query keeps its result and its values until it runs again.
     (void)query.nextResult();
-    for (int place = 0; place < static_cast<int>(values.size()); ++place)
-        query.bindValue(place, QVariant());
+    for (int place = 0; const SqlValue *value : ordered) {
+        // Binding takes long, and other values are small.
+        if (const int type = value->variant().typeId();
+            type == QMetaType::QString || type == QMetaType::QByteArray)
+            query.bindValue(place, QVariant());
+        ++place;
+    }
     return answer;
 }
 

@@ -75,19 +75,12 @@ std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
 void addSummaries(Transaction &tx, const domain::Caller &caller,
                   std::vector<api::AccessRequest> &requests)
 {
-    QSet<QUuid> openIds;
-    for (const api::AccessRequest &request : requests) {
-        if (isOpen(request))
-            openIds.insert(request.id);
-    }
-    auto opened = storage::requests::openMany(tx, openIds, false);
+    auto opened = storage::requests::openListed(tx, requests);
     const core::Timestamp now = core::SystemClock().now();
     for (api::AccessRequest &request : requests) {
         const auto more = opened.find(request.id);
-        if (more != opened.end()) {
-            more->request.quorum = request.quorum;
+        if (more != opened.end())
             RequestQuery::addWarnings(*more, domain::keySightOf(caller, more->request));
-        }
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
     }
 }
@@ -196,7 +189,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     addActions(caller, opened);
     const domain::KeySight sight = domain::keySightOf(caller, request);
     request.maySeeSecret = sight == domain::KeySight::AllKeys;
-    request.mayAskForKeys = opened.warnings.hasInspector &&
+    request.mayAskForKeys = opened.warnings.mayHaveInspector &&
                             domain::lacksKeysToDecide(request, opened.warnings.secret, sight);
     if (request.keyChanges)
         request.keyChanges = domain::shownResult(*request.keyChanges, request, sight);

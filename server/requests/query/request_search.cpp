@@ -157,7 +157,12 @@ Conditions conditionsOf(const Reach &reach)
     if (filter.ids)
         all.add(u"r.id BETWEEN ? AND ?"_s, {filter.ids->first, filter.ids->last});
     all.addIfSet(u"r.requester_id = ?"_s, filter.requesterId);
-    all.addIfSet(u"r.status = ?"_s, filter.status);
+    // A plan for all values can use the indexes of pending requests only if the statement has the
+    // word.
+    if (filter.status == u"pending"_s)
+        all.add(u"r.status = 'pending'"_s);
+    else
+        all.addIfSet(u"r.status = ?"_s, filter.status);
     all.addIfSet(u"r.type = ?"_s, filter.type);
     all.addIfSet(u"r.project_id = ?"_s, filter.projectId);
     all.addIfSet(u"r.environment = ?"_s, filter.environment);
@@ -208,6 +213,12 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
     const bool isNarrow = filter.projectId || reach.refPrefix || reach.clusterName;
     if (filter.mayDecide)
         all.add((isNarrow ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer), {viewer.userId});
+    // A plan for all prefixes needs their range, which starts_with() gives only for a known prefix.
+    if (QString end = reach.refPrefix.value_or(QString());
+        filter.mayDecide && !end.isEmpty() && end.back() < u'~') {
+        ++end.back().unicode();
+        all.add(u"r.effective_ref ~>=~ ? AND r.effective_ref ~<~ ?"_s, {*reach.refPrefix, end});
+    }
     all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
     if (filter.isOpen)
         all.add(u"r.status IN ('pending', 'approved') OR "_s + hasRunningAccess);
@@ -350,7 +361,10 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         reaches = forEachRowOf(tx, *filter.secretId, reaches);
     if (reaches.empty())
         return {};
-    tx.planForTheseValues();
+    // Each open inbox repeats its search, and planning takes longer than the search. PostgreSQL
+    // keeps a plan if that is no worse.
+    if (!filter.mayDecide)
+        tx.planForTheseValues();
     for (const Reach &reach : reaches) {
         // One row more than requested shows that there is a next page.
         const int share =

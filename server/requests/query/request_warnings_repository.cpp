@@ -14,10 +14,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: the secret has a request `n` that meets %1. With `= ANY (same.ids)`, the planner
+/// SQL condition: the secret has a request `n` that meets %1. With `= ANY (same_ids)`, the planner
 /// would expect ten secrets, and read all of a table with some thousand requests.
 const QString secretHasRequest = uR"(
-    EXISTS (SELECT FROM unnest(same.ids) AS one (id)
+    EXISTS (SELECT FROM unnest(same_ids) AS one (id)
             WHERE EXISTS (SELECT FROM access_requests n WHERE n.secret_id = one.id AND %1 OFFSET 0)))"_s;
 
 const QString writesSameKey = uR"(
@@ -27,7 +27,7 @@ const QString writesSameKey = uR"(
 /// SQL for `otherRequestIn`: a request `n` that writes a key of the patch `r`, and meets %1.
 const QString otherWriter = uR"(
     CASE WHEN r.type = 'patch' THEN (
-        SELECT found.other FROM unnest(same.ids) AS one (id) CROSS JOIN LATERAL (
+        SELECT found.other FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
             SELECT jsonb_build_object('id', n.id, 'requester_id', n.requester_id) AS other
             FROM access_requests n WHERE n.secret_id = one.id AND )"_s +
                             writesSameKey + uR"( AND %1 OFFSET 0) AS found
@@ -57,7 +57,7 @@ const QString quorumReachable = uR"(
             LIMIT r.min_approvers) AS voters) END AS quorum_reachable)"_s;
 
 const QString jobFacts =
-    u"CASE WHEN r.job_id IS NOT NULL THEN sb_job_facts(r.job_id, same.ids) END AS job_facts"_s;
+    u"CASE WHEN r.job_id IS NOT NULL THEN sb_job_facts(r.job_id, same_ids) END AS job_facts"_s;
 
 /// SQL condition for RequestWarnings::isWrittenAfterUndo.
 const QString writtenAfterUndo = uR"(r.undoes_id IS NOT NULL AND (%1
@@ -68,7 +68,7 @@ const QString writtenAfterUndo = uR"(r.undoes_id IS NOT NULL AND (%1
 /// SQL column. The server cannot look into the sealed values of an order.
 const QString binaryValue = uR"(
     CASE WHEN r.target_provider_type = 'aws-sm' AND r.type = 'patch' AND r.status IN ('pending', 'approved') AND r.order_agent_id IS NULL
-         THEN (SELECT bool_or(w.is_binary) FROM secret_wraps w WHERE w.request_id = r.id AND w.superseded_at IS NULL) END AS binary_value)"_s;
+         THEN sb_has_binary_value(r.id) END AS binary_value)"_s;
 
 const QString anyInspector = uR"(
     r.status = 'pending' AND EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND status = 'active') AS has_inspector)"_s;
@@ -84,9 +84,7 @@ const QString called = uR"(
     CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS agents,
     CASE WHEN r.status IN ('pending', 'approved') THEN %2 END AS secret_facts,
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
-    CASE WHEN r.status = 'pending' AND r.order_agent_id IS NOT NULL THEN jsonb_build_object(
-        'approve', ARRAY(SELECT signer FROM unnest(sb_signers(r, 'approve')) AS signer WHERE sb_groups_by_grants(r, signer) <> 0),
-        'emergency', sb_signers(r, 'emergency')) END AS signers,
+    CASE WHEN r.status = 'pending' AND r.order_agent_id IS NOT NULL THEN sb_order_signers(r) END AS signers,
     CASE WHEN r.asked_values <> '[]' OR r.generated_values <> '{}' THEN sb_foreign_values(r) END AS foreign_values,
     r.undoes_id IS NOT NULL
         AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since)"_s;
@@ -122,7 +120,7 @@ const QString history = uR"(
     CASE WHEN r.status = 'pending' THEN (
         SELECT jsonb_build_object('at', sb_us(newest.finished_at), 'by', (
                    SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = newest.requester_id))
-        FROM unnest(same.ids) AS one (id) CROSS JOIN LATERAL (
+        FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
             SELECT n.finished_at, n.requester_id FROM access_requests n
             WHERE n.secret_id = one.id AND n.type = 'patch' AND n.status = 'executed' AND n.finished_at IS NOT NULL
             ORDER BY n.finished_at DESC LIMIT 1) AS newest
@@ -160,16 +158,13 @@ QList<QUuid> signerIdsIn(const QJsonValue &list)
 
 } // namespace
 
-QString request_warnings::joins(RequestExtras extras)
+QString request_warnings::sameIds(RequestExtras extras)
 {
-    static const QString joinSame = uR"(
-        CROSS JOIN LATERAL (SELECT CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS ids OFFSET 0) AS same )"_s;
-
     // A function would set up its statement again for each row of a list.
-    return extras == RequestExtras::ForMany
-               ? joinSame.arg(
-                     u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s)
-               : joinSame.arg(u"sb_same_secrets(r.secret_id)"_s);
+    return u"CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS same_ids"_s.arg(
+        extras == RequestExtras::ForMany
+            ? u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s
+            : u"sb_same_secrets(r.secret_id)"_s);
 }
 
 QString request_warnings::withServedStores()
@@ -191,17 +186,17 @@ QString request_warnings::columns(RequestExtras extras)
     // Lists show neither the times of keys nor whether an agent is asked for the keys.
     const QString facts = isMany
                               ? u"(SELECT CASE WHEN s.merged_into IS NULL THEN sb_known_facts(s, "
-                                u"same.ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
+                                u"same_ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
                                 "FROM secrets s WHERE s.id = r.secret_id)"_s
-                              : u"sb_secret_facts(r.secret_id, r.target_keys)"_s;
+                              : u"sb_secret_facts(r.secret_id, r.target_keys, same_ids)"_s;
     QStringList list{rival, called.arg(agents.arg(agentsWanted), facts)};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else
-        list += {newerChange, ownerGone, mayRequest, anyInspector, urgentCall};
+        list += {newerChange, ownerGone, mayRequest, urgentCall};
     list += {jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
-        list += history;
+        list += {anyInspector, history};
     return list.join(u", "_s);
 }
 
@@ -248,7 +243,8 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
     found.isProjectArchived = row.flag("project_archived"_L1);
     found.isEnvironmentGone = row.flag("environment_gone"_L1);
     found.mayRequesterRequest = row.flag("may_request"_L1);
-    found.hasInspector = row.flag("has_inspector"_L1);
+    if (extras == RequestExtras::ForVoter)
+        found.mayHaveInspector = row.flag("has_inspector"_L1);
     return found;
 }
 
@@ -278,11 +274,10 @@ domain::NewerValues request_warnings::newerValuesAfter(Transaction &tx, const QU
 bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
                                        const api::RequestDraft &draft, const QUuid &requesterId)
 {
-    static const QString findRival =
-        uR"(
-        SELECT FROM (SELECT sb_same_secrets(?) AS ids, ?::jsonb AS target_keys, ?::jsonb AS target_provider_config) AS r
-        CROSS JOIN LATERAL (SELECT r.ids) AS same WHERE )"_s +
-        secretHasRequest.arg(writesSameKey + u" AND n.requester_id <> ? AND "_s + isStillOpen);
+    static const QString findRival = uR"(
+        SELECT FROM (SELECT sb_same_secrets(?) AS same_ids, ?::jsonb AS target_keys, ?::jsonb AS target_provider_config) AS r
+        WHERE )"_s + secretHasRequest.arg(writesSameKey + u" AND n.requester_id <> ? AND "_s +
+                                          isStillOpen);
 
     return tx
         .queryRow(findRival, {secretId, jsonText(draft.targetKeys),
@@ -292,9 +287,10 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
 
 bool request_warnings::isWrittenAfterUndo(Transaction &tx, const QUuid &undoId)
 {
-    static const QString findWrite = u"SELECT r.id FROM access_requests r"_s +
-                                     joins(RequestExtras::None) + u"WHERE r.id = ? AND "_s +
-                                     writtenAfterUndo;
+    static const QString findWrite =
+        u"SELECT r.id FROM access_requests r CROSS JOIN LATERAL (SELECT "_s +
+        sameIds(RequestExtras::None) + u" OFFSET 0) AS same WHERE r.id = ? AND "_s +
+        writtenAfterUndo;
 
     return tx.queryRow(findWrite, {undoId}).has_value();
 }

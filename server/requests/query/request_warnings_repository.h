@@ -75,9 +75,9 @@ struct RequestWarnings
     bool hasLiveAgent = false;
     /// There are agents, but none of them may run its job, online or not.
     bool isUnserved = false;
-    /// Any online agent can tell the keys of secrets. Only for a pending request, and not with
-    /// RequestExtras::ForRequester.
-    bool hasInspector = false;
+    /// False if no online agent can tell the keys of secrets. Only RequestExtras::ForVoter checks
+    /// that.
+    bool mayHaveInspector = true;
     /// As the member of a request.
     bool isUrgent = false;
     std::optional<OrderSigners> signers = {};
@@ -97,14 +97,15 @@ enum class RequestExtras {
     ForRequester,
     /// The history, for somebody who may vote.
     ForVoter,
-    /// Only for requests::openMany.
+    /// Only for requests::openMany and requests::openListed.
     ForMany
 };
 
 namespace request_warnings {
 
-/// Follows the table `r` in a statement with `columns`. Only open requests have warnings.
-[[nodiscard]] QString joins(RequestExtras extras);
+/// Returns the column `same_ids` for the request `r`, which `columns` needs from a subquery. Only
+/// open requests have warnings.
+[[nodiscard]] QString sameIds(RequestExtras extras);
 
 /// Returns the WITH clause that RequestExtras::ForMany needs. It asks once for the agents of each
 /// store among the requests `:ids`.

@@ -153,7 +153,7 @@ private Q_SLOTS:
             "access_requests, approvals, request_reminders, sync_jobs, audit_events, secrets, "
             "users, user_roles, roles, policy_rules, workflow_definitions, projects, "
             "environments, environment_targets, store_agents";
-        fill(seed, {.large = endless + ", stores, agents",
+        fill(seed, {.large = endless + ", stores, agents, notification_outbox",
                     .endless = endless,
                     .maxRowsRead = maxRowsRead,
                     .access = storage::Access::ReadWrite});
@@ -245,8 +245,12 @@ private Q_SLOTS:
         inbox("of a store", 3, approverFor("by store7", {{u"cluster_name"_s, u"store-7"_s}}));
         inbox("of another role", 0, approverFor("security", QJsonObject()));
         check("their summaries", [](Transaction &tx) {
+            const auto page =
+                storage::requests::list(tx, folderApprover(), {.mayDecide = true}, {.limit = 1000});
+            return storage::requests::openListed(tx, page.items).size() == 3;
+        });
+        check("those of a mail", [](Transaction &tx) {
             const QSet<QUuid> ids{idOf("team7/prod/1"), idOf("team7/prod/2"), idOf("team7/prod/3")};
-            // As after the search.
             tx.planOnce();
             return storage::requests::openMany(tx, ids, false).size() == 3;
         });
@@ -313,6 +317,25 @@ private Q_SLOTS:
                                                  api::RequestStatus::Executed,
                                                  {.replacedDates = taken.replacedDates});
         });
+    }
+
+    void mailsToApprovers()
+    {
+        const auto submit = [](Transaction &tx) {
+            static const QString copyRequest = uR"(
+                INSERT INTO access_requests
+                SELECT copy.* FROM access_requests r, jsonb_populate_record(
+                    r, jsonb_build_object('id', gen_random_uuid(), 'notification_channels', '["email:approvers"]'::jsonb)) AS copy
+                WHERE r.id = ?)"_s;
+            return tx.execute(copyRequest, {idOf("team7/prod/1")}) == 1;
+        };
+        check("with an empty outbox", submit);
+        // The plans are still those for the empty table.
+        test::runSql(m_owner, R"(
+            INSERT INTO notification_outbox (request_id, event, channel)
+            SELECT md5('team7/prod/1')::uuid, 'submitted', 'email:' || n || '@example.org' FROM generate_series(1, 1000) n)");
+        test::runSql(m_owner, "SELECT pg_stat_force_next_flush()");
+        check("during a burst", submit);
     }
 };
 
