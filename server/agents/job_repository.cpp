@@ -93,8 +93,7 @@ const QString isReady = uR"(
           WHERE %same AND other.id <> c.id
             AND CASE WHEN other.status <> 'queued' OR c.status = 'claimed' THEN other.status = 'claimed'
                      WHEN other.created_at <> c.created_at THEN other.created_at < c.created_at
-                     ELSE ((SELECT decided_at FROM access_requests WHERE id = other.request_id), other.id)
-                          < ((SELECT decided_at FROM access_requests WHERE id = c.request_id), c.id) END)))"_s;
+                     ELSE (sb_decided_at(other.request_id), other.id) < (sb_decided_at(c.request_id), c.id) END)))"_s;
 
 /// A lapsed claim comes first. It is counted here if it was never used (idle_claims). A used one
 /// was counted at its first use. Otherwise the oldest job of all lanes that the agent serves is
@@ -158,7 +157,7 @@ const QString claimPattern = uR"(
                 idle_claims = j.idle_claims + (j.status = 'claimed' AND NOT j.claim_used)::integer
             FROM next, held
             WHERE j.id = next.id
-            RETURNING j.*, (SELECT now() + wrap_ttl_claimed_seconds * interval '1 second'
+            RETURNING %job, (SELECT now() + wrap_ttl_claimed_seconds * interval '1 second'
                             FROM access_requests WHERE id = j.request_id) AS values_needed_until
         ), kept AS (
             UPDATE secret_wraps w SET expires_at = claimed.values_needed_until
@@ -320,7 +319,9 @@ QSet<QUuid> jobs::agentsToWake(Transaction &tx)
                             SELECT id FROM agents
                             WHERE linked_stores IS NULL OR c.job_type = 'discover' AND c.created_at > now() - interval '10 seconds')
             END) AS id
-        FROM lanes c WHERE c.created_at <= now())"_s);
+        FROM (SELECT * FROM lanes WHERE created_at <= now()
+              UNION ALL
+              SELECT %columns FROM sync_jobs c WHERE c.status = 'claimed' AND c.claim_expires_at <= now()) c)"_s);
 
     QSet<QUuid> agents;
     for (const Row &row : tx.query(listAgents))

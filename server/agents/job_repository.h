@@ -99,8 +99,8 @@ void insert(Transaction &tx, const api::Job &job);
 /// and can be repeated. The values of the request are kept for at least the time that its workflow
 /// allows for claimed jobs.
 [[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
-/// Returns the agents whose store has a queued job that is due, and those who may take such a job
-/// without a store. `claim` may still give them nothing.
+/// Returns the agents whose store has a job that is due or a lapsed claim, and those who may take
+/// such a job without a store. `claim` may still give them nothing.
 [[nodiscard]] QSet<QUuid> agentsToWake(Transaction &tx);
 /// Returns the request's job and locks it, if `agentId` holds a live lease. If `claimId` is
 /// given, the lease must belong to that claim.

@@ -7,9 +7,13 @@ namespace sb::services {
 bool QueueWatch::mayHaveWork(const QUuid &agentId)
 {
     const std::lock_guard lock(m_mutex);
-    if (const quint64 changes = m_changes; changes != m_seenChanges) {
+    const auto now = std::chrono::steady_clock::now();
+    // Jobs become due and claims lapse without a commit. Another server's report can get lost.
+    if (const quint64 changes = m_changes;
+        changes != m_seenChanges || now - m_readAt >= std::chrono::seconds(1)) {
         m_agents = m_unitOfWork.readOnce(storage::jobs::agentsToWake);
         m_seenChanges = changes;
+        m_readAt = now;
     }
     return m_agents.contains(agentId);
 }

@@ -1,10 +1,11 @@
-// Tells the claims that wait whether a commit may have brought work for their agent. One read of
+// Tells the claims that wait whether there may be work for their agent. One read of
 // the database serves all of them. Each would otherwise search the queue after every commit.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <atomic>
+#include <chrono>
 #include <mutex>
 
 #include <QSet>
@@ -30,6 +31,7 @@ private:
 
     std::mutex m_mutex;
     quint64 m_seenChanges = 0;
+    std::chrono::steady_clock::time_point m_readAt;
     QSet<QUuid> m_agents;
 };
 

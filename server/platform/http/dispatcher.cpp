@@ -244,9 +244,9 @@ void Dispatcher::perform(Call &call) const
     // The only catch in a worker thread. No exception may end the process.
     try {
         const auto &mayHaveResult = call.response.wait.mayHaveResult;
-        if (mayHaveResult && !isRetryDue(call) && !mayHaveResult())
-            return;
         call.ranSince.start();
+        if (mayHaveResult && !mayHaveResult())
+            return;
         call.response = call.task.work();
     } catch (const std::exception &error) {
         call.response = m_translate(error, call.task.requestId);
@@ -327,27 +327,39 @@ void Dispatcher::runParked(Parked &parked, bool isWakeUp)
     const auto now = std::chrono::steady_clock::now();
     if (isWakeUp)
         ++parked.wakeUps;
+    bool isTestDue = false;
     for (const std::shared_ptr<Call> &call : std::exchange(parked.calls, {})) {
-        const bool isOver = now >= call->deadline.value() || call->task.isGone();
-        if (isOver)
+        const bool isDue = isWakeUp || isRetryDue(*call);
+        if (now >= call->deadline.value() || call->task.isGone()) {
             call->task.done(std::move(call->response));
-        else if ((isWakeUp && !call->response.wait.mayHaveResult) || isRetryDue(*call))
+        } else if (isDue && !call->response.wait.mayHaveResult) {
             enqueue(call);
-        else
+        } else {
             parked.calls.push_back(call);
+            isTestDue = isTestDue || isDue;
+        }
     }
-    if (isWakeUp && !parked.calls.empty())
+    if (isTestDue)
         runThoseWithResult(parked);
 }
 
-/// One task asks for all parked calls. A task for each would fill the queue after every commit.
+/// One task asks for all parked calls, and only one such task waits at a time. More would fill the
+/// queue of a busy server.
 void Dispatcher::runThoseWithResult(Parked &parked)
 {
-    // The calls stay parked, and may run meanwhile. So the worker gets copies of their tests.
+    if (std::exchange(parked.isAsking, true)) {
+        parked.asksAgain = true;
+        return;
+    }
+    // The calls stay parked, and may end meanwhile. So the worker gets copies of their tests.
     using Question = std::pair<std::shared_ptr<Call>, std::function<bool()>>;
     const auto questions = std::make_shared<std::vector<Question>>();
-    for (const std::shared_ptr<Call> &call : parked.calls)
-        questions->emplace_back(call, call->response.wait.mayHaveResult);
+    for (const std::shared_ptr<Call> &call : parked.calls) {
+        if (call->response.wait.mayHaveResult) {
+            call->ranSince.start();
+            questions->emplace_back(call, call->response.wait.mayHaveResult);
+        }
+    }
     run({.workerPool = WorkerPool::Asking,
          .work =
              [questions] {
@@ -363,6 +375,9 @@ void Dispatcher::runThoseWithResult(Parked &parked)
                      if (isWanted && std::erase(parked.calls, call) > 0)
                          enqueue(call);
                  }
+                 parked.isAsking = false;
+                 if (std::exchange(parked.asksAgain, false) && !parked.calls.empty())
+                     runThoseWithResult(parked);
              },
          .isGone = [] { return false; }});
 }

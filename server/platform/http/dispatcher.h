@@ -123,7 +123,7 @@ private:
         std::optional<std::chrono::steady_clock::time_point> deadline;
         /// Last response of the handler. A parked call gets it if the wait ends without a result.
         Response response;
-        /// When the handler has last begun to run.
+        /// When the handler or its test has last been run.
         QElapsedTimer ranSince;
         /// Parked::wakeUps when the call was last queued.
         quint64 wakeUps = 0;
@@ -135,6 +135,9 @@ private:
     {
         Calls calls;
         quint64 wakeUps = 0;
+        /// The task of `runThoseWithResult` waits or runs.
+        bool isAsking = false;
+        bool asksAgain = false;
     };
 
     struct Pool

@@ -21,8 +21,8 @@ constexpr int clientClosed = 499;
 struct Wait
 {
     std::chrono::milliseconds timeout{0};
-    /// A cheap test that runs on a worker after a wake-up. If it returns false, the handler does
-    /// not run. It still runs every WorkerSettings::parkedRetry.
+    /// A cheap test that runs on a worker after a wake-up, and every WorkerSettings::parkedRetry.
+    /// If it returns false, the handler does not run.
     std::function<bool()> mayHaveResult = {};
 };
 

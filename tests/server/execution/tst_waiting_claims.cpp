@@ -1,4 +1,4 @@
-// Which commits wake an agent that waits for work. The periodic retry is off, so a job that arrives
+// What wakes an agent that waits for work. Most tests have no periodic retry, so a job that arrives
 // shows a wake-up.
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/metric_value.h"
@@ -51,9 +51,9 @@ struct WaitingAgent
 
 struct WaitingFixture : BrokerFixture
 {
-    WaitingFixture()
-        : BrokerFixture([](config::ServerConfig &config) {
-              config.waitingCallsRetry = 1h;
+    explicit WaitingFixture(std::chrono::milliseconds retry = 1h)
+        : BrokerFixture([retry](config::ServerConfig &config) {
+              config.waitingCallsRetry = retry;
               // The count of calls is a write of its own.
               config.requestsPerMinute = 0;
           })
@@ -193,6 +193,30 @@ private Q_SLOTS:
             first.login, "POST", u"/jobs/%1/complete"_s.arg(earlier), R"({"status":"succeeded"})");
         QCOMPARE(completed.status, 204);
         QVERIFY(second.gets(later));
+    }
+
+    void timeAloneBringsWork_data()
+    {
+        QTest::addColumn<QByteArray>("change");
+        QTest::newRow("a job becomes due")
+            << QByteArray("status = 'queued', claim_expires_at = NULL, created_at = now() + "
+                          "interval '2 s', not_before = now() + interval '2 s'");
+        QTest::newRow("a claim lapses") << QByteArray("claim_expires_at = now() + interval '2 s'");
+    }
+
+    void timeAloneBringsWork()
+    {
+        QFETCH(QByteArray, change);
+        WaitingFixture fixture(100ms);
+        WaitingAgent first = fixture.started(fileStore);
+        WaitingAgent second = fixture.started(fileStore);
+        const QString job = fixture.approveChange();
+        fixture.sendClaim(first);
+        QVERIFY(first.gets(job));
+        fixture.sendClaim(second);
+        QVERIFY(test::awaitWaitingCalls(fixture, 1));
+        fixture.sql("UPDATE sync_jobs SET " + change + " WHERE id = '" + job.toLatin1() + "'");
+        QVERIFY(second.gets(job));
     }
 };
 

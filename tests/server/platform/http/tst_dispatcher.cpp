@@ -26,15 +26,18 @@ struct LongPoll
             return Response::json("{}");
         Response idle = Response::noContent();
         idle.wait = {.timeout = 1h, .mayHaveResult = [this] {
+                         const bool answer = mayHaveResult;
                          ++checks;
-                         return mayHaveResult.load();
+                         while (isHeld)
+                             QThread::msleep(1);
+                         return answer;
                      }};
         return idle;
     }
 
     std::atomic<bool> hasResult = false;
     std::atomic<bool> mayHaveResult = false;
-    /// Keeps the handler running after it has looked for its result.
+    /// Keeps the handler or its test running after it has looked for its result.
     std::atomic<bool> isHeld = false;
     std::atomic<int> runs = 0;
     std::atomic<int> checks = 0;
@@ -94,13 +97,34 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.other.status, 200);
     }
 
-    void periodicRetryRunsEveryHandler()
+    void periodicRetryNeedsNoWakeUp()
     {
         DispatcherFixture fixture(20ms);
         fixture.start(fixture.poll);
-        fixture.dispatcher.wake();
-        QTRY_VERIFY(fixture.poll.runs >= 3);
+        QTRY_VERIFY(fixture.poll.checks >= 3);
+        QCOMPARE(fixture.poll.runs.load(), 1);
         fixture.poll.hasResult = true;
+        fixture.poll.mayHaveResult = true;
+        QTRY_COMPARE(fixture.poll.status, 200);
+    }
+
+    void wakeUpsDuringATestLeadToOneMore()
+    {
+        DispatcherFixture fixture(1h);
+        fixture.start(fixture.poll);
+        QTRY_COMPARE(fixture.dispatcher.parked(), 1);
+        fixture.poll.isHeld = true;
+        fixture.dispatcher.wake();
+        QTRY_COMPARE(fixture.poll.checks.load(), 1);
+
+        fixture.poll.hasResult = true;
+        fixture.poll.mayHaveResult = true;
+        for (int commit = 0; commit < 3; ++commit) {
+            fixture.dispatcher.wake();
+            QTest::qWait(30);
+        }
+        QCOMPARE(fixture.poll.checks.load(), 1);
+        fixture.poll.isHeld = false;
         QTRY_COMPARE(fixture.poll.status, 200);
     }
 
