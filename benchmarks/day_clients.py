@@ -4,6 +4,7 @@ import abc
 import asyncio
 import contextlib
 import json
+import math
 import time
 import urllib.parse
 from collections.abc import Awaitable, Callable
@@ -28,9 +29,9 @@ Load = Callable[[], Awaitable[object]]
 Event = dict[str, Any]
 
 
-def rest_after(load_seconds: float) -> float:
+def rest_after(load_seconds: float, load_before: float) -> float:
     """The rule of resources/web/reloads.js and console/session/change_follower.cpp."""
-    return min(max(10 * (load_seconds - 0.05), 1), 10)
+    return min(max(10 * (min(load_seconds, load_before) - 0.05), 1), 10)
 
 
 def is_step(event: Event) -> bool:
@@ -78,7 +79,7 @@ async def every(seconds: float, first_after: float, load: Load) -> None:
 class Reloader:
     """Loads one part of a window. All that happens during a load or a rest leads to one more load."""
 
-    def __init__(self, traffic: Traffic, load: Load, rest: Callable[[float], float] = rest_after, pause: float = 0):
+    def __init__(self, traffic: Traffic, load: Load, rest: Callable[[float, float], float] = rest_after, pause: float = 0):
         """`pause` is the shortest time between two loads, and the rest after a load that the person has caused."""
         self.stale = asyncio.Event()
         self.acted = asyncio.Event()
@@ -93,7 +94,8 @@ class Reloader:
         self.stale.set()
         self.acted.set()
 
-    async def run(self, load: Load, rest: Callable[[float], float], pause: float) -> None:
+    async def run(self, load: Load, rest: Callable[[float, float], float], pause: float) -> None:
+        load_before = math.inf
         while await self.stale.wait():
             is_for_action = self.acted.is_set()
             self.stale.clear()
@@ -102,7 +104,9 @@ class Reloader:
             began = time.monotonic()
             with contextlib.suppress(Failed):
                 await load()
-            seconds = pause if is_for_action else rest(time.monotonic() - began)
+            took = time.monotonic() - began
+            seconds = pause if is_for_action else rest(took, load_before)
+            load_before = took
             if seconds:
                 await asyncio.sleep(pause)
                 with contextlib.suppress(TimeoutError):
@@ -112,7 +116,7 @@ class Reloader:
 
 
 def without_rest(traffic: Traffic, load: Load) -> Reloader:
-    return Reloader(traffic, load, lambda _: 0)
+    return Reloader(traffic, load, lambda *_: 0)
 
 
 class Inbox(abc.ABC):

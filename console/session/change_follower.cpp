@@ -7,14 +7,16 @@
 
 namespace sb::console {
 
-std::chrono::milliseconds restAfter(std::chrono::milliseconds load)
+std::chrono::milliseconds restAfter(std::chrono::milliseconds load,
+                                    std::chrono::milliseconds loadBefore)
 {
     // So much of a load is the network's time, which costs the server nothing.
     constexpr std::chrono::milliseconds network(50);
     constexpr std::chrono::milliseconds shortest(1000);
-    // One slow reply must not freeze the view.
     constexpr std::chrono::milliseconds longest(10'000);
-    return std::clamp<std::chrono::milliseconds>(10 * (load - network), shortest, longest);
+    // One slow reply must not hold up the view. A costly list is slow each time.
+    return std::clamp<std::chrono::milliseconds>(10 * (std::min(load, loadBefore) - network),
+                                                 shortest, longest);
 }
 
 ChangeFollower::ChangeFollower(Session &session, CallSlot &call, std::function<void()> reload)
@@ -65,7 +67,8 @@ void ChangeFollower::noteEndOfCall()
         return;
     if (!m_load.isValid())
         return reloadIfDue();
-    m_rest.start(restAfter(std::chrono::milliseconds(m_load.elapsed())));
+    const std::chrono::milliseconds load(m_load.elapsed());
+    m_rest.start(restAfter(load, std::exchange(m_loadBefore, load)));
     m_load.invalidate();
 }
 

@@ -15,8 +15,9 @@ namespace sb::console {
 
 class Session;
 
-/// Returns the rest after a load of that duration. resources/web/reloads.js has the same rule.
-[[nodiscard]] std::chrono::milliseconds restAfter(std::chrono::milliseconds load);
+/// Returns the rest after two loads of these durations. resources/web/reloads.js has the same rule.
+[[nodiscard]] std::chrono::milliseconds restAfter(std::chrono::milliseconds load,
+                                                  std::chrono::milliseconds loadBefore);
 
 class ChangeFollower : public QObject
 {
@@ -41,6 +42,7 @@ private:
     bool m_isStale = false;
     /// Valid during a load for a change.
     QElapsedTimer m_load;
+    std::chrono::milliseconds m_loadBefore = std::chrono::milliseconds::max();
     QTimer m_rest;
 };
 

@@ -5,7 +5,6 @@ import {messageOf} from './forms.js';
 /** So much of a load is the network's time, which costs the server nothing. */
 const networkMs = 50;
 const minRestMs = 1000;
-/** One slow answer must not freeze the page. */
 const maxRestMs = 10000;
 /** Between two loads that the person causes, for example by typing. */
 const pauseMs = 250;
@@ -13,8 +12,14 @@ const pauseMs = 250;
 /** @type {Map<() => unknown, string>} Why the last load of a part has failed. */
 const problems = new Map();
 
-/** @param {number} loadMs Returns the rest after such a load. console/session/change_follower.cpp has the same rule. */
-export const restAfter = (loadMs) => Math.min(Math.max(10 * (loadMs - networkMs), minRestMs), maxRestMs);
+/**
+ * Returns the rest after two loads. One slow answer must not hold up the page, and a costly list is slow each time.
+ * console/session/change_follower.cpp has the same rule.
+ * @param {number} loadMs
+ * @param {number} loadBeforeMs
+ */
+export const restAfter = (loadMs, loadBeforeMs) =>
+  Math.min(Math.max(10 * (Math.min(loadMs, loadBeforeMs) - networkMs), minRestMs), maxRestMs);
 
 /** @param {() => unknown} refresh Runs at once. The page shows its failure. */
 export async function load(refresh) {
@@ -35,6 +40,7 @@ export function reloader(refresh) {
   let isLoading = false;
   let pauseEnd = 0;
   let restEnd = 0;
+  let loadBeforeMs = Infinity;
   let timer = 0;
 
   async function loadIfDue() {
@@ -53,7 +59,8 @@ export function reloader(refresh) {
     const end = performance.now();
     pauseEnd = end + pauseMs;
     // The result of the person's action is about to arrive.
-    restEnd = isForAction ? pauseEnd : end + restAfter(end - start);
+    restEnd = isForAction ? pauseEnd : end + restAfter(end - start, loadBeforeMs);
+    loadBeforeMs = end - start;
     isLoading = false;
     loadIfDue();
   }

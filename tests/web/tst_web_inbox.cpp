@@ -454,8 +454,8 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         const QJsonValue rests = person.browser.evaluate(uR"(
             return import(new URL('reloads.js', document.querySelector('script[type=module]').src))
-                .then(({restAfter}) => [0, 200, 550, 30000].map((load) => restAfter(load)).join()))"_s);
-        QCOMPARE(rests.toString(), u"1000,1500,5000,10000"_s);
+                .then(({restAfter}) => [[0, 0], [200, 30000], [550, 550], [30000, 30000], [30000, 40]].map((loads) => restAfter(...loads)).join()))"_s);
+        QCOMPARE(rests.toString(), u"1000,1500,5000,10000,1000"_s);
     }
 
     void changesWaitForTheRestButThePersonDoesNot()

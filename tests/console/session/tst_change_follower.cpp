@@ -63,11 +63,12 @@ private Q_SLOTS:
 
     void restIsTenTimesTheLoadWithinBounds()
     {
-        QCOMPARE(console::restAfter(0ms).count(), 1000);
+        QCOMPARE(console::restAfter(0ms, 0ms).count(), 1000);
         // With the load before it and the load after it, that is less than two seconds.
-        QCOMPARE(console::restAfter(200ms).count(), 1500);
-        QCOMPARE(console::restAfter(550ms).count(), 5000);
-        QCOMPARE(console::restAfter(30s).count(), 10'000);
+        QCOMPARE(console::restAfter(200ms, 30s).count(), 1500);
+        QCOMPARE(console::restAfter(550ms, 550ms).count(), 5000);
+        QCOMPARE(console::restAfter(30s, 30s).count(), 10'000);
+        QCOMPARE(console::restAfter(30s, 40ms).count(), 1000);
     }
 
     void changesDuringALoadGetOneLoadAfterTheRest()
