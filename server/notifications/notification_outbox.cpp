@@ -20,7 +20,16 @@ namespace {
 constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                        .mail = std::chrono::minutes(6)};
 
-void addRequests(Transaction &tx, domain::Notification &message)
+/// The requests of the last message. A new request has a message for each approver, and these come
+/// up together.
+struct LastOpened
+{
+    QList<QUuid> ids = {};
+    bool withQuorum = false;
+    QHash<QUuid, storage::OpenedRequest> requests = {};
+};
+
+void addRequests(Transaction &tx, domain::Notification &message, LastOpened &last)
 {
     if (message.event == domain::NotificationEvent::Waiting) {
         const auto person = storage::callers::findAccount(tx, message.actorId.value());
@@ -33,7 +42,11 @@ void addRequests(Transaction &tx, domain::Notification &message)
     const bool warns = domain::asksForDecision(message.event) ||
                        message.event == domain::NotificationEvent::Approved ||
                        message.event == domain::NotificationEvent::Emergency;
-    auto found = storage::requests::openMany(tx, {ids.begin(), ids.end()}, warns);
+    if (ids != last.ids || warns != last.withQuorum)
+        last = {.ids = ids,
+                .withQuorum = warns,
+                .requests = storage::requests::openMany(tx, {ids.begin(), ids.end()}, warns)};
+    auto found = last.requests;
     const auto voted = message.event == domain::NotificationEvent::Rejected
                            ? storage::requests::findWithVotes(tx, {ids.begin(), ids.end()})
                            : QHash<QUuid, domain::AccessRequest>();
@@ -106,11 +119,12 @@ NotificationOutbox::claimCurrent(Transaction &tx, const QUuid &claimId,
     // A claim has one message of each channel. Outdated ones must not hold up those behind them.
     while (true) {
         auto claimed = storage::deliveries::claimDue(tx, claimId, room, lease);
+        LastOpened last;
         for (domain::Notification &one : claimed) {
             if (one.event == domain::NotificationEvent::Invited)
                 one.invitation = storage::invitations::findMail(tx, one.id);
             else
-                addRequests(tx, one);
+                addRequests(tx, one, last);
             if (one.report)
                 addWatchedNames(tx, *one.report);
             if (isEmptyMessage(one))
