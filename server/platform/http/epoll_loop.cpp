@@ -49,7 +49,7 @@ EpollLoop::EpollLoop()
     : m_epoll(checked(::epoll_create1(EPOLL_CLOEXEC), "epoll_create1")),
       m_bell(checked(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK), "eventfd"))
 {
-    watch(m_bell, EPOLL_CTL_ADD, EPOLLIN);
+    checked(control(EPOLL_CTL_ADD, m_bell, EPOLLIN), "epoll_ctl");
 }
 
 EpollLoop::~EpollLoop()
@@ -62,9 +62,12 @@ bool EpollLoop::processEvents(QEventLoop::ProcessEventsFlags flags)
 {
     m_isInterrupted = false;
     Q_EMIT awake();
-    // Each event that is posted from now on rings the bell.
+    // Each event that is posted from now on rings the bell. An inner loop may take that ring and
+    // leave the event.
+    const quint64 ringsTaken = m_ringsTaken;
     QCoreApplication::sendPostedEvents();
-    const bool waits = flags.testFlag(QEventLoop::WaitForMoreEvents) && !m_isInterrupted;
+    const bool waits = flags.testFlag(QEventLoop::WaitForMoreEvents) && !m_isInterrupted &&
+                       ringsTaken == m_ringsTaken;
     if (waits)
         Q_EMIT aboutToBlock();
     if (m_isInterrupted)
@@ -79,6 +82,7 @@ bool EpollLoop::processEvents(QEventLoop::ProcessEventsFlags flags)
         } else if (eventfd_t rings = 0; ::eventfd_read(m_bell, &rings) == 0) {
             // The read fails if an inner loop has taken the ring.
             m_hasRung = false;
+            ++m_ringsTaken;
         }
     }
     return fireTimers() || count > 0;
@@ -96,22 +100,21 @@ void EpollLoop::interrupt()
     wakeUp();
 }
 
-void EpollLoop::watch(int descriptor, int operation, quint32 events) const
+int EpollLoop::control(int operation, int descriptor, quint32 events) const
 {
     epoll_event event{.events = events, .data = {.fd = descriptor}};
-    const int result = ::epoll_ctl(m_epoll, operation, descriptor, &event);
-    // A descriptor may be closed before its notifiers end. epoll has forgotten it then.
-    if (operation == EPOLL_CTL_ADD || (errno != EBADF && errno != ENOENT))
-        checked(result, "epoll_ctl");
+    return ::epoll_ctl(m_epoll, operation, descriptor, &event);
 }
 
 void EpollLoop::registerSocketNotifier(QSocketNotifier *notifier)
 {
     const auto descriptor = static_cast<int>(notifier->socket());
-    const int operation = m_notifiers.contains(descriptor) ? EPOLL_CTL_MOD : EPOLL_CTL_ADD;
+    const bool isKnown = m_notifiers.contains(descriptor);
     Notifiers &notifiers = m_notifiers[descriptor];
     notifiers.at(notifier->type()) = notifier;
-    watch(descriptor, operation, eventsFor(notifiers));
+    // epoll forgets a descriptor that is closed, and another one may have its number now.
+    if (!isKnown || control(EPOLL_CTL_MOD, descriptor, eventsFor(notifiers)) < 0)
+        checked(control(EPOLL_CTL_ADD, descriptor, eventsFor(notifiers)), "epoll_ctl");
 }
 
 void EpollLoop::unregisterSocketNotifier(QSocketNotifier *notifier)
@@ -124,7 +127,8 @@ void EpollLoop::unregisterSocketNotifier(QSocketNotifier *notifier)
     const quint32 events = eventsFor(*found);
     if (events == 0)
         m_notifiers.erase(found);
-    watch(descriptor, events == 0 ? EPOLL_CTL_DEL : EPOLL_CTL_MOD, events);
+    // It fails only for a descriptor that is closed, which epoll has forgotten by itself.
+    (void)control(events == 0 ? EPOLL_CTL_DEL : EPOLL_CTL_MOD, descriptor, events);
 }
 
 void EpollLoop::notify(int descriptor, quint32 events)

@@ -53,7 +53,7 @@ private:
         Clock::time_point due = {};
     };
 
-    void watch(int descriptor, int operation, quint32 events) const;
+    [[nodiscard]] int control(int operation, int descriptor, quint32 events) const;
     [[nodiscard]] int timeoutMs() const;
     void notify(int descriptor, quint32 events);
     [[nodiscard]] bool fireTimers();
@@ -62,6 +62,7 @@ private:
     /// An eventfd, through which other threads end a wait.
     int m_bell;
     std::atomic<bool> m_hasRung = false;
+    quint64 m_ringsTaken = 0;
     std::atomic<bool> m_isInterrupted = false;
     QHash<int, Notifiers> m_notifiers;
     std::map<int, Timer> m_timers;

@@ -210,6 +210,36 @@ private Q_SLOTS:
         });
     }
 
+    void eventOfAnInnerRoundIsNotLost()
+    {
+        inEpollThread([] {
+            QEventLoop loop;
+            const auto post = [&](const auto &task) {
+                QMetaObject::invokeMethod(&loop, task, Qt::QueuedConnection);
+            };
+            post([&] {
+                post([&] { post([&] { loop.quit(); }); });
+                QCoreApplication::processEvents();
+            });
+            QVERIFY(runs(loop));
+        });
+    }
+
+    void descriptorMayBeClosedBeforeItsNotifier()
+    {
+        inEpollThread([] {
+            const SocketPair replaced;
+            const int number = replaced.ends[0];
+            QSocketNotifier stale(number, QSocketNotifier::Read);
+            const SocketPair pair;
+            QCOMPARE(::dup2(pair.ends[0], number), number);
+            QEventLoop loop;
+            QSocketNotifier writer(number, QSocketNotifier::Write);
+            connect(&writer, &QSocketNotifier::activated, &loop, &QEventLoop::quit);
+            QVERIFY(runs(loop));
+        });
+    }
+
     void objectsAreDeletedLater()
     {
         inEpollThread([] {
