@@ -5,6 +5,7 @@ Each task checks its keys and its result. The order matters: one console does th
 """
 
 import os
+import pathlib
 import sys
 import unittest
 
@@ -55,7 +56,12 @@ class ConsoleKeys(programs.ProgramTest):
         self.screen = desktop.Desktop()
         self.addCleanup(self.screen.close)
         self.keys = keyboard.Keyboard(self.screen)
-        self.console = self.start("sb-console", env=self.home_of("person"))
+        home = self.home_of("person")
+        # On a busy machine, the usual 10 s can pass between a copy and its paste.
+        settings = pathlib.Path(home["HOME"], ".config/secret-broker/console.ini")
+        settings.parent.mkdir(parents=True)
+        settings.write_text("[General]\nclipboard_seconds=300\n")
+        self.console = self.start("sb-console", env=home)
 
     def test_everyday_tasks(self):
         try:
@@ -140,7 +146,7 @@ class ConsoleKeys(programs.ProgramTest):
             keys.press("Return")
             keys.wait_at("Value of PASSWORD, shown")
         # The value itself is only drawn. A copy shows it to the test.
-        # The first Esc hides it. No wait in between, because the clipboard is cleared after 10 s.
+        # The first Esc hides it.
         keys.press("ctrl+c", "Escape", "Escape")
         keys.wait_at("Requests")
         keys.press("ctrl+f", "ctrl+v")

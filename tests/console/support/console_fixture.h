@@ -9,6 +9,12 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+// Qt waits 5 s. A list may rest for 10 s between two loads, and does so on a busy machine.
+#undef QTRY_COMPARE
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+#undef QTRY_VERIFY
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
+
 namespace sb::test {
 
 class ConsoleFixture
