@@ -7,6 +7,7 @@
 #include <csignal>
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -335,6 +336,8 @@ private Q_SLOTS:
         for (int round = 0; round < 20; ++round) {
             const pid_t writer = ::fork();
             if (writer == 0) {
+                // It would write for ever if the test were interrupted.
+                ::prctl(PR_SET_PDEATHSIG, SIGKILL);
                 FileProvider provider(m_root->path());
                 for (char letter = 'a';; letter = letter == 'z' ? 'a' : char(letter + 1)) {
                     const auto before = provider.read(target, {});
