@@ -307,8 +307,9 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 
 QSet<QUuid> jobs::agentsToWake(Transaction &tx)
 {
-    // Any agent may take a discovery without a store. If none does so at once, it would wake all of
-    // them after each commit.
+    // Any agent may take a discovery without a store. It wakes all of them, but only for ten
+    // seconds after it has become free. If none takes it, it would otherwise wake them after each
+    // commit.
     static const QString listAgents = expanded(uR"(
         WITH RECURSIVE %firsts
         SELECT DISTINCT unnest(
@@ -316,12 +317,15 @@ QSet<QUuid> jobs::agentsToWake(Transaction &tx)
                  WHEN c.store_id IS NOT NULL THEN ARRAY(SELECT agent_id FROM store_agents WHERE store_id = c.store_id)
                  ELSE ARRAY(SELECT agent_id FROM store_agents WHERE store_id = (SELECT sb_store_called(%type, %name))
                             UNION ALL
-                            SELECT id FROM agents
-                            WHERE linked_stores IS NULL OR c.job_type = 'discover' AND c.created_at > now() - interval '10 seconds')
+                            SELECT id FROM agents WHERE linked_stores IS NULL)
             END) AS id
         FROM (SELECT * FROM lanes WHERE created_at <= now()
               UNION ALL
-              SELECT %columns FROM sync_jobs c WHERE c.status = 'claimed' AND c.claim_expires_at <= now()) c)"_s);
+              SELECT %columns FROM sync_jobs c WHERE c.status = 'claimed' AND c.claim_expires_at <= now()) c
+        UNION
+        SELECT id FROM agents WHERE EXISTS (
+            SELECT FROM sync_jobs WHERE job_type = 'discover' AND status IN ('queued', 'claimed') AND store_id IS NULL AND scope_agent IS NULL
+                                    AND greatest(updated_at, not_before, claim_expires_at) BETWEEN now() - interval '10 seconds' AND now()))"_s);
 
     QSet<QUuid> agents;
     for (const Row &row : tx.query(listAgents))

@@ -143,7 +143,7 @@ struct ServerConfig
     /// Whether the server reads these metrics, runs the sweepers of `sweeps` and delivers
     /// notifications. Only tests turn this off.
     bool hasPeriodicWork = true;
-    /// Interval at which waiting calls run without a wake-up. Only tests set it.
+    /// Interval at which waiting calls are checked without a wake-up. Only tests set it.
     std::optional<std::chrono::milliseconds> waitingCallsRetry = {};
     bool tlsTerminated = false;
     /// The API's URL as users see it, without a trailing slash. Empty if not configured.

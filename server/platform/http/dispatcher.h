@@ -33,7 +33,8 @@ struct WorkerSettings
     qsizetype passwordQueue = 32;
     /// A call that waited longer than this gets a 503 and is not run.
     Milliseconds maxWait{8'000};
-    /// A parked call runs again after about this time, even without a wake-up.
+    /// A parked call, or its Wait::mayHaveResult, runs again after about this time, even without a
+    /// wake-up.
     Milliseconds parkedRetry{2'000};
 };
 

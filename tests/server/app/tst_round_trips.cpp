@@ -276,11 +276,12 @@ void TestRoundTrips::writes()
 {
     BrokerFixture &fixture = *m_fixture;
     const auto agent = fixture.mintAgent();
+    const QByteArray stores = R"({"stores":[{"provider_type":"file"}]})";
     const auto asAgent = [&](const QString &path, const QByteArray &body = {}) {
         const Reply reply = fixture.asAgent(agent, "POST", path, body);
         return reply.status < 300 ? reply.object().value("id"_L1).toString() : u"failed"_s;
     };
-    QCOMPARE(asAgent(u"/heartbeat"_s), QString());
+    QCOMPARE(asAgent(u"/heartbeat"_s, stores), QString());
 
     // As the clients send them: with a key, and with a project and an environment.
     const auto post = [&](const QString &path, const QString &who, const QByteArray &body) {
@@ -319,8 +320,8 @@ void TestRoundTrips::writes()
             QCOMPARE(post(u"/api/v1/requests/%1/approve"_s.arg(request), u"approver"_s, "{}"),
                      request);
         });
-        count("heartbeat", [&] { QCOMPARE(asAgent(u"/heartbeat"_s), QString()); });
-        count("claim", [&] { job = asAgent(u"/jobs/claim"_s); });
+        count("heartbeat", [&] { QCOMPARE(asAgent(u"/heartbeat"_s, stores), QString()); });
+        count("claim", [&] { job = asAgent(u"/jobs/claim"_s, stores); });
         const QString done = u"/jobs/%1/complete"_s.arg(job);
         count("complete", [&] { QCOMPARE(asAgent(done, R"({"status":"succeeded"})"), QString()); });
     }

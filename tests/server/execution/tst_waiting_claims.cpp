@@ -170,7 +170,7 @@ private Q_SLOTS:
         QVERIFY(test::awaitWaitingCalls(fixture, 1));
         // A new discovery would wake every agent.
         const QString job = fixture.value(R"(
-            INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id, created_at)
+            INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id, updated_at)
             VALUES ('discover', 'vault', 'unknown', '{"target_provider_type":"vault"}', gen_random_uuid(), now() - interval '1 minute')
             RETURNING id)");
         // Any audited commit is a wake-up.
@@ -197,25 +197,33 @@ private Q_SLOTS:
 
     void timeAloneBringsWork_data()
     {
+        QTest::addColumn<bool>("hasStore");
         QTest::addColumn<QByteArray>("change");
-        QTest::newRow("a job becomes due")
-            << QByteArray("status = 'queued', claim_expires_at = NULL, created_at = now() + "
-                          "interval '2 s', not_before = now() + interval '2 s'");
-        QTest::newRow("a claim lapses") << QByteArray("claim_expires_at = now() + interval '2 s'");
+        for (const bool hasStore : {true, false}) {
+            const char *job = hasStore ? "a change" : "an old discovery";
+            QTest::addRow("%s becomes due", job)
+                << hasStore
+                << QByteArray("status = 'queued', claim_expires_at = NULL, not_before = now() + "
+                              "interval '2 s'");
+            QTest::addRow("the claim of %s lapses", job)
+                << hasStore << QByteArray("claim_expires_at = now() + interval '2 s'");
+        }
     }
 
     void timeAloneBringsWork()
     {
+        QFETCH(bool, hasStore);
         QFETCH(QByteArray, change);
         WaitingFixture fixture(100ms);
         WaitingAgent first = fixture.started(fileStore);
         WaitingAgent second = fixture.started(fileStore);
-        const QString job = fixture.approveChange();
+        const QString job = hasStore ? fixture.approveChange() : fixture.discover("{}");
         fixture.sendClaim(first);
         QVERIFY(first.gets(job));
         fixture.sendClaim(second);
         QVERIFY(test::awaitWaitingCalls(fixture, 1));
-        fixture.sql("UPDATE sync_jobs SET " + change + " WHERE id = '" + job.toLatin1() + "'");
+        fixture.sql("UPDATE sync_jobs SET created_at = now() - interval '1 minute', " + change +
+                    " WHERE id = '" + job.toLatin1() + "'");
         QVERIFY(second.gets(job));
     }
 };

@@ -227,6 +227,8 @@ private Q_SLOTS:
         check("those that are due",
               [](Transaction &tx) { return storage::reminders::queueDue(tx, 100) == 1; });
         check("its list", [](Transaction &tx) {
+            // As after the list of another reminder.
+            tx.planOnce();
             return storage::reminders::takeList(tx, folderApprover()).size() == 3;
         });
     }
