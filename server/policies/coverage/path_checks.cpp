@@ -83,6 +83,14 @@ Scope withRule(Scope scope, const QString &key, const QString &value)
     return scope;
 }
 
+Scope placeIn(const Scope &scope)
+{
+    Scope place;
+    for (const QString &key : {providerKey, clusterKey, mountKey, refPrefixKey})
+        place = withRule(std::move(place), key, ruleIn(scope, key));
+    return place;
+}
+
 /// Returns `the path “a/” in the store “eu”`, with the parts that `known` does not have.
 QString placeWords(const Scope &place, const Scope &known)
 {
@@ -152,6 +160,14 @@ public:
         std::stable_partition(checks.begin(), checks.end(),
                               [](const PathCheck &check) { return check.isMistake(); });
         return checks;
+    }
+
+    /// Much faster than a check, which counts the secrets of all stores.
+    [[nodiscard]] bool coversAny(const TypedPath &path) const
+    {
+        const Scope place = placeIn(path.scope);
+        return std::ranges::any_of(
+            m_spots, [&](const Spot &spot) { return !covered(path, place, spot).empty(); });
     }
 
 private:
@@ -328,8 +344,7 @@ private:
     {
         constexpr qsizetype maxExamples = 3;
         PathCheck check{.kind = path.kind, .rule = path.rule};
-        for (const QString &key : {providerKey, clusterKey, mountKey, refPrefixKey})
-            check.place = withRule(std::move(check.place), key, ruleIn(path.scope, key));
+        check.place = placeIn(path.scope);
         for (const Spot &spot : m_spots) {
             const auto secrets = covered(path, check.place, spot);
             check.secrets += static_cast<int>(secrets.size());
@@ -367,10 +382,10 @@ std::vector<PathCheck> pathsCoveringNothing(const RuleSet &rules,
                                             const std::vector<SecretArea> &secrets)
 {
     std::vector<TypedPath> paths = typedPaths(RuleSet(), rules);
-    std::erase_if(paths, [](const TypedPath &path) { return !path.isInForce; });
-    std::vector<PathCheck> checks = PathChecker(rules, secrets, false).checkAll(paths);
-    std::erase_if(checks, [](const PathCheck &check) { return check.secrets > 0; });
-    return checks;
+    const PathChecker checker(rules, secrets, false);
+    std::erase_if(
+        paths, [&](const TypedPath &path) { return !path.isInForce || checker.coversAny(path); });
+    return checker.checkAll(paths);
 }
 
 std::vector<PathCheck> pathsWritten(const RuleSet &before, const RuleSet &after,

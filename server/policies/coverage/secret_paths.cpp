@@ -13,6 +13,10 @@ void sortPaths(std::vector<QString> &paths)
 
 std::span<const QString> pathsBelow(std::span<const QString> sorted, const QString &prefix)
 {
+    // Each rule is tried on each store, and most have nothing near its prefix.
+    if (sorted.empty() || sorted.back() < prefix ||
+        QStringView(sorted.front()).left(prefix.size()) > prefix)
+        return {};
     const auto first = std::lower_bound(sorted.begin(), sorted.end(), prefix);
     const auto last = std::partition_point(
         first, sorted.end(), [&](const QString &path) { return path.startsWith(prefix); });
