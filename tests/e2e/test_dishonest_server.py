@@ -76,11 +76,12 @@ class AgentTest(unittest.TestCase):
         until(lambda: not is_ready or '"ready"' in self.probe("readyz"))
 
     def kill(self):
-        agent, self.agent = self.agent, None
-        if agent:
-            agent.kill()
-            agent.communicate()
+        """May run in the thread of a fake. The test starts the next agent as soon as `self.agent` is None."""
+        if self.agent:
             self.server.claimer = None
+            self.agent.kill()
+            self.agent.communicate()
+            self.agent = None
 
     def probe(self, name):
         try:
