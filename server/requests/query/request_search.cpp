@@ -37,6 +37,8 @@ struct Reach
     bool mayReview = false;
     /// Each row is checked against all scopes of the viewer. For filters that leave few rows.
     bool checksEachRow = false;
+
+    [[nodiscard]] bool isNarrow() const { return filter.projectId || refPrefix || clusterName; }
 };
 
 /// A request that a search has looked at.
@@ -210,9 +212,9 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
     // PostgreSQL does not know the roles when it plans. IS TRUE makes it begin with the scope,
     // since the role may be that of all approvers.
-    const bool isNarrow = filter.projectId || reach.refPrefix || reach.clusterName;
     if (filter.mayDecide)
-        all.add((isNarrow ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer), {viewer.userId});
+        all.add((reach.isNarrow() ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
+                {viewer.userId});
     // A plan for all prefixes needs their range, which starts_with() gives only for a known prefix.
     if (QString end = reach.refPrefix.value_or(QString());
         filter.mayDecide && !end.isEmpty() && end.back() < u'~') {
@@ -279,12 +281,19 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
     const RequestFilter &filter = reach.filter;
     const QString order =
         filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
-    const QString tables =
+    QString tables =
         filter.decidedByMe ? u"access_requests r, approvals own"_s : u"access_requests r"_s;
     // The subquery hides from the planner that an inbox has no limit. It would sort all pending
     // requests instead of following an index.
     const QString limit = filter.mayDecide ? u"(SELECT ?::bigint)"_s : u"?"_s;
-    const Conditions matches = matchesOf(viewer, filter);
+    Conditions matches = matchesOf(viewer, filter);
+    // Such an inbox may have thousands of requests. Reading the few of a page twice costs less than
+    // sorting whole rows.
+    if (filter.mayDecide && !reach.isNarrow()) {
+        tables += u", LATERAL (SELECT r.id AS sorted_id) AS sorted"_s;
+        matches.sql =
+            u"(SELECT %1 FROM access_requests r WHERE r.id = sorted_id)"_s.arg(matches.sql);
+    }
     Conditions candidates = candidatesOf(viewer, reach);
     if (page.after)
         candidates.add(u"(%1) < (sb_ts(?), ?::uuid)"_s.arg(order),
