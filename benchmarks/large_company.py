@@ -209,7 +209,7 @@ def make_data(programs: str, size: float, requests_per_team: int, directory: str
 def copy(source: str, target: str) -> None:
     # Unlike shutil, cp keeps the owner, on which PostgreSQL insists.
     subprocess.run(["cp", "--archive", "--reflink=auto", "--no-target-directory", source, target], check=True)
-    # Otherwise the first commits of the run would wait for these gigabytes.
+    # Otherwise the first commits of the run may wait for these gigabytes.
     subprocess.run(["sync", "--file-system", target], check=True)
 
 

@@ -22,8 +22,7 @@ from processes import Server, resident_mib
 
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
-# The users keep both cores busy. So a read may wait for a claim, which costs about two reads, and for the event loop, which takes about
-# as long as a read to poll a thousand connections.
+# The users keep both cores busy. So a read may wait for a claim, which costs about two reads, and for the call of the other user.
 MAX_SLOWDOWN = 4
 MAX_LARGE_SUBMIT_MS = 50
 
