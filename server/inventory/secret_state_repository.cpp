@@ -315,6 +315,7 @@ TakenWrite secret_states::takeWrite(Transaction &tx, const QUuid &requestId,
                                     const SecretState &after, domain::DonePatch patch)
 {
     using Kind = domain::DonePatch::Kind;
+    // This very patch has written the secret, so the jobs need not be searched for one.
     static const QString lockWithPatch =
         u"SELECT"_s + knownStateColumns + uR"(, true AS is_being_written,
                r.due_at, r.undoes_id, r.removed_keys @> r.target_keys AS only_removes,
