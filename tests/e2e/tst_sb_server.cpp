@@ -4,6 +4,9 @@
 #include "tests/support/services/postgres_fixture.h"
 
 #include <csignal>
+#include <filesystem>
+#include <string>
+#include <unistd.h>
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -79,6 +82,7 @@ private Q_SLOTS:
     void stopsCleanly();
     void drainFinishesWhatRuns();
     void needsNoWindow();
+    void waitsWithEpoll();
     void helpAndVersion();
     void badCommandLines_data();
     void badCommandLines();
@@ -227,6 +231,24 @@ void TestSbServer::needsNoWindow()
         for (const char *unwanted : {"Qt6Gui", "Qt6Widgets", "libX11", "libGL"})
             QVERIFY2(!libraries.contains(unwanted), unwanted);
     }
+}
+
+/// With Qt's own event loop, each open inbox would add to the cost of every call.
+void TestSbServer::waitsWithEpoll()
+{
+    if (::geteuid() != 0)
+        QSKIP("only root may list the server's open files");
+    ProgramFixture fixture;
+    fixture.startServer();
+    int loops = 0;
+    for (const auto &file : std::filesystem::directory_iterator(
+             "/proc/" + std::to_string(fixture.serverPid()) + "/fd")) {
+        std::error_code closedMeanwhile;
+        loops += std::filesystem::read_symlink(file, closedMeanwhile) == "anon_inode:[eventpoll]"
+                     ? 1
+                     : 0;
+    }
+    QCOMPARE(loops, 1);
 }
 
 void TestSbServer::helpAndVersion()
