@@ -21,6 +21,8 @@ void writeWhole(const QString &path, const QByteArray &content)
 void softhsm(const QStringList &arguments)
 {
     QProcess process;
+    // With a modifier, Qt starts the process like fork(). TSan aborts after its usual vfork.
+    process.setChildProcessModifier([] {});
     process.start(u"softhsm2-util"_s, arguments);
     if (!process.waitForFinished() || process.exitCode() != 0)
         qFatal("softhsm2-util %s: %s", qPrintable(arguments.join(u' ')),

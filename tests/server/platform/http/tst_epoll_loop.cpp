@@ -4,7 +4,9 @@
 
 #include <array>
 #include <chrono>
+#include <condition_variable>
 #include <memory>
+#include <mutex>
 #include <sys/socket.h>
 #include <thread>
 #include <unistd.h>
@@ -37,6 +39,41 @@ struct SocketPair
     void send() const { QCOMPARE(::write(ends[1], "x", 1), 1); }
 
     std::array<int, 2> ends{};
+};
+
+/// Ends the loop after so many events. A blocking connection of Qt would be shorter, but TSan
+/// cannot see its lock.
+class EventCounter : public QObject
+{
+public:
+    EventCounter(QEventLoop &loop, int events) : m_loop(loop), m_events(events) {}
+
+    /// Posts each event when the one before has arrived, so each needs a wake-up.
+    void postInTurn()
+    {
+        std::unique_lock lock(m_mutex);
+        for (int sent = 1; sent <= m_events; ++sent) {
+            QCoreApplication::postEvent(this, new QEvent(QEvent::User));
+            if (!m_arrival.wait_for(lock, 20s, [&] { return m_arrived == sent; }))
+                return;
+        }
+    }
+
+protected:
+    void customEvent(QEvent *) override
+    {
+        const std::lock_guard lock(m_mutex);
+        if (++m_arrived == m_events)
+            m_loop.quit();
+        m_arrival.notify_one();
+    }
+
+private:
+    QEventLoop &m_loop;
+    int m_events;
+    int m_arrived = 0;
+    std::mutex m_mutex;
+    std::condition_variable m_arrival;
 };
 
 /// Runs the test in a thread with the loop.
@@ -198,15 +235,9 @@ private Q_SLOTS:
     {
         inEpollThread([] {
             QEventLoop loop;
-            int count = 0;
-            const std::jthread other([&] {
-                for (int sent = 0; sent < 2000; ++sent)
-                    QMetaObject::invokeMethod(
-                        &loop, [&] { ++count; }, Qt::BlockingQueuedConnection);
-                QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
-            });
+            EventCounter counter(loop, 2000);
+            const std::jthread other([&] { counter.postInTurn(); });
             QVERIFY(runs(loop));
-            QCOMPARE(count, 2000);
         });
     }
 
