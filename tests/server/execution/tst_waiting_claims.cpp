@@ -18,15 +18,6 @@ using namespace std::chrono_literals;
 using namespace sb;
 using test::BrokerFixture;
 
-#ifdef __SANITIZE_THREAD__
-// The test's HTTP client hands objects to a QThread under locks that TSan cannot see. The server's
-// workers are no QThreads.
-extern "C" const char *__tsan_default_suppressions()
-{
-    return "race:QThread::start";
-}
-#endif
-
 namespace {
 
 const QByteArray fileStore = R"({"stores":[{"provider_type":"file"}]})";

@@ -1,8 +1,13 @@
 #include "tests/support/fakes/soft_hsm.h"
 
+#include <algorithm>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <vector>
+
 #include <QCoreApplication>
 #include <QFile>
-#include <QProcess>
 #include <QSaveFile>
 
 namespace sb::test {
@@ -18,15 +23,19 @@ void writeWhole(const QString &path, const QByteArray &content)
         qFatal("%s: %s", qPrintable(path), qPrintable(file.errorString()));
 }
 
+/// QProcess starts a program with clone(), at which TSan aborts.
 void softhsm(const QStringList &arguments)
 {
-    QProcess process;
-    // With a modifier, Qt starts the process like fork(). TSan aborts after its usual vfork.
-    process.setChildProcessModifier([] {});
-    process.start(u"softhsm2-util"_s, arguments);
-    if (!process.waitForFinished() || process.exitCode() != 0)
-        qFatal("softhsm2-util %s: %s", qPrintable(arguments.join(u' ')),
-               process.readAllStandardError().constData());
+    QByteArrayList words{"softhsm2-util"};
+    for (const QString &argument : arguments)
+        words.append(argument.toLocal8Bit());
+    std::vector<char *> argv(static_cast<std::size_t>(words.size()) + 1);
+    std::ranges::transform(words, argv.begin(), [](QByteArray &word) { return word.data(); });
+    pid_t child = 0;
+    int status = 0;
+    if (::posix_spawnp(&child, argv.front(), nullptr, nullptr, argv.data(), environ) != 0 ||
+        ::waitpid(child, &status, 0) != child || status != 0)
+        qFatal("%s has failed", words.join(' ').constData());
 }
 
 /// Returns the words that moody_hsm.cpp reads.
