@@ -97,11 +97,14 @@ def batches(files):
         waiting = rest
 
 
+def text_without_moc(file):
+    """Files that moc generates may be missing. Only the linker needs them."""
+    return re.sub(r'^#include "(\w+\.moc|moc_\w+\.cpp)"$', "", Path(file).read_text(encoding="utf-8"), flags=re.MULTILINE)
+
+
 def lines_of(file, number):
     """Returns the file as a part of a batch: a list of (line of the file, text)."""
-    # Files that moc generates may be missing. Only the linker needs them.
-    lines = [(at, line) for at, line in enumerate(Path(file).read_text(encoding="utf-8").splitlines(), 1)
-             if not re.fullmatch(r'#include "(\w+\.moc|moc_\w+\.cpp)"', line)]
+    lines = list(enumerate(text_without_moc(file).splitlines(), 1))
     if is_test_program(file):
         # As in the build (cmake/join_tests.py), each test gets a namespace.
         includes = [one for one in lines if one[1].startswith("#include")]
@@ -129,6 +132,13 @@ def compiler_fault(flags, file):
     return f"{file}: g++ ended with {done.returncode}\n{done.stderr.rstrip()}" if done.returncode else ""
 
 
+def fault_alone(flags, path, file):
+    """Lets g++ read one file of the batch at `path`."""
+    copy = f"{path}.alone.cpp"
+    Path(copy).write_text(f'#line 1 "{file}"\n{text_without_moc(file)}', encoding="utf-8")
+    return compiler_fault(flags, copy).replace(copy, file)
+
+
 def faults_of_batch(flags, path, origin):
     """Returns the faults that g++ finds in the files of a batch.
 
@@ -140,7 +150,7 @@ def faults_of_batch(flags, path, origin):
     files = {origin[int(line)][0] for line in re.findall(re.escape(path) + r":(\d+)", fault)}
     if not files:
         return [fault]
-    return [alone for file in sorted(files) if (alone := compiler_fault(flags, file))]
+    return [alone for file in sorted(files) if (alone := fault_alone(flags, path, file))]
 
 
 class Linter:
