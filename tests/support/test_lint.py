@@ -33,6 +33,9 @@ class Compiler(unittest.TestCase):
     def test_a_name_of_another_file_is_no_fault(self):
         self.assertEqual(faults_of(first="int size = 1;", second="int twice(int size) { return 2 * size; }"), [])
 
+    def test_a_file_alone_needs_no_output_of_moc(self):
+        self.assertEqual(faults_of(first="int size = 1;", second='int twice(int size) { return 2 * size; }\n#include "moc_second.cpp"'), [])
+
 
 if __name__ == "__main__":
     unittest.main(verbosity=2)
