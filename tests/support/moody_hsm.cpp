@@ -105,12 +105,8 @@ CK_RV decrypt(CK_SESSION_HANDLE session, CK_BYTE_PTR sealed, CK_ULONG sealedSize
     return now == "amnesia" ? CKR_ENCRYPTED_DATA_INVALID : code;
 }
 
-} // namespace
-
-extern "C" __attribute__((visibility("default"))) CK_RV
-C_GetFunctionList(CK_FUNCTION_LIST_PTR_PTR functions)
+CK_RV fill(CK_FUNCTION_LIST &moody)
 {
-    static CK_FUNCTION_LIST moody;
     void *library = ::dlopen(std::getenv("MOODY_HSM_MODULE"), RTLD_NOW | RTLD_LOCAL);
     if (!library)
         return CKR_GENERAL_ERROR;
@@ -125,6 +121,17 @@ C_GetFunctionList(CK_FUNCTION_LIST_PTR_PTR functions)
     moody.C_EncryptInit = beginEncryption;
     moody.C_Encrypt = encrypt;
     moody.C_Decrypt = decrypt;
-    *functions = &moody;
     return CKR_OK;
+}
+
+} // namespace
+
+extern "C" __attribute__((visibility("default"))) CK_RV
+C_GetFunctionList(CK_FUNCTION_LIST_PTR_PTR functions)
+{
+    static CK_FUNCTION_LIST moody;
+    // Only once, because other threads may be using the list.
+    static const CK_RV code = fill(moody);
+    *functions = &moody;
+    return code;
 }
