@@ -516,7 +516,8 @@ private Q_SLOTS:
             broker.step(requestIn(job), u"undo"_s, carl, {{u"justification"_s, u"j"_s}}).error(),
             u"signature_required"_s);
         QCOMPARE(broker.submit(undo).error(), u"invalid_value"_s);
-        QCOMPARE(broker.submit(undo, undoes).object()[u"target_keys"], QJsonArray{u"K"_s});
+        QCOMPARE(broker.submit(undo, undoes).object()[u"target_keys"].toArray(),
+                 QJsonArray{u"K"_s});
         undo.undo = lock::idOf(undo);
         QCOMPARE(broker.submit(undo, undoes).error(), u"invalid_value"_s);
     }
