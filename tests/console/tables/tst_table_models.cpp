@@ -65,7 +65,7 @@ std::vector<Column<api::Agent>> columnsOfAgents()
 {
     Session session;
     NameDirectory names(session);
-    return agents(session, names).columns;
+    return console::agents(session, names).columns;
 }
 
 /// Types of the rows that `live` was called with.
