@@ -32,15 +32,6 @@ def children_of(pid: int) -> list[int]:
     return children
 
 
-def title_of(pid: int) -> str:
-    """Returns what `ps` shows as the command of a process, or nothing if the process has ended."""
-    try:
-        with open(f"/proc/{pid}/cmdline") as file:
-            return file.read()
-    except OSError:
-        return ""
-
-
 def cpu_seconds(pid: int) -> float:
     """Returns the CPU time of all threads of a process to the nanosecond, or 0 if it has ended."""
     # The clock that clock_getcpuclockid(3) returns. Python lacks that function.

@@ -14,7 +14,7 @@ from typing import Any
 
 from large_company import LargeCompany
 from load import TIMEOUT_SECONDS
-from processes import children_of, cpu_seconds, title_of
+from processes import children_of, cpu_seconds
 
 
 class Expect(enum.Enum):
@@ -58,9 +58,9 @@ class Visit:
         self.begin()
 
     def begin(self) -> None:
-        """Forgets the samples, and looks for new processes of PostgreSQL. A vacuum would add its time to every call."""
+        """Forgets the samples, and looks for new processes of PostgreSQL."""
         self.samples.clear()
-        self.backends = [pid for pid in children_of(self.company.server.postmaster) if "autovacuum" not in title_of(pid)]
+        self.backends = children_of(self.company.server.postmaster)
 
     def cpu(self) -> tuple[float, float]:
         return cpu_seconds(self.company.server.pid), sum(map(cpu_seconds, self.backends))
