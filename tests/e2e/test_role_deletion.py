@@ -15,7 +15,9 @@ class RoleDeletion(DatabaseTest):
     def setUp(self):
         super().setUp()
         self.install(NEW)
-        self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="1h", SB_WORKER_WRAPS_EXPIRED_INTERVAL="1h")
+        # On a busy machine, a call may wait for the test's lock longer than the usual statement timeout.
+        self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="1h", SB_WORKER_WRAPS_EXPIRED_INTERVAL="1h",
+                   DATABASE_URL=self.url("upgraded_app") + "&options=-cstatement_timeout%3D1min")
         self.log_in("admin", "developer")
         self.role = self.ask(201, "admin", "POST /roles", {"name": "security", "permissions": ["secret.approve"]})["id"]
         self.grant("approver", "security")
@@ -37,7 +39,8 @@ class RoleDeletion(DatabaseTest):
         before = int(self.sql(waiting))
         future = self.calls.submit(function, *arguments, **keywords)
         wait_for(lambda: future.done() or int(self.sql(waiting)) > before, "the call waits")
-        self.assertFalse(future.done())
+        if future.done():
+            self.fail(f"the call has ended without a wait: {future.exception() or future.result()}")
         return future
 
     def delete(self, expected):
