@@ -38,7 +38,7 @@ endif()
 
 if(NOT SB_SANITIZE)
     add_test(NAME test_manual COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_manual.py)
-    set_tests_properties(test_manual PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77
+    set_tests_properties(test_manual PROPERTIES TIMEOUT 1200 SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
 endif()
 

@@ -121,7 +121,8 @@ class Manual(TrialTest):
 
     def test_a_restore_that_fails_changes_nothing(self):
         request = self.ask("app/db")
-        self.type("sb-server backup --file whole.dump; head --bytes -100 whole.dump >cut.dump")
+        # Through a pipe, the dump ends with data. In a file, pg_dump 17 appends a copy of its contents list, which nothing reads.
+        self.type("(cd /; runuser -u postgres -- pg_dump --format custom secret_broker) | head --bytes -100 >cut.dump")
         # This backup can be read, but only a superuser could load it.
         self.sql("CREATE EXTENSION file_fdw", "secret_broker")
         self.type("sb-server backup --file refused.dump")

@@ -255,8 +255,10 @@ void TestRestore::aDamagedBackupRestoresNothing()
     QFile whole(m_file);
     QVERIFY(whole.open(QIODevice::ReadOnly));
     QByteArray content = whole.readAll();
-    for (qsizetype at = content.size() * 3 / 4; at < content.size() * 3 / 4 + 2000; ++at)
-        content[at] = 'x';
+    // The data begins with the first header of zlib. pg_dump 17 writes more after the data.
+    const qsizetype data = content.indexOf("\x78\x9c");
+    QVERIFY(data > 0);
+    content.replace(data + 2000, 2000, QByteArray(2000, 'x'));
     const QString damaged = m_dir.filePath(u"damaged.dump"_s);
     QFile file(damaged);
     QVERIFY(file.open(QIODevice::WriteOnly));
