@@ -39,6 +39,24 @@ QString approvingRole(const PossibleVoter &voter, const api::Selector &selector,
     return first;
 }
 
+/// Returns whether a wanted grant of the voter covers some of the requests. `isWanted` comes first,
+/// because mayMeet may search all environments.
+template <typename IsWanted>
+bool hasGrantForSome(const PossibleVoter &voter, const api::Selector &selector,
+                     const std::vector<api::Environment> &environments, const IsWanted &isWanted)
+{
+    return std::ranges::any_of(voter.grants, [&](const Grant &grant) {
+        return isWanted(grant) && mayMeet(grant.scope, selector, environments);
+    });
+}
+
+bool holdsForSome(const PossibleVoter &voter, const QUuid &roleId, const api::Selector &selector,
+                  const std::vector<api::Environment> &environments)
+{
+    return hasGrantForSome(voter, selector, environments,
+                           [&](const Grant &grant) { return grant.roleId == roleId; });
+}
+
 std::optional<QUuid> roleOf(const api::ApproverGroup &group)
 {
     return group.roleId.isNull() ? std::nullopt : std::optional(group.roleId);
@@ -68,10 +86,11 @@ GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector
 {
     GroupSet reached = 0;
     for (std::size_t at = 0; at < groups.size(); ++at) {
-        if (reachOf(voter, selector, roleOf(groups[at]), environments) != VoterReach::None)
+        if (groups[at].roleId.isNull() ||
+            holdsForSome(voter, groups[at].roleId, selector, environments))
             reached |= 1U << at;
     }
-    return reached;
+    return reached != 0 && hasGrantForSome(voter, selector, environments, canApprove) ? reached : 0;
 }
 
 QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
@@ -79,10 +98,7 @@ QString validateEmergencyRole(const api::Selector &selector, const api::Workflow
                               const std::vector<api::Environment> &environments)
 {
     const auto holdsIt = [&](const PossibleVoter &voter) {
-        return std::ranges::any_of(voter.grants, [&](const Grant &grant) {
-            return grant.roleId == workflow.emergencyRoleId &&
-                   mayMeet(grant.scope, selector, environments);
-        });
+        return holdsForSome(voter, workflow.emergencyRoleId.value(), selector, environments);
     };
     if (!workflow.emergencyRoleId || workflow.minApprovers == 0 ||
         std::ranges::any_of(voters, holdsIt))

@@ -54,8 +54,10 @@ class Rules
 public:
     explicit Rules(const Selector &selector)
         : m_environment(ruleOf(selector, environmentKey)),
-          m_type(ruleOf(selector, environmentTypeKey)), m_prefix(ruleOf(selector, refPrefixKey)),
-          m_cluster(ruleOf(selector, clusterKey)), m_mount(ruleOf(selector, mountKey))
+          m_type(ruleOf(selector, environmentTypeKey)),
+          m_knownType(m_type ? api::fromWord<api::EnvironmentType>(*m_type) : std::nullopt),
+          m_prefix(ruleOf(selector, refPrefixKey)), m_cluster(ruleOf(selector, clusterKey)),
+          m_mount(ruleOf(selector, mountKey))
     {
         // Projects are compared as text elsewhere, so only the usual form of an id matches.
         if (const QString *project = ruleOf(selector, projectKey)) {
@@ -71,9 +73,9 @@ public:
 
     [[nodiscard]] bool match(const Environment &environment) const
     {
-        return (!m_environment || environment.name == *m_environment) &&
-               (!m_type || environment.type.text() == *m_type) &&
-               (!m_project || environment.projectId == *m_project);
+        return (!m_project || environment.projectId == *m_project) &&
+               (!m_type || (m_knownType && environment.type == *m_knownType)) &&
+               (!m_environment || environment.name == *m_environment);
     }
 
     /// Returns whether the target matches everything that the selector matches. Ignores provider
@@ -101,6 +103,7 @@ private:
 
     const QString *m_environment;
     const QString *m_type;
+    std::optional<api::EnvironmentType> m_knownType;
     const QString *m_prefix;
     const QString *m_cluster;
     const QString *m_mount;

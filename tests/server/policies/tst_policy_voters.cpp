@@ -67,6 +67,9 @@ private Q_SLOTS:
         QFETCH(const VoterReach, reach);
         const Selector selector{{u"provider_type"_s, u"file"_s}, {u"environment"_s, u"prod"_s}};
         QCOMPARE(reachOf({.grants = grants}, selector, role, {}), reach);
+        const ApproverGroups groups{{.roleId = role.value_or(QUuid())}};
+        QCOMPARE(groupsReached({.grants = grants}, selector, groups, {}),
+                 reach == VoterReach::None ? 0U : 1U);
     }
 
     /// A grant for an environment covers requests that name a mount only for secrets that the
