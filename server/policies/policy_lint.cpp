@@ -197,12 +197,12 @@ private:
     }
 
     /// Whether the rule at `before` decides requests for the environment that `later` matches, too.
+    /// Their selectors must overlap.
     [[nodiscard]] bool takesFrom(std::size_t before, const Policy &later,
                                  const api::Environment &environment) const
     {
         Selector both = m_rules[before].policy->selector;
-        if (!mayOverlap(both, later.selector) || !mayBeFor(both, environment) ||
-            !mayBeFor(later.selector, environment))
+        if (!mayBeFor(both, environment) || !mayBeFor(later.selector, environment))
             return false;
         both.insert(later.selector.begin(), later.selector.end());
         both.insert({{projectKey, environment.projectId.toString(QUuid::WithoutBraces)},
@@ -217,7 +217,8 @@ private:
         const Policy &strict = *m_rules[at].policy;
         for (std::size_t before = 0; before < at; ++before) {
             const LiveRule &lax = m_rules[before];
-            if (!lax.workflow || !isLaxer(*lax.workflow, *m_rules[at].workflow))
+            if (!lax.workflow || !mayOverlap(lax.policy->selector, strict.selector) ||
+                !isLaxer(*lax.workflow, *m_rules[at].workflow))
                 continue;
             // A higher priority is an exception on purpose, unless only the later rule was written
             // with production in mind.
