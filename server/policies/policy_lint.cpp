@@ -261,12 +261,8 @@ private:
     void countVoters(const LiveRule &rule)
     {
         const api::ApproverGroups groups = api::groupsOf(*rule.workflow);
-        std::vector<GroupMember> people;
-        for (const PossibleVoter &voter : m_input.voters) {
-            if (const GroupSet reached =
-                    groupsReached(voter, rule.policy->selector, groups, m_input.environments))
-                people.push_back({.name = voter.name, .groups = reached});
-        }
+        const std::vector<GroupMember> people =
+            findGroupMembers(rule.policy->selector, groups, m_input.voters, m_input.environments);
         const QString shortage = shortageOf(groups, people);
         if (!shortage.isEmpty())
             report(LintCode::QuorumTooLarge, rule,

@@ -80,17 +80,31 @@ VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
     return std::min(approving, holding);
 }
 
-GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector,
-                       const api::ApproverGroups &groups,
-                       const std::vector<api::Environment> &environments)
+std::vector<GroupMember> findGroupMembers(const api::Selector &selector,
+                                          const api::ApproverGroups &groups,
+                                          const std::vector<PossibleVoter> &voters,
+                                          const std::vector<api::Environment> &environments)
 {
-    GroupSet reached = 0;
-    for (std::size_t at = 0; at < groups.size(); ++at) {
-        if (groups[at].roleId.isNull() ||
-            holdsForSome(voter, groups[at].roleId, selector, environments))
-            reached |= 1U << at;
+    int needed = 0;
+    for (const api::ApproverGroup &group : groups)
+        needed += group.minApprovers;
+    std::vector<int> counts(groups.size());
+    std::vector<GroupMember> members;
+    for (const PossibleVoter &voter : voters) {
+        GroupSet reached = 0;
+        for (std::size_t at = 0; at < groups.size(); ++at) {
+            const QUuid &role = groups[at].roleId;
+            if (counts[at] <= needed &&
+                (role.isNull() || holdsForSome(voter, role, selector, environments)) &&
+                hasGrantForSome(voter, selector, environments, canApprove)) {
+                reached |= 1U << at;
+                ++counts[at];
+            }
+        }
+        if (reached != 0)
+            members.push_back({.name = voter.name, .groups = reached});
     }
-    return reached != 0 && hasGrantForSome(voter, selector, environments, canApprove) ? reached : 0;
+    return members;
 }
 
 QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,

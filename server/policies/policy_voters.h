@@ -35,10 +35,14 @@ VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
                    const std::optional<QUuid> &approverRole,
                    const std::vector<api::Environment> &environments);
 
-/// Returns the groups for which the voter can approve at least some of the requests.
-GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector,
-                       const api::ApproverGroups &groups,
-                       const std::vector<api::Environment> &environments);
+/// Returns people who can approve at least some of the requests, each with the groups for which.
+///
+/// A group with more members than all groups need together cannot be short of people. So the search
+/// for its members ends there, which spares most of the thousands of grants of a large company.
+std::vector<GroupMember> findGroupMembers(const api::Selector &selector,
+                                          const api::ApproverGroups &groups,
+                                          const std::vector<PossibleVoter> &voters,
+                                          const std::vector<api::Environment> &environments);
 
 /// Returns a warning if the workflow has an emergency role that nobody holds for these requests.
 /// Otherwise it is empty.

@@ -68,8 +68,19 @@ private Q_SLOTS:
         const Selector selector{{u"provider_type"_s, u"file"_s}, {u"environment"_s, u"prod"_s}};
         QCOMPARE(reachOf({.grants = grants}, selector, role, {}), reach);
         const ApproverGroups groups{{.roleId = role.value_or(QUuid())}};
-        QCOMPARE(groupsReached({.grants = grants}, selector, groups, {}),
-                 reach == VoterReach::None ? 0U : 1U);
+        QCOMPARE(findGroupMembers(selector, groups, {{.grants = grants}}, {}).empty(),
+                 reach == VoterReach::None);
+    }
+
+    void theSearchGoesOnOnlyForAGroupThatMayBeShort()
+    {
+        std::vector<PossibleVoter> voters(5000, {.name = u"Abe"_s, .grants = {approver()}});
+        voters.push_back({.name = u"Zoe"_s, .grants = {approver(), lead()}});
+        const ApproverGroups groups{{.minApprovers = 1},
+                                    {.minApprovers = 2, .roleId = leadRole, .roleName = u"lead"_s}};
+        const std::vector<GroupMember> members = findGroupMembers({}, groups, voters, {});
+        QCOMPARE(members.size(), std::size_t{5});
+        QVERIFY(shortageOf(groups, members).contains(u"2 from “lead”, but only Zoe can approve"));
     }
 
     /// A grant for an environment covers requests that name a mount only for secrets that the
