@@ -15,7 +15,7 @@ import urllib.parse
 
 from company_rows import TEAMS_PER_UNIT, id_of
 from large_company import LargeCompany, add_options, large_company
-from processes import psql
+from processes import RESTING, psql
 
 AIM_MS = 50
 # Coverage and effect look at all secrets and rules.
@@ -172,7 +172,7 @@ def main():
     add_options(parser)
     parser.add_argument("--calls", type=int, default=200, help="per list and filter")
     options = parser.parse_args()
-    with large_company(options.programs, options.size, options.keep, SB_GITOPS_ENABLED="true") as company:
+    with large_company(options.programs, options.size, options.keep, SB_GITOPS_ENABLED="true", **RESTING) as company:
         print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; milliseconds, aim: p99 < {AIM_MS}\n", flush=True)
         client = Client(company)
         lists = measure_all(client, [(*page, None) for page in pages(company)], options.calls)
