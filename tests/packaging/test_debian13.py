@@ -33,11 +33,16 @@ class Debian13(unittest.TestCase):
         print(said, file=sys.stderr, flush=True)
         return said
 
+    def pass_tests(self, options):
+        said = self.run_there(f"{PLACE}/scripts/test {options}")
+        self.assertIn("== passed after", said)
+        self.assertEqual([line for line in said.splitlines() if "passed at the second try only" in line], [])
+
     def test_it_builds_passes_and_packs(self):
         # The build treats warnings as errors, so it has none.
-        self.assertIn("== passed", self.run_there(f"{PLACE}/scripts/test --fast"))
+        self.pass_tests("--fast")
         # Qt's HTTP server differs much between the versions.
-        self.assertIn("== passed", self.run_there(f"{PLACE}/scripts/test -- -R tst_http_abuse"))
+        self.pass_tests("-- -R tst_http_abuse")
         self.run_there(f"{PLACE}/scripts/package /root/packages")
         self.run_there("apt-get install --yes --no-install-recommends /root/packages/*_debian13_*.deb")
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
