@@ -363,7 +363,7 @@ QString stateText(const AccessRequest &request)
     start = request.progressText.isEmpty()
                 ? start + u' ' + request.rejectReason + request.failureReason
                 : QString();
-    // That must not pass for the agent's confirmation.
+    // The server's progress text must not look like the agent's receipt.
     if (keptOrderOf(request.id))
         start.prepend(u"The server says: "_s);
     return withProgress(start.trimmed(), request);

@@ -48,9 +48,9 @@ template <typename T> struct RecordAction
     std::function<QString(const T &)> notice{};
     std::function<bool(const T &)> isShown{};
     std::function<bool(const T &)> isPossible{};
-    /// Enter in the list presses it.
+    /// The default action: Enter on a row triggers it.
     bool isUsual = false;
-    /// The Delete key in the list presses it.
+    /// The Delete key on a row triggers this action.
     bool isDangerous = false;
     /// In a RecordPanel: needs any row for which it is possible, not a selected one.
     bool isForAll = false;
