@@ -1,5 +1,4 @@
 // The part of SubmitRequestDialog that begins with an earlier request.
-#include "console/forms/chosen_value.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
@@ -18,12 +17,12 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
     m_read->setChecked(!earlier.isPatch());
     m_secret->setText(earlier.targetSecretRef);
     m_justification->setPlainText(earlier.justification);
-    fillPlace({.provider = earlier.targetProviderType,
-               .options = earlier.targetProviderConfig,
-               .cluster = earlier.clusterName.value_or(QString()),
-               .isStoreUnnamed = earlier.unnamedStore.value_or(false),
-               .project = earlier.projectId ? core::toText(*earlier.projectId) : QString(),
-               .environment = earlier.environment.value_or(QString())});
+    m_place.fill({.provider = earlier.targetProviderType,
+                  .options = earlier.targetProviderConfig,
+                  .cluster = earlier.clusterName.value_or(QString()),
+                  .isStoreUnnamed = earlier.unnamedStore.value_or(false),
+                  .project = earlier.projectId ? core::toText(*earlier.projectId) : QString(),
+                  .environment = earlier.environment.value_or(QString())});
     if (earlier.isPatch()) {
         m_values->setKeys(earlier.targetKeys);
         m_values->setGenerated(earlier.generatedValues);
@@ -50,16 +49,6 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         m_later->setTime(api::waitsUntil(earlier, currentTime()));
     if (!earlier.isPatch() || !m_values->focusMissingValue())
         m_justification->setFocus();
-}
-
-QJsonObject SubmitRequestDialog::keptOptions() const
-{
-    QJsonObject kept;
-    for (const api::ProviderOption &option : api::providerOptions(chosenValue(*m_provider))) {
-        if (option.label.isEmpty() && m_keptOptions.contains(option.name))
-            kept.insert(option.name, m_keptOptions.value(option.name));
-    }
-    return kept;
 }
 
 void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)

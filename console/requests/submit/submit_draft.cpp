@@ -1,7 +1,6 @@
 // The part of SubmitRequestDialog that keeps its draft, without values.
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/api/secret_name.h"
-#include "shared/core/uuid_text.h"
 
 #include <QDataStream>
 
@@ -9,18 +8,16 @@ namespace sb::console {
 
 void SubmitRequestDialog::keepDraft()
 {
-    QStringList texts{m_provider->currentText(), m_secret->text()};
-    for (const OptionField &option : m_options)
-        texts.append(option.field->text());
-    const QStringList place{m_cluster->text(), m_project->currentData().toString(),
-                            m_environment->currentText(), m_later->input().text(),
-                            m_unnamedStoreType};
-    texts << place << m_justification->toPlainText() << m_names->toPlainText();
+    const PlaceFields::Texts fields = m_place.texts();
+    const QStringList place{fields.cluster, fields.project, fields.environment,
+                            m_later->input().text(), fields.unnamedStoreType};
+    QStringList texts{fields.provider, m_secret->text()};
+    texts << fields.options << place << m_justification->toPlainText() << m_names->toPlainText();
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
         << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved()
-        << m_keptOptions << qint64(m_access->seconds().value_or(0)) << m_whole->isChecked()
+        << fields.keptOptions << qint64(m_access->seconds().value_or(0)) << m_whole->isChecked()
         << m_due->text();
     m_store.setLayout(m_draftView, bytes);
 }
@@ -50,9 +47,10 @@ void SubmitRequestDialog::restoreDraft()
     QJsonArray further;
     if (!in.atEnd())
         in >> further;
+    QJsonObject keptOptions;
     qint64 accessSeconds = 0;
     if (!in.atEnd())
-        in >> m_keptOptions >> accessSeconds;
+        in >> keptOptions >> accessSeconds;
     bool isWhole = false;
     if (!in.atEnd())
         in >> isWhole;
@@ -63,24 +61,23 @@ void SubmitRequestDialog::restoreDraft()
         return;
     m_patch->setChecked(isPatch);
     m_read->setChecked(!isPatch);
-    m_provider->setCurrentText(texts.takeFirst());
+    const QString provider = texts.takeFirst();
     m_secret->setText(texts.takeFirst());
     m_isPlaceOfPath = !m_secret->text().isEmpty();
     m_names->setPlainText(texts.takeLast());
     m_justification->setPlainText(texts.takeLast());
     const QStringList place = texts.mid(texts.size() - textCount);
     texts.resize(texts.size() - textCount);
-    m_cluster->setText(place.value(0));
-    // Earlier versions let the user type anything here.
-    if (core::uuidFromText(place.value(1)))
-        chooseProject(place.value(1));
-    m_environment->setEditText(place.value(2));
+    m_place.restore({.provider = provider,
+                     .options = texts,
+                     .keptOptions = keptOptions,
+                     .cluster = place.value(0),
+                     .unnamedStoreType = place.value(4),
+                     .project = place.value(1),
+                     .environment = place.value(2)});
     m_later->input().setText(place.value(3));
-    m_unnamedStoreType = place.value(4);
-    for (const OptionField &option : m_options)
-        option.field->setText(texts.isEmpty() ? QString() : texts.takeFirst());
     // The form was closed before the server had said what the name means.
-    if (!api::isPlainPath(m_secret->text()) && !hasPlace())
+    if (!api::isPlainPath(m_secret->text()) && !m_place.hasPlace())
         m_isPlaceOfPath = false;
     m_values->setKeys(keys);
     m_values->setGenerated(generated);

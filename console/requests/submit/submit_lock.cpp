@@ -17,10 +17,7 @@ void SubmitRequestDialog::makeLockBanner()
     connect(m_secret, &QLineEdit::textChanged, this, [this] { m_isEdited = true; });
     connect(m_values, &KeyValueEditor::edited, this, [this] { m_isEdited = true; });
     follow(m_secret, &QLineEdit::textChanged);
-    follow(m_provider, &QComboBox::currentTextChanged);
-    follow(m_cluster, &QLineEdit::textChanged);
-    for (const OptionField &option : m_options)
-        follow(option.field, &QLineEdit::textChanged);
+    follow(&m_place, &PlaceFields::changed);
 }
 
 void SubmitRequestDialog::showLock()
@@ -91,7 +88,7 @@ void SubmitRequestDialog::awaitLocks(const client::RequestDraft &asked,
 QString SubmitRequestDialog::listedPlaceText() const
 {
     const FoundLock found = m_sender.lockOf(draft());
-    return (placeParts() + (found && *found ? QStringList{tr("Locked")} : QStringList()))
+    return (m_place.parts() + (found && *found ? QStringList{tr("Locked")} : QStringList()))
         .join(u" · "_s);
 }
 

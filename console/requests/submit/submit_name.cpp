@@ -1,5 +1,4 @@
 // The part of SubmitRequestDialog that turns a typed name into the path and place of its secret.
-#include "console/forms/chosen_value.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/session/error_text.h"
 #include "shared/api/secret_name.h"
@@ -13,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 bool SubmitRequestDialog::lacksPlace() const
 {
-    return !m_secret->text().trimmed().isEmpty() && !m_isPlaceOfPath && !hasPlace();
+    return !m_secret->text().trimmed().isEmpty() && !m_isPlaceOfPath && !m_place.hasPlace();
 }
 
 void SubmitRequestDialog::resolveName(const std::function<void()> &then)
@@ -21,14 +20,14 @@ void SubmitRequestDialog::resolveName(const std::function<void()> &then)
     if (!lacksPlace())
         return;
     const QString name = m_secret->text().trimmed();
-    const QString provider = chosenValue(*m_provider);
+    const QString provider = m_place.provider();
     QObject *context = m_naming.start();
     m_session.apis().inventory.resolveName(
         name, context,
         m_naming.ending<api::ResolvedSecret>(
             [this, name, provider, then](const client::ApiResult<api::ResolvedSecret> &answer) {
                 if (!lacksPlace() || name != m_secret->text().trimmed() ||
-                    provider != chosenValue(*m_provider))
+                    provider != m_place.provider())
                     return;
                 if (answer) {
                     takeResolved(name, *answer);
@@ -48,7 +47,7 @@ void SubmitRequestDialog::takeResolved(const QString &name, const api::ResolvedS
     const api::Location &where = secret.location;
     // The submission finds the store of a plain path by the same rules.
     if (api::isPlainPath(name) && api::foldedName(where.providerType, name) == where.effectiveRef)
-        return fillPlace({.provider = where.providerType});
+        return m_place.fill({.provider = where.providerType});
     const auto locks = lock::readOwnLocks();
     if (!locks)
         return showFault(u"/target_secret_ref"_s, locks.error().message);
@@ -64,12 +63,12 @@ void SubmitRequestDialog::takeResolved(const QString &name, const api::ResolvedS
     QJsonObject options;
     if (where.kvMount)
         options.insert(u"kvMount"_s, *where.kvMount);
-    fillPlace({.provider = where.providerType,
-               .options = options,
-               .cluster = where.clusterName.value_or(QString()),
-               .isStoreUnnamed = !where.clusterName,
-               .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
-               .environment = secret.environment.value_or(QString())});
+    m_place.fill({.provider = where.providerType,
+                  .options = options,
+                  .cluster = where.clusterName.value_or(QString()),
+                  .isStoreUnnamed = !where.clusterName,
+                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
+                  .environment = secret.environment.value_or(QString())});
 }
 
 bool SubmitRequestDialog::waitsForName(const std::function<void()> &again)

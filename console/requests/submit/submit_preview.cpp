@@ -1,5 +1,5 @@
-// The part of SubmitRequestDialog that offers the keys of the secret, and warns before sending.
-#include "console/requests/submit/key_choice_dialog.h"
+// The part of SubmitRequestDialog that passes its fields to the preview, and adapts them to the
+// answer.
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
@@ -8,65 +8,21 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
-#include <map>
-#include <tuple>
-#include <utility>
-
-#include <QHBoxLayout>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr std::chrono::milliseconds previewPause(300);
-
-auto placeIn(const api::RequestDraft &draft)
-{
-    return std::tie(draft.targetSecretRef, draft.targetProviderType, draft.targetProviderConfig,
-                    draft.clusterName, draft.unnamedStore);
-}
-
-/// Returns e.g. `New: URL. Replaced: USER, PASSWORD. 3 other keys stay.`
-QString statesText(const api::KeyChanges &changes, const QString &providerType)
-{
-    std::map<QString, QStringList> byState;
-    for (const api::KeyChange &key : changes.keys) {
-        // The name of this key does not say what it stands for.
-        const bool isExplained = api::isValueKey(providerType, key.keyName) && !key.note.isEmpty();
-        byState[wordOfKeyState(key.state)].append(
-            oneLine(isExplained ? u"%1 (%2)"_s.arg(key.keyName, key.note) : key.keyName));
-    }
-    QString text;
-    for (const auto &[state, keys] : byState)
-        text += u"%1%2: %3. "_s.arg(state.left(1).toUpper(), state.mid(1), keys.join(u", "_s));
-    return text + api::withLocalTimes(changes.summaryText);
-}
-
-} // namespace
-
 void SubmitRequestDialog::makePreview()
 {
-    m_keyStates = new TextBlock(tr("Key check"), this);
-    m_chooseKeys = new QPushButton(tr("Choose ke&ys…"), this);
-    m_chooseKeys->setObjectName(u"chooseKeys"_s);
-    m_chooseKeys->setToolTip(tr("Adds keys that the secret has"));
-    m_chooseKeys->setAutoDefault(false);
-    auto *known = new QWidget(this);
-    auto *row = new QHBoxLayout(known);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_keyStates, 1, Qt::AlignTop);
-    row->addWidget(m_chooseKeys, 0, Qt::AlignTop);
-    form().addRow(QString(), known);
-    m_keyWarnings->setObjectName(u"keyWarnings"_s);
-    addBelowForm(*m_keyWarnings);
+    m_preview = new DraftPreview(m_session, m_sender, this);
+    form().addRow(QString(), m_preview);
+    addBelowForm(m_preview->warnings());
     m_approval->setObjectName(u"effect"_s);
     addBelowForm(*m_approval);
     showPreview({});
-    connect(m_chooseKeys, &QPushButton::clicked, this, &SubmitRequestDialog::chooseKeys);
-    m_previewPause.setSingleShot(true);
-    connect(&m_previewPause, &QTimer::timeout, this, &SubmitRequestDialog::fetchPreview);
+    connect(m_preview, &DraftPreview::changed, this, &SubmitRequestDialog::showPreview);
+    connect(m_preview, &DraftPreview::workflowOutdated, this, [this] { showWorkflow({}); });
+    connect(m_preview, &DraftPreview::keysChosen, this, &SubmitRequestDialog::addKeys);
     if (!m_session.may(model::permissions::secretList))
         return;
     // Queued, because one step of the user can change several fields.
@@ -81,12 +37,7 @@ void SubmitRequestDialog::makePreview()
     follow(m_values, &KeyValueEditor::edited);
     follow(m_names, &QPlainTextEdit::textChanged);
     follow(m_whole, &QCheckBox::toggled);
-    follow(m_provider, &QComboBox::currentTextChanged);
-    follow(m_cluster, &QLineEdit::textChanged);
-    follow(m_project, &QComboBox::currentIndexChanged);
-    follow(m_environment, &QComboBox::currentTextChanged);
-    for (const OptionField &option : m_options)
-        follow(option.field, &QLineEdit::textChanged);
+    follow(&m_place, &PlaceFields::changed);
 }
 
 api::PlacedDraft SubmitRequestDialog::draftToPreview() const
@@ -122,55 +73,19 @@ api::PlacedDraft SubmitRequestDialog::draftToPreview() const
 
 void SubmitRequestDialog::followDraft()
 {
-    const api::PlacedDraft before = std::exchange(m_previewed, draftToPreview());
-    if (before == m_previewed)
-        return;
-    m_preview.cancel();
-    if (placeIn(before) != placeIn(m_previewed))
-        showPreview({});
-    else if (before.projectId != m_previewed.projectId ||
-             before.environment != m_previewed.environment)
-        showWorkflow({});
-    m_previewPause.start(previewPause);
-}
-
-void SubmitRequestDialog::fetchPreview()
-{
-    if (m_previewed.targetSecretRef.isEmpty() || !m_session.isSignedIn() || m_isSent)
-        return;
-    QObject *context = m_preview.start();
-    m_sender.preview(m_previewed, context,
-                     m_preview.ending<api::RequestPreview>(
-                         [this](const client::ApiResult<api::RequestPreview> &answer) {
-                             // The form works without it, and sending tells what is wrong with the
-                             // request.
-                             showPreview(answer ? *answer : api::RequestPreview());
-                             if (answer && answer->keyChanges.isRefreshing)
-                                 m_previewPause.start(keysPause);
-                         }));
+    m_preview->follow(draftToPreview());
 }
 
 void SubmitRequestDialog::showPreview(const api::RequestPreview &preview)
 {
     showWorkflow(preview);
-    m_secretKeys = preview.secretKeys;
-    m_values->offerKeys(m_secretKeys);
-    m_chooseKeys->setVisible(!m_secretKeys.isEmpty());
-    const QString states = statesText(preview.keyChanges, m_previewed.targetProviderType);
-    m_keyStates->show(states);
+    m_values->offerKeys(preview.secretKeys);
     if (preview.isLocked)
         showLock();
-    form().setRowVisible(m_keyStates->parentWidget(), !states.isEmpty());
+    form().setRowVisible(m_preview, m_preview->hasKeyStates());
     const QStringList warnings = previewWarnings(preview);
     sendButton().setAccessibleDescription(warnings.isEmpty() ? sendButton().toolTip()
                                                              : warnings.join(u'\n'));
-    if (warnings.isEmpty())
-        return m_keyWarnings->hide();
-    // The banner does not scroll. The line above it names all keys.
-    constexpr qsizetype maxLines = 6;
-    m_keyWarnings->show(toneOfWarnings(preview),
-                        warnings.mid(0, maxLines).join(u'\n') +
-                            (warnings.size() > maxLines ? u"\n…"_s : QString()));
 }
 
 void SubmitRequestDialog::showWorkflow(const api::RequestPreview &preview)
@@ -191,18 +106,13 @@ void SubmitRequestDialog::showWorkflow(const api::RequestPreview &preview)
         m_approval->show(Tone::Info, text);
 }
 
-void SubmitRequestDialog::chooseKeys()
+void SubmitRequestDialog::addKeys(const QStringList &keys)
 {
-    auto *choice = new KeyChoiceDialog(tr("Choose keys"), tr("They are added to the request."),
-                                       m_secretKeys, this);
-    connect(choice, &KeyChoiceDialog::chosen, this, [this](const QStringList &keys) {
-        if (m_patch->isChecked())
-            return m_values->addKeys(keys);
-        QStringList all = keysToRead() + keys;
-        all.removeDuplicates();
-        m_names->setPlainText(all.join(u'\n'));
-    });
-    choice->open();
+    if (m_patch->isChecked())
+        return m_values->addKeys(keys);
+    QStringList all = keysToRead() + keys;
+    all.removeDuplicates();
+    m_names->setPlainText(all.join(u'\n'));
 }
 
 } // namespace sb::console

@@ -1,6 +1,5 @@
 #include "console/requests/submit/submit_request_dialog.h"
 
-#include "console/forms/chosen_value.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
@@ -13,7 +12,6 @@
 
 #include <QHBoxLayout>
 #include <QMessageBox>
-#include <QSet>
 
 namespace sb::console {
 
@@ -49,26 +47,6 @@ bool isAboutPlace(const client::ApiError &error)
     });
 }
 
-/// Returns the types that online agents serve. Empty: all, or unknown.
-QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
-{
-    QSet<QString> served;
-    for (const api::Agent &agent : agents) {
-        if (!agent.isOnline())
-            continue;
-        QStringList own;
-        // The server accepts several names for this member.
-        for (auto member = agent.scope.begin(); member != agent.scope.end(); ++member) {
-            if (member.key().startsWith("provider"_L1))
-                own += member.value().toVariant().toStringList();
-        }
-        if (own.isEmpty())
-            return {};
-        served += QSet<QString>(own.begin(), own.end());
-    }
-    return served;
-}
-
 /// Its key leaves the focus in the field that the user is typing in.
 class KindButton final : public QRadioButton
 {
@@ -92,18 +70,17 @@ SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, 
       m_session(session), m_store(store), m_directory(session),
       m_patch(new KindButton(tr("Chan&ge values"), this)),
       m_read(new KindButton(tr("Rea&d values"), this)), m_secret(new SecretPicker(this)),
-      m_place(makeLabel(TextRole::Muted, {}, this)), m_justification(new QPlainTextEdit(this)),
-      m_advanced(new QToolButton(this)), m_provider(new QComboBox(this)),
-      m_options(makeOptionFields()), m_cluster(new QLineEdit(this)), m_project(new QComboBox(this)),
-      m_environment(new QComboBox(this)), m_what(new QStackedWidget(this)),
-      m_values(new KeyValueEditor(this)), m_names(new QPlainTextEdit(this)),
+      m_placeText(makeLabel(TextRole::Muted, {}, this)), m_justification(new QPlainTextEdit(this)),
+      m_advanced(new QToolButton(this)), m_place(session, m_directory, this),
+      m_what(new QStackedWidget(this)), m_values(new KeyValueEditor(this)),
+      m_names(new QPlainTextEdit(this)),
       m_draftView(u"submit/draft/"_s + core::toText(session.user().id))
 {
     setObjectName(u"submitRequestDialog"_s);
     makeFields();
     connect(m_patch, &QRadioButton::toggled, this, &SubmitRequestDialog::followKind);
-    connect(m_provider, &QComboBox::currentTextChanged, this, &SubmitRequestDialog::followProvider);
-    connect(m_project, &QComboBox::currentIndexChanged, this, &SubmitRequestDialog::followProject);
+    connect(&m_place, &PlaceFields::changed, this, &SubmitRequestDialog::followPlace);
+    connect(&m_place, &PlaceFields::typed, this, [this] { m_isPlaceOfPath = false; });
     connect(m_values, &KeyValueEditor::noticeRaised, this,
             [this](const QString &text) { showProblem(text); });
     connect(m_values, &KeyValueEditor::edited, this, [this] { forgetFault(*m_what); });
@@ -114,15 +91,13 @@ SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, 
     connect(m_secret, &QLineEdit::textEdited, this, &SubmitRequestDialog::forgetChoice);
     connect(m_secret, &QLineEdit::editingFinished, this, &SubmitRequestDialog::explainPlace);
     connect(m_secret, &QLineEdit::editingFinished, this, [this] { resolveName({}); });
-    connect(&m_directory, &NameDirectory::changed, this, &SubmitRequestDialog::fillProjects);
+    connect(&m_directory, &NameDirectory::changed, this, &SubmitRequestDialog::explainPlace);
     m_patch->setChecked(true);
-    fillProjects();
     m_directory.refresh(NameDirectory::Kind::Projects);
-    offerServedProviders();
+    m_place.offerServedProviders([this] { return !m_secret->text().isEmpty(); });
     restoreDraft();
     followKind();
-    followProvider();
-    explainPlace();
+    followPlace();
     setMinimumWidth(740);
     m_secret->setFocus();
 }
@@ -135,18 +110,6 @@ SubmitRequestDialog::~SubmitRequestDialog()
                           m_values->keys().isEmpty() && m_several->isEmpty();
     if (!m_isSent && !isUnused && !m_corrected)
         keepDraft();
-}
-
-std::vector<SubmitRequestDialog::OptionField> SubmitRequestDialog::makeOptionFields()
-{
-    std::vector<OptionField> fields;
-    for (const api::ProviderType &type : api::providerTypes) {
-        for (const api::ProviderOption &option : type.options) {
-            if (!option.label.isEmpty())
-                fields.push_back({&type, &option, new QLineEdit(this)});
-        }
-    }
-    return fields;
 }
 
 void SubmitRequestDialog::makeFields()
@@ -164,15 +127,15 @@ void SubmitRequestDialog::makeFields()
     m_secret->setToolTip(tr("Path in the secret store, such as shop/database"));
     if (!m_session.may(model::permissions::secretList))
         m_secret->offerNoList();
-    m_place->setObjectName(u"place"_s);
-    m_place->setWordWrap(true);
+    m_placeText->setObjectName(u"place"_s);
+    m_placeText->setWordWrap(true);
     m_justification->setObjectName(u"justification"_s);
     m_justification->setTabChangesFocus(true);
     m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     m_justification->setPlaceholderText(tr("Why you need this. Approvers read it."));
     m_justification->setToolTip(m_justification->placeholderText());
     addField(u"/target_secret_ref"_s, tr("Secre&t"), m_secret);
-    form().addRow(QString(), m_place);
+    form().addRow(QString(), m_placeText);
     addField(u"/justification"_s, tr("&Justification"), m_justification);
     m_hint->setObjectName(u"justificationHint"_s);
     m_hint->setWordWrap(true);
@@ -224,51 +187,10 @@ void SubmitRequestDialog::makePlaceFields()
     m_advanced->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     form().addRow(m_advanced);
     m_firstAdvancedRow = form().rowCount();
-    m_provider->setObjectName(u"provider"_s);
-    m_provider->setEditable(true);
-    m_provider->setToolTip(tr("Type of the secret store"));
-    for (const api::ProviderType &type : api::providerTypes)
-        m_provider->addItem(type.label.toString(), type.name.toString());
-    addField(u"/target_provider_type"_s, tr("&Provider"), m_provider);
-    for (const auto &[type, option, field] : m_options) {
-        field->setObjectName(option->name.toString());
-        addField(u"/target_provider_config/"_s + option->name.toString(), option->label.toString(),
-                 field);
-    }
-    m_cluster->setObjectName(u"cluster"_s);
-    m_cluster->setToolTip(tr("Name of the store that has the secret"));
-    addField(u"/cluster_name"_s, tr("St&ore"), m_cluster);
-    m_project->setObjectName(u"project"_s);
-    m_project->setToolTip(tr("Project that the secret belongs to"));
-    addField(u"/project_id"_s, tr("P&roject"), m_project);
-    m_environment->setObjectName(u"environment"_s);
-    m_environment->setEditable(true);
-    m_environment->lineEdit()->setPlaceholderText(tr("Automatic"));
-    m_environment->setToolTip(tr("Environment of the project"));
-    addField(u"/environment"_s, tr("En&vironment"), m_environment);
+    for (const PlaceFields::Row &row : m_place.rows())
+        addField(row.pointer, row.label, row.field);
     connect(m_advanced, &QToolButton::toggled, this, &SubmitRequestDialog::showAdvanced);
     showAdvanced(false);
-    followPlaceFields();
-}
-
-void SubmitRequestDialog::followPlaceFields()
-{
-    const auto noteTyped = [this] {
-        m_isPlaceTyped = true;
-        m_isPlaceOfPath = false;
-    };
-    for (const QLineEdit *field : {m_provider->lineEdit(), m_cluster, m_environment->lineEdit()})
-        connect(field, &QLineEdit::textEdited, this, noteTyped);
-    for (const OptionField &option : m_options)
-        connect(option.field, &QLineEdit::textEdited, this, noteTyped);
-    for (const QComboBox *list : {m_provider, m_project, m_environment})
-        connect(list, &QComboBox::activated, this, noteTyped);
-}
-
-bool SubmitRequestDialog::hasPlace() const
-{
-    // A draft can have a place without a path. Every form has a provider.
-    return m_isPlaceTyped || placeParts().size() > 1;
 }
 
 void SubmitRequestDialog::showAdvanced(bool isShown)
@@ -295,100 +217,20 @@ void SubmitRequestDialog::followKind()
     forgetFault(*m_what);
 }
 
-void SubmitRequestDialog::followProvider()
+void SubmitRequestDialog::followPlace()
 {
-    const QString provider = chosenValue(*m_provider);
-    for (const auto &[type, option, field] : m_options) {
-        const bool isOfType = type->name == provider;
-        field->setEnabled(isOfType);
-        field->setPlaceholderText(isOfType ? tr("Agent's default")
-                                           : tr("Only for %1").arg(type->label));
-    }
     setFieldVisible(*m_whole, offersWholeValue());
     explainPlace();
 }
 
 bool SubmitRequestDialog::offersWholeValue() const
 {
-    return m_patch->isChecked() && chosenValue(*m_provider) == api::typeWithWholeValues;
+    return m_patch->isChecked() && m_place.provider() == api::typeWithWholeValues;
 }
 
 bool SubmitRequestDialog::isWholeValue() const
 {
     return offersWholeValue() && m_whole->isChecked();
-}
-
-void SubmitRequestDialog::fillProjects()
-{
-    const QString chosen = m_project->currentData().toString();
-    {
-        const QSignalBlocker quiet(m_project);
-        m_project->clear();
-        m_project->addItem(tr("Automatic"));
-        for (const auto &[id, name] : m_directory.entries(NameDirectory::Kind::Projects))
-            m_project->addItem(oneLine(name), core::toText(id));
-    }
-    chooseProject(chosen);
-    explainPlace();
-}
-
-void SubmitRequestDialog::chooseProject(const QString &id)
-{
-    int at = id.isEmpty() ? 0 : m_project->findData(id);
-    if (at < 0) {
-        // Its name has not arrived yet.
-        m_project->addItem(id, id);
-        at = m_project->count() - 1;
-    }
-    m_project->setCurrentIndex(at);
-}
-
-void SubmitRequestDialog::followProject()
-{
-    const QString typed = m_environment->currentText();
-    m_environment->clear();
-    m_environment->setEditText(typed);
-    const auto project = core::uuidFromText(m_project->currentData().toString());
-    if (!project)
-        return m_environments.cancel();
-    QObject *context = m_environments.start();
-    m_session.apis().projects.environments(
-        *project, context,
-        m_environments.ending<client::Page<api::Environment>>(
-            [this](const ApiResult<client::Page<api::Environment>> &answer) {
-                // Without the list, the user can type a name.
-                if (!answer)
-                    return;
-                const QString kept = m_environment->currentText();
-                for (const api::Environment &environment : answer->items)
-                    m_environment->addItem(environment.name);
-                m_environment->setEditText(kept);
-            }));
-}
-
-void SubmitRequestDialog::offerServedProviders()
-{
-    if (!m_session.may(model::permissions::agentList))
-        return;
-    QObject *context = m_agents.start();
-    m_session.agents().list(
-        {.limit = 1000}, context,
-        m_agents.ending<client::Page<api::Agent>>(
-            [this](const ApiResult<client::Page<api::Agent>> &answer) {
-                const QSet<QString> served =
-                    answer ? servedProviders(answer->items) : QSet<QString>();
-                const bool isChosen = !m_secret->text().isEmpty() || hasPlace();
-                const QString chosen = isChosen ? chosenValue(*m_provider) : QString();
-                const QString shown = m_provider->currentText();
-                for (int at = m_provider->count() - 1; at >= 0 && !served.isEmpty(); --at) {
-                    const QString type = m_provider->itemData(at).toString();
-                    if (!served.contains(type) && type != chosen)
-                        m_provider->removeItem(at);
-                }
-                // Removing an entry replaces a typed text.
-                if (isChosen)
-                    m_provider->setCurrentText(shown);
-            }));
 }
 
 void SubmitRequestDialog::search(const QString &words)
@@ -411,7 +253,8 @@ void SubmitRequestDialog::search(const QString &words)
                                 });
                 m_unknownPath = isKnown ? QString() : path;
                 m_isOffering = !answer->items.empty();
-                m_secret->suggest(std::move(answer->items), std::cref(m_directory), !hasPlace());
+                m_secret->suggest(std::move(answer->items), std::cref(m_directory),
+                                  !m_place.hasPlace());
                 explainPlace();
             }));
 }
@@ -422,90 +265,43 @@ void SubmitRequestDialog::choose(const api::DiscoveredSecret &secret)
     if (typedPath().empty())
         m_secret->forgetTyped();
     m_isPlaceOfPath = true;
-    m_isPlaceTyped = false;
+    m_place.forgetTyped();
     m_unknownPath.clear();
     QJsonObject options;
     if (const QString mount = mountOf(secret); !mount.isEmpty())
         options.insert(u"kvMount"_s, mount);
-    fillPlace({.provider = secret.providerType,
-               .options = options,
-               .cluster = secret.clusterName,
-               .isStoreUnnamed = secret.clusterName.isEmpty(),
-               .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
-               .environment = secret.environment.value_or(QString())});
-}
-
-void SubmitRequestDialog::fillPlace(const Place &place)
-{
-    const int known = m_provider->findData(place.provider);
-    m_provider->setCurrentText(known < 0 ? place.provider : m_provider->itemText(known));
-    for (const auto &[type, option, field] : m_options)
-        field->setText(type->name == place.provider
-                           ? place.options.value(option->name.toString()).toString()
-                           : QString());
-    m_keptOptions = place.options;
-    m_cluster->setText(place.cluster);
-    m_unnamedStoreType = place.isStoreUnnamed ? place.provider : QString();
-    chooseProject(place.project);
-    m_environment->setEditText(place.environment);
-    explainPlace();
-    if (!place.isStoreUnnamed)
-        return;
-    // An older server chooses the store, as it always has.
-    m_session.people().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
-        if (isKnown)
-            return;
-        m_unnamedStoreType.clear();
-        explainPlace();
-        followDraft();
-    });
-}
-
-bool SubmitRequestDialog::isStoreUnnamed() const
-{
-    return !m_unnamedStoreType.isEmpty() && m_unnamedStoreType == chosenValue(*m_provider) &&
-           m_cluster->text().trimmed().isEmpty();
+    m_place.fill({.provider = secret.providerType,
+                  .options = options,
+                  .cluster = secret.clusterName,
+                  .isStoreUnnamed = secret.clusterName.isEmpty(),
+                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
+                  .environment = secret.environment.value_or(QString())});
 }
 
 void SubmitRequestDialog::forgetChoice()
 {
     m_unknownPath.clear();
     if (std::exchange(m_isPlaceOfPath, false))
-        fillPlace({.provider = chosenValue(*m_provider)});
+        m_place.fill({.provider = m_place.provider()});
     explainPlace();
-}
-
-QStringList SubmitRequestDialog::placeParts() const
-{
-    QStringList parts{chosenValue(*m_provider), m_cluster->text().trimmed()};
-    for (const OptionField &option : m_options)
-        parts.append(option.field->isEnabled() ? option.field->text().trimmed() : QString());
-    const QJsonObject tags = keptOptions().value("tagFilter"_L1).toObject();
-    for (auto tag = tags.begin(); tag != tags.end(); ++tag)
-        parts.append(oneLine(tr("tag %1=%2").arg(tag.key(), tag.value().toString())));
-    if (!m_project->currentData().toString().isEmpty())
-        parts.append(m_project->currentText());
-    parts.append(m_environment->currentText().trimmed());
-    parts.removeAll(QString());
-    return parts;
 }
 
 void SubmitRequestDialog::explainPlace()
 {
     const QString path = m_secret->text().trimmed();
-    const QStringList parts = placeParts();
-    m_cluster->setPlaceholderText(isStoreUnnamed() ? tr("Without a name") : tr("Automatic"));
+    const QStringList parts = m_place.parts();
     if (!path.isEmpty() && path == m_unknownPath && m_isOffering && m_secret->hasFocus())
-        m_place->setText(
+        m_placeText->setText(
             tr("Press Enter to choose the selected secret. You can also type a whole path."));
     else if (!path.isEmpty() && path == m_unknownPath)
-        m_place->setText(tr("No agent has reported this path in “%1”. Check it, or set its place "
-                            "under “Advanced”.")
-                             .arg(parts.join(u" · "_s)));
+        m_placeText->setText(
+            tr("No agent has reported this path in “%1”. Check it, or set its place "
+               "under “Advanced”.")
+                .arg(parts.join(u" · "_s)));
     else if (!path.isEmpty())
-        m_place->setText(parts.join(u" · "_s));
+        m_placeText->setText(parts.join(u" · "_s));
     else
-        m_place->setText(
+        m_placeText->setText(
             m_session.may(model::permissions::secretList)
                 ? tr("Choose a known secret to fill in its provider, store and environment.")
                 : tr("Type the whole path. You can set its place under “Advanced”."));
@@ -538,29 +334,15 @@ void SubmitRequestDialog::clearFields()
 RequestDraft SubmitRequestDialog::draft() const
 {
     RequestDraft draft{{.justification = m_justification->toPlainText().trimmed(),
-                        .targetProviderType = chosenValue(*m_provider),
                         .targetSecretRef = m_secret->text().trimmed()}};
-    const auto typed = [](const QString &text) {
-        const QString trimmed = text.trimmed();
-        return trimmed.isEmpty() ? std::nullopt : std::optional(trimmed);
-    };
-    draft.clusterName = typed(m_cluster->text());
-    if (isStoreUnnamed())
-        draft.unnamedStore = true;
-    draft.environment = typed(m_environment->currentText());
-    draft.project = m_project->currentData().toString();
+    m_place.writeTo(draft);
     draft.correctsId = m_corrected;
-    draft.targetProviderConfig = keptOptions();
     if (!m_patch->isChecked())
         draft.accessSeconds = m_access->seconds();
     if (m_patch->isChecked())
         draft.dueAt = m_due->date();
     if (m_patch->isChecked() && m_later->time())
         draft.notBefore = *m_later->time();
-    for (const auto &[type, option, field] : m_options) {
-        if (field->isEnabled() && !field->text().isEmpty())
-            draft.targetProviderConfig.insert(option->name.toString(), field->text().trimmed());
-    }
     return draft;
 }
 
@@ -620,6 +402,7 @@ client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
 void SubmitRequestDialog::endAsSent()
 {
     m_isSent = true;
+    m_preview->stop();
     // A request that began with a given secret has not used the draft.
     if (!m_isGiven)
         m_store.setLayout(m_draftView, {});

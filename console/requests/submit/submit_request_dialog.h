@@ -6,7 +6,9 @@
 #include "console/forms/form_dialog.h"
 #include "console/locks/request_sender.h"
 #include "console/requests/submit/access_field.h"
+#include "console/requests/submit/draft_preview.h"
 #include "console/requests/submit/key_value_editor.h"
+#include "console/requests/submit/place_fields.h"
 #include "console/requests/submit/schedule_field.h"
 #include "console/requests/submit/secret_list.h"
 #include "console/requests/submit/secret_picker.h"
@@ -14,20 +16,16 @@
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
 #include "console/style/text_style.h"
-#include "console/widgets/text_block.h"
 #include "shared/api/placed_draft.h"
-#include "shared/api/provider_types.h"
 #include "shared/api/resolved_secret.h"
 
 #include <functional>
 
 #include <QBoxLayout>
 #include <QCheckBox>
-#include <QComboBox>
 #include <QPlainTextEdit>
 #include <QRadioButton>
 #include <QStackedWidget>
-#include <QTimer>
 #include <QToolButton>
 
 namespace sb::console {
@@ -61,45 +59,17 @@ protected:
     void send() override;
 
 private:
-    struct OptionField
-    {
-        const api::ProviderType *type;
-        const api::ProviderOption *option;
-        QLineEdit *field;
-    };
-
-    /// The place of a secret, as the fields show it.
-    struct Place
-    {
-        QString provider = {};
-        /// By name of the option.
-        QJsonObject options = {};
-        QString cluster = {};
-        /// Without this, an empty `cluster` leaves the store to the server.
-        bool isStoreUnnamed = false;
-        QString project = {};
-        QString environment = {};
-    };
-
-    [[nodiscard]] std::vector<OptionField> makeOptionFields();
     void makeFields();
     void makePlaceFields();
-    void followPlaceFields();
-    /// True if the form says where the secret is. No answer of the server may then change that.
-    [[nodiscard]] bool hasPlace() const;
     void showAdvanced(bool isShown);
     void makeKeys();
     void followKind();
-    void followProvider();
-    void followProject();
+    void followPlace();
     [[nodiscard]] bool offersWholeValue() const;
     /// Like the values, this choice holds for all secrets of the form.
     [[nodiscard]] bool isWholeValue() const;
-    void fillProjects();
-    void chooseProject(const QString &id);
     void search(const QString &words);
     void choose(const api::DiscoveredSecret &secret);
-    void fillPlace(const Place &place);
     /// True if the field has a text, and nothing says yet where that secret is.
     [[nodiscard]] bool lacksPlace() const;
     /// Asks the server what that text means. `then` runs if the form has a place afterwards.
@@ -108,16 +78,10 @@ private:
     /// True if the text is a name that the form must not take for a path. `again` runs once it is
     /// resolved.
     [[nodiscard]] bool waitsForName(const std::function<void()> &again);
-    [[nodiscard]] bool isStoreUnnamed() const;
     /// Removes the place of the earlier path, because the user has changed the path.
     void forgetChoice();
     /// Explains which secret the request is for.
     void explainPlace();
-    [[nodiscard]] QStringList placeParts() const;
-    /// Returns those of `m_keptOptions` that the chosen provider has.
-    [[nodiscard]] QJsonObject keptOptions() const;
-    /// Limits the providers to those of online agents, if the user may see the agents.
-    void offerServedProviders();
     [[nodiscard]] client::RequestDraft draft() const;
     [[nodiscard]] QStringList keysToRead() const;
     void sendPatch(const client::RequestDraft &draft);
@@ -140,11 +104,10 @@ private:
     /// Returns a draft without a path if there is nothing to ask the server.
     [[nodiscard]] api::PlacedDraft draftToPreview() const;
     void followDraft();
-    void fetchPreview();
     void showPreview(const api::RequestPreview &preview);
     /// Says where the request goes, and what its workflow asks for.
     void showWorkflow(const api::RequestPreview &preview);
-    void chooseKeys();
+    void addKeys(const QStringList &keys);
     void clearFields();
     void makeLockBanner();
     void showLock();
@@ -167,19 +130,11 @@ private:
     QRadioButton *m_patch;
     QRadioButton *m_read;
     SecretPicker *m_secret;
-    QLabel *m_place;
+    QLabel *m_placeText;
     QPlainTextEdit *m_justification;
     QToolButton *m_advanced;
     int m_firstAdvancedRow = 0;
-    QComboBox *m_provider;
-    std::vector<OptionField> m_options;
-    /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
-    QJsonObject m_keptOptions;
-    QLineEdit *m_cluster;
-    /// The provider whose store without a name has the chosen secret. Empty if there is none.
-    QString m_unnamedStoreType;
-    QComboBox *m_project;
-    QComboBox *m_environment;
+    PlaceFields m_place;
     QStackedWidget *m_what;
     KeyValueEditor *m_values;
     QPlainTextEdit *m_names;
@@ -188,26 +143,15 @@ private:
     ScheduleField *m_later = new ScheduleField(this);
     AccessField *m_access = new AccessField(this);
     DateField *m_due = new DateField(this);
-    TextBlock *m_keyStates = nullptr;
-    QPushButton *m_chooseKeys = nullptr;
-    Banner *m_keyWarnings = new Banner(this);
+    DraftPreview *m_preview = nullptr;
     Banner *m_approval = new Banner(this);
     QLabel *m_hint = makeLabel(TextRole::Muted, {}, this);
-    /// The keys that the secret is known to have.
-    QStringList m_secretKeys;
-    api::PlacedDraft m_previewed;
-    CallSlot m_preview{this};
-    QTimer m_previewPause;
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
     CallSlot m_search{this};
     CallSlot m_naming{this};
-    CallSlot m_environments{this};
-    CallSlot m_agents{this};
     /// The place was filled in for the current path: by a known secret, a request or the draft.
     bool m_isPlaceOfPath = false;
-    /// The user has changed a field of the place since a secret was chosen.
-    bool m_isPlaceTyped = false;
     /// Path for which the server has found no secret.
     QString m_unknownPath;
     /// It is a part of other paths, which the field suggests.

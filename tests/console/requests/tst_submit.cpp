@@ -519,6 +519,8 @@ private Q_SLOTS:
             QVERIFY2(place->text().endsWith(u"staging"_s), qPrintable(place->text()));
             QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
             QCOMPARE(place->text(), u"file"_s);
+            QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"cluster"_s), u"eu"_s);
+            QCOMPARE(place->text(), u"file · eu"_s);
         }
     }
 

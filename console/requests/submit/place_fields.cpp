@@ -1,0 +1,323 @@
+#include "console/requests/submit/place_fields.h"
+
+#include "console/forms/chosen_value.h"
+#include "console/style/text_style.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <QSet>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::ApiResult;
+
+namespace {
+
+/// Returns the types that online agents serve. Empty: all, or unknown.
+QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
+{
+    QSet<QString> served;
+    for (const api::Agent &agent : agents) {
+        if (!agent.isOnline())
+            continue;
+        QStringList own;
+        // The server accepts several names for this member.
+        for (auto member = agent.scope.begin(); member != agent.scope.end(); ++member) {
+            if (member.key().startsWith("provider"_L1))
+                own += member.value().toVariant().toStringList();
+        }
+        if (own.isEmpty())
+            return {};
+        served += QSet<QString>(own.begin(), own.end());
+    }
+    return served;
+}
+
+} // namespace
+
+PlaceFields::PlaceFields(Session &session, const NameDirectory &directory, QWidget *form)
+    : m_session(session), m_directory(directory), m_provider(new QComboBox(form)),
+      m_options(makeOptionFields(form)), m_cluster(new QLineEdit(form)),
+      m_project(new QComboBox(form)), m_environment(new QComboBox(form))
+{
+    describeFields();
+    followFields();
+    fillProjects();
+    followProvider();
+}
+
+std::vector<PlaceFields::OptionField> PlaceFields::makeOptionFields(QWidget *form)
+{
+    std::vector<OptionField> fields;
+    for (const api::ProviderType &type : api::providerTypes) {
+        for (const api::ProviderOption &option : type.options) {
+            if (!option.label.isEmpty())
+                fields.push_back({&type, &option, new QLineEdit(form)});
+        }
+    }
+    return fields;
+}
+
+std::vector<PlaceFields::Row> PlaceFields::rows() const
+{
+    std::vector<Row> all{{u"/target_provider_type"_s, tr("&Provider"), m_provider}};
+    for (const auto &[type, option, field] : m_options)
+        all.push_back({u"/target_provider_config/"_s + option->name.toString(),
+                       option->label.toString(), field});
+    all.push_back({u"/cluster_name"_s, tr("St&ore"), m_cluster});
+    all.push_back({u"/project_id"_s, tr("P&roject"), m_project});
+    all.push_back({u"/environment"_s, tr("En&vironment"), m_environment});
+    return all;
+}
+
+void PlaceFields::describeFields()
+{
+    m_provider->setObjectName(u"provider"_s);
+    m_provider->setEditable(true);
+    m_provider->setToolTip(tr("Type of the secret store"));
+    for (const api::ProviderType &type : api::providerTypes)
+        m_provider->addItem(type.label.toString(), type.name.toString());
+    for (const auto &[type, option, field] : m_options)
+        field->setObjectName(option->name.toString());
+    m_cluster->setObjectName(u"cluster"_s);
+    m_cluster->setToolTip(tr("Name of the store that has the secret"));
+    m_project->setObjectName(u"project"_s);
+    m_project->setToolTip(tr("Project that the secret belongs to"));
+    m_environment->setObjectName(u"environment"_s);
+    m_environment->setEditable(true);
+    m_environment->lineEdit()->setPlaceholderText(tr("Automatic"));
+    m_environment->setToolTip(tr("Environment of the project"));
+}
+
+void PlaceFields::followFields()
+{
+    const auto noteTyped = [this] {
+        m_isTyped = true;
+        Q_EMIT typed();
+    };
+    for (const QLineEdit *field : {m_provider->lineEdit(), m_cluster, m_environment->lineEdit()})
+        connect(field, &QLineEdit::textEdited, this, noteTyped);
+    for (const OptionField &option : m_options) {
+        connect(option.field, &QLineEdit::textEdited, this, noteTyped);
+        connect(option.field, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
+    }
+    for (const QComboBox *list : {m_provider, m_project, m_environment})
+        connect(list, &QComboBox::activated, this, noteTyped);
+    connect(m_provider, &QComboBox::currentTextChanged, this, &PlaceFields::followProvider);
+    connect(m_cluster, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
+    connect(m_project, &QComboBox::currentIndexChanged, this, &PlaceFields::followProject);
+    connect(m_project, &QComboBox::currentIndexChanged, this, &PlaceFields::noteChange);
+    connect(m_environment, &QComboBox::currentTextChanged, this, &PlaceFields::noteChange);
+    connect(&m_directory, &NameDirectory::changed, this, &PlaceFields::fillProjects);
+}
+
+void PlaceFields::noteChange()
+{
+    m_cluster->setPlaceholderText(isStoreUnnamed() ? tr("Without a name") : tr("Automatic"));
+    Q_EMIT changed();
+}
+
+void PlaceFields::followProvider()
+{
+    for (const auto &[type, option, field] : m_options) {
+        const bool isOfType = type->name == provider();
+        field->setEnabled(isOfType);
+        field->setPlaceholderText(isOfType ? tr("Agent's default")
+                                           : tr("Only for %1").arg(type->label));
+    }
+    noteChange();
+}
+
+void PlaceFields::fillProjects()
+{
+    const QString chosen = m_project->currentData().toString();
+    {
+        const QSignalBlocker quiet(m_project);
+        m_project->clear();
+        m_project->addItem(tr("Automatic"));
+        for (const auto &[id, name] : m_directory.entries(NameDirectory::Kind::Projects))
+            m_project->addItem(oneLine(name), core::toText(id));
+    }
+    chooseProject(chosen);
+}
+
+void PlaceFields::chooseProject(const QString &id)
+{
+    int at = id.isEmpty() ? 0 : m_project->findData(id);
+    if (at < 0) {
+        // Its name has not arrived yet.
+        m_project->addItem(id, id);
+        at = m_project->count() - 1;
+    }
+    m_project->setCurrentIndex(at);
+}
+
+void PlaceFields::followProject()
+{
+    const QString typed = m_environment->currentText();
+    m_environment->clear();
+    m_environment->setEditText(typed);
+    const auto project = core::uuidFromText(m_project->currentData().toString());
+    if (!project)
+        return m_environments.cancel();
+    QObject *context = m_environments.start();
+    m_session.apis().projects.environments(
+        *project, context,
+        m_environments.ending<client::Page<api::Environment>>(
+            [this](const ApiResult<client::Page<api::Environment>> &answer) {
+                // Without the list, the user can type a name.
+                if (!answer)
+                    return;
+                const QString kept = m_environment->currentText();
+                for (const api::Environment &environment : answer->items)
+                    m_environment->addItem(environment.name);
+                m_environment->setEditText(kept);
+            }));
+}
+
+void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
+{
+    if (!m_session.may(model::permissions::agentList))
+        return;
+    QObject *context = m_agents.start();
+    m_session.agents().list({.limit = 1000}, context,
+                            m_agents.ending<client::Page<api::Agent>>(
+                                [this, hasPath](const ApiResult<client::Page<api::Agent>> &answer) {
+                                    const QSet<QString> served =
+                                        answer ? servedProviders(answer->items) : QSet<QString>();
+                                    const bool isChosen = hasPath() || hasPlace();
+                                    const QString chosen = isChosen ? provider() : QString();
+                                    const QString shown = m_provider->currentText();
+                                    for (int at = m_provider->count() - 1;
+                                         at >= 0 && !served.isEmpty(); --at) {
+                                        const QString type = m_provider->itemData(at).toString();
+                                        if (!served.contains(type) && type != chosen)
+                                            m_provider->removeItem(at);
+                                    }
+                                    // Removing an entry replaces a typed text.
+                                    if (isChosen)
+                                        m_provider->setCurrentText(shown);
+                                }));
+}
+
+void PlaceFields::fill(const Place &place)
+{
+    const int known = m_provider->findData(place.provider);
+    m_provider->setCurrentText(known < 0 ? place.provider : m_provider->itemText(known));
+    for (const auto &[type, option, field] : m_options)
+        field->setText(type->name == place.provider
+                           ? place.options.value(option->name.toString()).toString()
+                           : QString());
+    m_keptOptions = place.options;
+    m_cluster->setText(place.cluster);
+    m_unnamedStoreType = place.isStoreUnnamed ? place.provider : QString();
+    chooseProject(place.project);
+    m_environment->setEditText(place.environment);
+    noteChange();
+    if (!place.isStoreUnnamed)
+        return;
+    // An older server chooses the store, as it always has.
+    m_session.people().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
+        if (isKnown)
+            return;
+        m_unnamedStoreType.clear();
+        noteChange();
+    });
+}
+
+PlaceFields::Texts PlaceFields::texts() const
+{
+    QStringList options;
+    for (const OptionField &option : m_options)
+        options.append(option.field->text());
+    return {.provider = m_provider->currentText(),
+            .options = options,
+            .keptOptions = m_keptOptions,
+            .cluster = m_cluster->text(),
+            .unnamedStoreType = m_unnamedStoreType,
+            .project = m_project->currentData().toString(),
+            .environment = m_environment->currentText()};
+}
+
+void PlaceFields::restore(const Texts &texts)
+{
+    m_provider->setCurrentText(texts.provider);
+    qsizetype at = 0;
+    for (const OptionField &option : m_options)
+        option.field->setText(texts.options.value(at++));
+    m_keptOptions = texts.keptOptions;
+    m_cluster->setText(texts.cluster);
+    m_unnamedStoreType = texts.unnamedStoreType;
+    // Earlier versions let the user type anything here.
+    if (core::uuidFromText(texts.project))
+        chooseProject(texts.project);
+    m_environment->setEditText(texts.environment);
+    noteChange();
+}
+
+bool PlaceFields::isStoreUnnamed() const
+{
+    return !m_unnamedStoreType.isEmpty() && m_unnamedStoreType == provider() &&
+           m_cluster->text().trimmed().isEmpty();
+}
+
+QJsonObject PlaceFields::keptOptions() const
+{
+    QJsonObject kept;
+    for (const api::ProviderOption &option : api::providerOptions(provider())) {
+        if (option.label.isEmpty() && m_keptOptions.contains(option.name))
+            kept.insert(option.name, m_keptOptions.value(option.name));
+    }
+    return kept;
+}
+
+QStringList PlaceFields::parts() const
+{
+    QStringList words{provider(), m_cluster->text().trimmed()};
+    for (const OptionField &option : m_options)
+        words.append(option.field->isEnabled() ? option.field->text().trimmed() : QString());
+    const QJsonObject tags = keptOptions().value("tagFilter"_L1).toObject();
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag)
+        words.append(oneLine(tr("tag %1=%2").arg(tag.key(), tag.value().toString())));
+    if (!m_project->currentData().toString().isEmpty())
+        words.append(m_project->currentText());
+    words.append(m_environment->currentText().trimmed());
+    words.removeAll(QString());
+    return words;
+}
+
+QString PlaceFields::provider() const
+{
+    return chosenValue(*m_provider);
+}
+
+bool PlaceFields::hasPlace() const
+{
+    // A draft can have a place without a path. Every form has a provider.
+    return m_isTyped || parts().size() > 1;
+}
+
+void PlaceFields::writeTo(client::RequestDraft &draft) const
+{
+    const auto ifGiven = [](const QString &text) {
+        const QString trimmed = text.trimmed();
+        return trimmed.isEmpty() ? std::nullopt : std::optional(trimmed);
+    };
+    draft.targetProviderType = provider();
+    draft.clusterName = ifGiven(m_cluster->text());
+    if (isStoreUnnamed())
+        draft.unnamedStore = true;
+    draft.environment = ifGiven(m_environment->currentText());
+    draft.project = m_project->currentData().toString();
+    draft.targetProviderConfig = keptOptions();
+    for (const auto &[type, option, field] : m_options) {
+        if (field->isEnabled() && !field->text().isEmpty())
+            draft.targetProviderConfig.insert(option->name.toString(), field->text().trimmed());
+    }
+}
+
+} // namespace sb::console
+
+#include "moc_place_fields.cpp"

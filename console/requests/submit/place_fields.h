@@ -1,0 +1,120 @@
+// The fields that say where the secret of a request is: provider, its options, store, project and
+// environment.
+#pragma once
+
+#include "console/session/call_slot.h"
+#include "console/session/name_directory.h"
+#include "console/session/session.h"
+#include "shared/api/provider_types.h"
+
+#include <functional>
+#include <vector>
+
+#include <QComboBox>
+#include <QLineEdit>
+
+namespace sb::console {
+
+class PlaceFields final : public QObject
+{
+    Q_OBJECT
+
+public:
+    struct Place
+    {
+        QString provider = {};
+        /// By name of the option.
+        QJsonObject options = {};
+        QString cluster = {};
+        /// Without this, an empty `cluster` leaves the store to the server.
+        bool isStoreUnnamed = false;
+        QString project = {};
+        QString environment = {};
+    };
+
+    /// The fields as the user has left them, for a draft.
+    struct Texts
+    {
+        QString provider = {};
+        /// In the order of the fields, for all providers.
+        QStringList options = {};
+        QJsonObject keptOptions = {};
+        QString cluster = {};
+        QString unnamedStoreType = {};
+        QString project = {};
+        QString environment = {};
+    };
+
+    struct Row
+    {
+        /// The member of the request body, as a JSON pointer.
+        QString pointer = {};
+        QString label = {};
+        QWidget *field = nullptr;
+    };
+
+    /// The fields become children of `form`, which lays out their `rows`.
+    PlaceFields(Session &session, const NameDirectory &directory, QWidget *form);
+
+    [[nodiscard]] std::vector<Row> rows() const;
+
+    void fill(const Place &place);
+    [[nodiscard]] Texts texts() const;
+    void restore(const Texts &texts);
+
+    /// Treats the fields as if the user had not changed them.
+    void forgetTyped() { m_isTyped = false; }
+
+    /// Limits the providers to those of online agents, if the user may see the agents. The chosen
+    /// provider stays if the form has a path by then.
+    void offerServedProviders(const std::function<bool()> &hasPath);
+
+    [[nodiscard]] QString provider() const;
+    /// True if the fields say where the secret is. No answer of the server may then change that.
+    [[nodiscard]] bool hasPlace() const;
+    /// Returns the texts that describe the place to the user.
+    [[nodiscard]] QStringList parts() const;
+    void writeTo(client::RequestDraft &draft) const;
+
+Q_SIGNALS:
+    void changed();
+    /// The user has changed a field.
+    void typed();
+
+private:
+    struct OptionField
+    {
+        const api::ProviderType *type;
+        const api::ProviderOption *option;
+        QLineEdit *field;
+    };
+
+    [[nodiscard]] static std::vector<OptionField> makeOptionFields(QWidget *form);
+    void describeFields();
+    void followFields();
+    void followProvider();
+    void followProject();
+    void noteChange();
+    void fillProjects();
+    void chooseProject(const QString &id);
+    [[nodiscard]] bool isStoreUnnamed() const;
+    /// Returns those of `m_keptOptions` that the chosen provider has.
+    [[nodiscard]] QJsonObject keptOptions() const;
+
+    Session &m_session;
+    const NameDirectory &m_directory;
+    QComboBox *m_provider;
+    std::vector<OptionField> m_options;
+    /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
+    QJsonObject m_keptOptions;
+    QLineEdit *m_cluster;
+    /// The provider whose store without a name has the chosen secret. Empty if there is none.
+    QString m_unnamedStoreType;
+    QComboBox *m_project;
+    QComboBox *m_environment;
+    CallSlot m_environments{this};
+    CallSlot m_agents{this};
+    bool m_isTyped = false;
+};
+
+} // namespace sb::console
