@@ -77,7 +77,7 @@ private Q_SLOTS:
         std::vector<PossibleVoter> voters(5000, {.name = u"Abe"_s, .grants = {approver()}});
         voters.push_back({.name = u"Zoe"_s, .grants = {approver(), lead()}});
         const ApproverGroups groups{{.minApprovers = 1},
-                                    {.minApprovers = 2, .roleId = leadRole, .roleName = u"lead"_s}};
+                                    {.roleId = leadRole, .roleName = u"lead"_s, .minApprovers = 2}};
         const std::vector<GroupMember> members = findGroupMembers({}, groups, voters, {});
         QCOMPARE(members.size(), std::size_t{5});
         QVERIFY(shortageOf(groups, members).contains(u"2 from “lead”, but only Zoe can approve"));
