@@ -16,24 +16,30 @@ AIM_SECONDS = 120
 AIM_MIB = 64
 
 
+def peak_mib(pid):
+    """Returns 0 for a process that has ended. ru_maxrss would include the memory of this Python process, from before the exec."""
+    with open(f"/proc/{pid}/status") as file:
+        return sum(int(line.split()[1]) for line in file if line.startswith("VmHWM:")) / 1024
+
+
 def measure(server, sbctl, environment, arguments, rows_of):
     """Prints one row of the table. Returns False if an aim is missed."""
     expected = int(psql(server.owner, "SELECT count(*) FROM " + rows_of))
     before = most = resident_mib(server.pid)
+    own = 0
     with tempfile.TemporaryFile("w+", encoding="utf-8", newline="") as report:
         began = time.monotonic()
         process = subprocess.Popen([sbctl, "report", *arguments], env=environment, stdout=report)
-        while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
+        while process.poll() is None:
+            own = max(own, peak_mib(process.pid))
             most = max(most, resident_mib(server.pid))
             time.sleep(0.05)
         seconds = time.monotonic() - began
-        process.returncode = os.waitstatus_to_exitcode(ended[1])
         report.seek(0)
         # Without the heading, or the lines with the brackets.
         rows = sum(1 for _ in csv.reader(report)) - 1 if "csv" in arguments else sum(1 for _ in report) - 2
     if process.returncode != 0 or rows != expected:
         raise SystemExit(f"sbctl ended with {process.returncode} and wrote {rows:,} of {expected:,} rows.")
-    own = ended[2].ru_maxrss / 1024
     is_met = seconds < AIM_SECONDS and max(own, most - before) < AIM_MIB
     print(f"| `{' '.join(arguments)}` | {rows:,} | {seconds:.1f} | {own:.0f} | {most - before:.0f} | {'' if is_met else '**missed**'} |", flush=True)
     return is_met
