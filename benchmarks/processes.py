@@ -7,13 +7,14 @@ import signal
 import socket
 import subprocess
 import time
+from typing import Any
 
 from load import Headers, encode, send
 
 TICKS = os.sysconf("SC_CLK_TCK")
 JWT_SECRET = "0123456789abcdef" * 2
 # `sb-server dev` is a server too. Only the measured one shall send mails, sweep, and count the rows for its metrics.
-RESTING = {"SB_METRICS_REFRESH": "1h"} | {f"SB_WORKER_{name}_INTERVAL": "1h" for name in (
+RESTING: dict[str, Any] = {"SB_METRICS_REFRESH": "1h"} | {f"SB_WORKER_{name}_INTERVAL": "1h" for name in (
     "NOTIFICATIONS", "WRAPS_EXPIRED", "REQUESTS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE")}
 
 
