@@ -7,6 +7,7 @@ import platform
 import sys
 import time
 from collections.abc import Iterator
+from typing import Any
 
 from daily_calls import Scene, Story, stories
 from large_company import add_options, large_company
@@ -22,7 +23,7 @@ MAX_SIZE_RATIO = 1.25
 # PostgreSQL may change the plan of a prepared statement at its sixth run.
 WARM_UP_ROUNDS = 6
 # The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
-SETTINGS = RESTING | {"DATABASE_MAX_CONNS": "10"}
+SETTINGS: dict[str, Any] = RESTING | {"DATABASE_MAX_CONNS": "10"}
 # These look at each open request, of which a larger company has more. tst_list_plans checks that they read no history.
 WITH_OPEN_WORK = {"SB_METRICS_REFRESH", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL"}
 MAILS = "a submission with its mails"
