@@ -3,8 +3,8 @@
 #include "console/requests/submit/key_choice_dialog.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
-#include "shared/api/store_rules.h"
 
 #include <map>
 #include <tuple>

@@ -2,7 +2,6 @@
 
 #include "console/forms/chosen_value.h"
 #include "console/style/text_style.h"
-#include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
