@@ -19,6 +19,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxValues = 20'000'000;
+/// RFC 3339.
+constexpr auto timePattern = R"(^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))"
+                             R"(T([01]\d|2[0-3])(:[0-5]\d){2}(\.\d+)?(Z|[+-]\d\d:[0-5]\d)$)"_L1;
 
 /// Clients ignore unknown members. These tests reject them, so that every member is documented.
 QJsonValue closed(const QJsonValue &value)
@@ -37,6 +40,12 @@ QJsonValue closed(const QJsonValue &value)
     // A member can have the name `properties`. In a schema, `properties` is an object.
     if (object.value("properties"_L1).isObject() && !object.contains("additionalProperties"_L1))
         object.insert(u"additionalProperties"_s, false);
+    // valijson compiles its expression for this format anew for each value, which takes
+    // milliseconds. It compiles a pattern once.
+    if (object.value("format"_L1) == "date-time"_L1) {
+        object.remove("format"_L1);
+        object.insert(u"pattern"_s, timePattern);
+    }
     return object;
 }
 
