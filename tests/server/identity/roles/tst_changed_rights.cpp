@@ -13,6 +13,23 @@ using namespace sb;
 using test::BrokerFixture;
 using test::Reply;
 
+namespace {
+
+/// Other tests have databases in the same cluster.
+QByteArray locksWhere(const QByteArray &condition)
+{
+    return "pg_locks l JOIN pg_database d ON d.oid = l.database "
+           "WHERE d.datname = current_database() AND " +
+           condition;
+}
+
+bool waitForLock(const BrokerFixture &fixture, const QByteArray &condition)
+{
+    return QTest::qWaitFor([&] { return fixture.count(locksWhere(condition)) == 1; }, 30'000);
+}
+
+} // namespace
+
 class TestChangedRights : public QObject
 {
     Q_OBJECT
@@ -115,15 +132,20 @@ void TestChangedRights::aRoleThatChangesDuringAGrant()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
+    // Shows by a lock that it has changed the role, and commits when a user is named "done".
     std::thread admin([&] {
-        fixture.sql("BEGIN; UPDATE roles SET permissions = '[]' WHERE name = 'admin'; "
-                    "SELECT pg_sleep(1); COMMIT");
+        fixture.sql("BEGIN; SET LOCAL statement_timeout = '60s'; "
+                    "UPDATE roles SET permissions = '[]' WHERE name = 'admin'; "
+                    "SELECT pg_advisory_xact_lock(4711); "
+                    "DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM users WHERE display_name = 'done') "
+                    "LOOP PERFORM pg_sleep(0.01); END LOOP; END $$; COMMIT");
     });
-    std::this_thread::sleep_for(std::chrono::milliseconds(300));
-    fixture.sql("INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles r "
-                "WHERE u.email LIKE 'nobody@%' AND r.name = 'admin'");
+    const bool isChanged = waitForLock(fixture, "locktype = 'advisory' AND objid = 4711");
+    fixture.grant(fixture.idOf(u"nobody"_s), u"admin"_s, "{}");
     const int during = fixture.get(path, u"nobody"_s).status;
+    fixture.addUser(u"done"_s);
     admin.join();
+    QVERIFY(isChanged);
     QCOMPARE(during, 200);
     QCOMPARE(fixture.get(path, u"nobody"_s).status, 403);
 }
@@ -225,14 +247,18 @@ void TestChangedRights::aRewrittenTableLogsNobodyOut()
     BrokerFixture fixture;
     const QString path = u"/api/v1/users/me"_s;
     QCOMPARE(fixture.get(path, u"developer"_s).status, 200);
+    const QByteArray ofUsers = "relation = 'users'::regclass AND ";
+    // Commits when the call waits for the table.
     std::thread migration([&] {
-        fixture.sql("BEGIN; ALTER TABLE users ADD COLUMN spare uuid DEFAULT gen_random_uuid(); "
-                    "SELECT pg_sleep(0.6); COMMIT");
+        fixture.sql("BEGIN; SET LOCAL statement_timeout = '60s'; "
+                    "ALTER TABLE users ADD COLUMN spare uuid DEFAULT gen_random_uuid(); "
+                    "DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM " +
+                    locksWhere(ofUsers + "NOT granted") +
+                    ") LOOP "
+                    "PERFORM pg_sleep(0.01); END LOOP; END $$; COMMIT");
     });
-    const bool isRewritten = QTest::qWaitFor([&] {
-        return fixture.count("pg_locks WHERE relation = 'users'::regclass AND granted AND mode = "
-                             "'AccessExclusiveLock'") == 1;
-    });
+    const bool isRewritten =
+        waitForLock(fixture, ofUsers + "granted AND mode = 'AccessExclusiveLock'");
     const int status = fixture.get(path, u"developer"_s).status;
     migration.join();
     QVERIFY(isRewritten);
