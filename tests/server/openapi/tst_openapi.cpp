@@ -349,6 +349,10 @@ void TestOpenApi::answersAreJudged()
     QVERIFY(!errorTextOf(200, R"([{"key":"a","group":"b","description":"c","more":1}])",
                          "application/json")
                  .isEmpty());
+    const test::Call listRoles{.path = u"/api/v1/roles"_s};
+    Reply roles = m_fixture->get(listRoles.path, u"admin"_s);
+    roles.body.replace("Z\"", "\"");
+    QVERIFY(check.errorTextOf(listRoles, roles).contains("/created_at"_L1));
     const Reply refused = m_fixture->get(call.path, {});
     QCOMPARE(refused.status, 401);
     const QByteArray problem = "application/problem+json";
