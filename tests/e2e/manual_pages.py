@@ -151,9 +151,9 @@ class PageTest(ProgramTest):
             "SB_CP_ENDPOINT": self.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": f"{home}/identity.json",
             "SB_AGENT_PRIVATE_KEY_FILE": f"{home}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLAIM_INTERVAL": "200ms",
             "SB_CLUSTER_NAME": name, **settings}))
-        wait_for(lambda: any(each["name"] == agent and each.get("last_seen_at") for each in self.sbctl_json("ada", "agent", "list")),
-                 "the agent is online")
-        self.type(" ".join(["sbctl job discover", provider, *store]))
+        # The server discovers a new store by itself. If that came later, it would find what the test has put there since.
+        wait_for(lambda: any(job["is_automatic"] for job in self.sbctl_json(
+            "ada", "job", "list", "--agent-id", agent, "--job-type", "discover", "--status", "succeeded")), "the store is discovered")
         return process
 
     def order_vault(self, store, *order):
