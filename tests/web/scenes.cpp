@@ -61,7 +61,8 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.browser.evaluate(u"location.reload()"_s);
     person.see(u"The workflow allows up to 8 hours."_s);
     person.expect(u"front.querySelector('[name=access]').lastChild.value === '28800'"_s);
-    // The limit sinks while the form is open.
+    // The limit sinks while the form is open. A preview that still runs would bring the new limit.
+    person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
     const auto askFor = [&](int hours) {
         person.select(u"Access"_s, u"%1 hours from the first reveal"_s.arg(hours));
