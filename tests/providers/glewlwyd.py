@@ -13,7 +13,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from broker import free_port, until
+from broker import free_port, stopped_on_error, until
 
 
 def program(directory):
@@ -82,7 +82,12 @@ class Glewlwyd:
             self.process = subprocess.Popen([f"{place}/usr/bin/glewlwyd", f"--config-file={directory}/conf"], stdout=log, stderr=log,
                                             env=environment)
         self.admin = Browser()
-        until(self.answers, "glewlwyd answers")
+        with stopped_on_error(self):
+            until(self.answers, "glewlwyd answers")
+            self.add_provider(place, environment)
+            self.add_client(secret, redirect_url, logout_url)
+
+    def add_provider(self, place, environment):
         self.must("POST", "auth/", {"username": "admin", "password": "password"})
         people = json.loads(self.must("GET", "mod/user/database"))
         people["parameters"]["data-format"]["groups"] = {"multiple": True, "read": True, "write": True, "profile-read": True}
@@ -100,7 +105,9 @@ class Glewlwyd:
             "session-cookie-expiration": 3600, "back-channel-logout-allowed": True,
             "claims": [{"name": "groups", "user-property": "groups", "type": "string", "mandatory": True}]}
         self.must("POST", "mod/plugin/", {"module": "oidc", "name": "main", "enabled": True, "parameters": self.settings})
-        self.must("POST", "client/", {"client_id": client, "enabled": True, "confidential": True, "client_secret": secret,
+
+    def add_client(self, secret, redirect_url, logout_url):
+        self.must("POST", "client/", {"client_id": self.client, "enabled": True, "confidential": True, "client_secret": secret,
                                       "password": secret, "redirect_uri": [redirect_url], "authorization_type": ["code"],
                                       "token_endpoint_auth_method": ["client_secret_basic"], "backchannel_logout_uri": logout_url})
 

@@ -12,7 +12,7 @@ import urllib.parse
 import urllib.request
 import zipfile
 
-from broker import free_port, until
+from broker import free_port, stopped_on_error, until
 
 VERSION = "26.7.3"
 PASSWORD = "a password of everybody"
@@ -78,7 +78,11 @@ class Keycloak:
         with open(f"{directory}/log", "w", encoding="utf-8") as log:
             self.process = subprocess.Popen([f"{home}/bin/kc.sh", "start-dev", "--http-host=127.0.0.1", f"--http-port={self.port}"],
                                             stdout=log, stderr=log, env=environment)
-        until(self.answers, "Keycloak answers", 600)
+        with stopped_on_error(self):
+            until(self.answers, "Keycloak answers", 600)
+            self.add_realm(client, secret, broker)
+
+    def add_realm(self, client, secret, broker):
         self.admin("POST", "", {"realm": "main", "enabled": True})
         # Keycloak reports no logout to the server, which has to notice it by itself.
         self.admin("POST", "main/clients", {

@@ -7,7 +7,7 @@ import sys
 import urllib.error
 import urllib.request
 
-from broker import free_port, until, until_told
+from broker import free_port, stopped_on_error, until, until_told
 from pypi import installed
 
 MOTO = "moto==5.2.5", "flask==3.1.3", "flask-cors==6.0.5"
@@ -24,8 +24,9 @@ class Aws:
         with open(f"{directory}/moto.log", "w", encoding="utf-8") as log:
             self.process = subprocess.Popen([sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(port)], stdout=log, stderr=log,
                                             env={**os.environ, "PYTHONPATH": packages})
-        until_told(f"{directory}/moto.log", f"Running on {self.url}")
-        until(lambda: self.call("ListSecrets")[0] == 200, "moto answers")
+        with stopped_on_error(self):
+            until_told(f"{directory}/moto.log", f"Running on {self.url}")
+            until(lambda: self.call("ListSecrets")[0] == 200, "moto answers")
 
     def settings(self):
         """Returns settings of sb-agent. They name every source of credentials, so that the agent asks nothing outside this machine."""

@@ -1,5 +1,6 @@
 """Secret Broker with real programs, for tests with real secret stores."""
 
+import contextlib
 import json
 import os
 import socket
@@ -38,6 +39,16 @@ def until_told(path, words):
     until(is_told, f"“{words}” in {path}", 120)
 
 
+@contextlib.contextmanager
+def stopped_on_error(server):
+    """Stops a server whose start fails. A test can register `stop` only after the constructor has returned."""
+    try:
+        yield
+    except BaseException:
+        server.stop()
+        raise
+
+
 class Broker:
     """`sb-server dev` with its users and agents."""
 
@@ -50,6 +61,10 @@ class Broker:
             os.remove(ready)
         self.start("server", ["sb-server", "dev", "--data-dir", f"{directory}/server", "--listen", listen, "--ready-file", ready],
                    settings)
+        with stopped_on_error(self):
+            self.log_everybody_in(ready)
+
+    def log_everybody_in(self, ready):
         until(lambda: os.path.exists(ready), "the server is ready", 120)
         with open(ready, encoding="utf-8") as file:
             known = json.load(file)
@@ -58,7 +73,7 @@ class Broker:
         self.users = {user["role"]: user for user in known["users"]}
         self.tokens = {}
         for user in known["users"]:
-            os.makedirs(f"{directory}/{user['role']}", mode=0o700, exist_ok=True)
+            os.makedirs(f"{self.directory}/{user['role']}", mode=0o700, exist_ok=True)
             self.sbctl(user["role"], "login", user["email"], "--password-stdin", given=user["password"])
 
     def start(self, name, command, settings):

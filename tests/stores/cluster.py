@@ -15,7 +15,7 @@ import threading
 import urllib.error
 import urllib.request
 
-from broker import free_port, until, until_told
+from broker import free_port, stopped_on_error, until, until_told
 from conda import installed
 
 VERSION = "1.34.3"
@@ -49,11 +49,8 @@ class Kubernetes:
         self.directory = directory
         self.bin = bin_directory
         self.processes = []
-        try:
+        with stopped_on_error(self):
             self.begin(Certificates(directory))
-        except BaseException:
-            self.stop()
-            raise
 
     def begin(self, certificates):
         directory = self.directory

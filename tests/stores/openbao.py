@@ -9,7 +9,7 @@ import sys
 import urllib.error
 import urllib.request
 
-from broker import free_port, until, until_told
+from broker import free_port, stopped_on_error, until, until_told
 
 VERSION = "2.7.2"
 
@@ -45,11 +45,12 @@ class OpenBao:
         with open(f"{directory}/bao.log", "w", encoding="utf-8") as log:
             self.process = subprocess.Popen([bao, "server", "-config", f"{directory}/bao.json"], stdout=log, stderr=log)
         self.token = ""
-        until_told(f"{directory}/bao.log", "server started!")
-        until(lambda: self.call("GET", "sys/health?uninitcode=200")[0] == 200, "bao answers")
-        first = self.must("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
-        self.key, self.token = first["keys_base64"][0], first["root_token"]
-        self.unseal()
+        with stopped_on_error(self):
+            until_told(f"{directory}/bao.log", "server started!")
+            until(lambda: self.call("GET", "sys/health?uninitcode=200")[0] == 200, "bao answers")
+            first = self.must("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
+            self.key, self.token = first["keys_base64"][0], first["root_token"]
+            self.unseal()
 
     def settings(self):
         """Returns settings of sb-agent."""
