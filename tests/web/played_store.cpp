@@ -91,12 +91,15 @@ void PlayedStore::work()
     while (!QTest::currentTestFailed()) {
         const QJsonObject job = post(u"/jobs/claim"_s, claimForVault(m_name));
         if (job.isEmpty())
-            return;
+            break;
         const QByteArray claim = job["claim_id"_L1].toString().toLatin1();
         QJsonObject result = perform(job, claim);
         result.insert(u"status"_s, u"succeeded"_s);
         post(u"/jobs/%1/complete"_s.arg(job["id"_L1].toString()), result, claim);
     }
+    // This agent sends no heartbeats, so a slow test would find it offline after five minutes.
+    m_broker.sql("UPDATE agents SET last_seen_at = now() + interval '1 hour' WHERE id = '" +
+                 m_agent.id.toUtf8() + '\'');
 }
 
 QJsonObject PlayedStore::perform(const QJsonObject &job, const QByteArray &claim)
