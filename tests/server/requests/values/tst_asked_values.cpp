@@ -480,7 +480,11 @@ private Q_SLOTS:
         int attempts = 0;
         while (use("guess").status == 404)
             QVERIFY(++attempts < 2 * services::ValueSupply::linkCallsPerMinute);
-        QCOMPARE(use("guess", "v").status, 429);
+        // Entering has the same limit, which gives an attempt back every two seconds.
+        int status = use("guess", "v").status;
+        for (int givenBack = 0; status == 404 && givenBack < 3; ++givenBack)
+            status = use("guess", "v").status;
+        QCOMPARE(status, 429);
     }
 };
 
