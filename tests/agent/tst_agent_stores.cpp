@@ -233,9 +233,14 @@ private Q_SLOTS:
         const QUuid open = addPatch(u"file"_s);
         if (!isOldServer)
             QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
+        // Time for an agent that goes on claiming the job to show it.
+        QTest::qWait(1500);
         QVERIFY(!m_fixture->plane.endOf(sealed));
         QCOMPARE(readiness().first, 503);
-        QVERIFY(m_fixture->plane.storeTroubles().size() <= 2);
+        // A claim that was already on its way may get the job once more. The agent recognises an
+        // old server only when a later claim gets the job, too.
+        const auto troubles = m_fixture->plane.storeTroubles().size();
+        QVERIFY2(troubles <= (isOldServer ? 3 : 2), QByteArray::number(troubles).constData());
         *isSealed = false;
         QCOMPARE(m_fixture->endOf(sealed).status, u"succeeded"_s);
         QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
