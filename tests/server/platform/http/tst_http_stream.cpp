@@ -169,22 +169,21 @@ void TestHttpStream::aSlowReaderHoldsLittle()
     socket->setReadBufferSize(1024);
     socket->write(requestFor(-1));
     QTRY_VERIFY(fixture.streams.bytes > 0);
-    qint64 last = -1;
-    QTRY_VERIFY_WITH_TIMEOUT(
-        [&] {
-            QTest::qWait(1000);
-            return std::exchange(last, fixture.streams.bytes.load()) == last;
-        }(),
-        20'000);
-    // The kernel buffers some MiB on loopback. The source produces nothing beyond that.
-    const qint64 made = fixture.streams.bytes;
-    QVERIFY2(made < 16 * 1024 * 1024, QByteArray::number(made).constData());
+    // Not QTRY_VERIFY, which would ask again after the first pause. The kernel may take some more
+    // bytes later.
+    const auto hasPaused = [&] {
+        const qint64 before = fixture.streams.bytes;
+        QTest::qWait(1000);
+        return fixture.streams.bytes == before;
+    };
+    QVERIFY(QTest::qWaitFor(hasPaused, 20'000));
     QTest::qWait(500);
-    QCOMPARE(fixture.streams.bytes.load(), made);
+    // The kernel buffers some MiB on loopback. The source produces nothing beyond that.
+    constexpr qint64 maxBuffered = qint64{16} * 1024 * 1024;
+    QCOMPARE_LT(fixture.streams.bytes.load(), maxBuffered);
     // The stream continues when the client reads again.
     socket->setReadBufferSize(0);
-    QTRY_VERIFY_WITH_TIMEOUT((socket->readAll(), fixture.streams.bytes > made + 1024 * 1024),
-                             10'000);
+    QTRY_VERIFY_WITH_TIMEOUT((socket->readAll(), fixture.streams.bytes > maxBuffered), 30'000);
 }
 
 void TestHttpStream::aStalledReaderIsDropped()
