@@ -1,5 +1,7 @@
 #include "tests/web/visitor.h"
 
+#include "tests/support/sanitized.h"
+
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QScopeGuard>
@@ -11,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int timeoutMs = 30'000;
+// A server with a sanitizer takes many times as long for a long list.
+constexpr int timeoutMs = isSanitized ? 120'000 : 30'000;
 
 const QString prelude = uR"(
     const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;

@@ -3,6 +3,7 @@
 
 #include "console/app/console_application.h"
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/sanitized.h"
 
 #include <memory>
 
@@ -79,10 +80,10 @@ public:
         return found;
     }
 
-    /// Waits up to 30 s while the event loop runs. Long lists need that with sanitizers.
+    /// Waits while the event loop runs. With a sanitizer, long lists take many times as long.
     static bool waitFor(const std::function<bool()> &condition)
     {
-        return QTest::qWaitFor(condition, 30'000);
+        return QTest::qWaitFor(condition, isSanitized ? 120'000 : 30'000);
     }
 
     /// Waits for the effect that the dialog shows for its input, and returns it.
