@@ -29,6 +29,15 @@ bool isOneAMinute(int rows)
     return rows == 1 || rows == 2;
 }
 
+/// Adds the attempts that the given audit rows tell to those that no row tells yet. When the minute
+/// changes, the count moves from the table of attempts to the next audit row.
+int attemptsOf(const BrokerFixture &fixture, const QByteArray &auditRows)
+{
+    const QString told = fixture.value(
+        "SELECT sum(1 + coalesce((metadata->>'attempts_before')::int, 0)) FROM " + auditRows);
+    return told.toInt() + fixture.value("SELECT sum(attempts - 1) FROM failed_attempts").toInt();
+}
+
 } // namespace
 
 class TestFailedAttempts : public QObject
@@ -114,7 +123,7 @@ void TestFailedAttempts::lockedAttemptsAreTold()
     QCOMPARE(fixture.count(told + " AND metadata->>'user_id' = '" +
                            fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
              rows);
-    QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"3"_s);
+    QCOMPARE(attemptsOf(fixture, told), 3);
 }
 
 /// All unknown agent ids share one subject, because a client can invent any number of them.
@@ -126,7 +135,7 @@ void TestFailedAttempts::madeUpAgentsAreOneSubject()
     QVERIFY(isOneAMinute(fixture.count("audit_events WHERE action = 'agent.auth'")));
     QVERIFY(isOneAMinute(fixture.count("audit_events WHERE resource = 'auth:agent' AND status = "
                                        "'denied' AND actor = 'anonymous'")));
-    QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"20"_s);
+    QCOMPARE(attemptsOf(fixture, "audit_events WHERE action = 'agent.auth'"), 20);
 }
 
 void TestFailedAttempts::knownAgentsAreNamed()
