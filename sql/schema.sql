@@ -1025,7 +1025,7 @@ CREATE TABLE agents (
     last_seen_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    replaced_hash bytea,
+    former_secret_hash bytea,
     previous_secret_until timestamp with time zone,
     looks_like_older boolean DEFAULT false NOT NULL,
     stores jsonb,
@@ -1038,11 +1038,11 @@ CREATE TABLE agents (
     linked_at timestamp with time zone,
     store_note text DEFAULT ''::text NOT NULL,
     CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
-    CONSTRAINT agents_check CHECK (((replaced_hash IS NULL) = (previous_secret_until IS NULL))),
+    CONSTRAINT agents_check CHECK (((former_secret_hash IS NULL) = (previous_secret_until IS NULL))),
     CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
     CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
     CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
-    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(replaced_hash) = 32)),
+    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(former_secret_hash) = 32)),
     CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
     CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
     CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
@@ -1323,7 +1323,7 @@ BEGIN
         WHERE (change.scope_agent = able.id) IS NOT FALSE AND jsonb_exists_all(able.abilities, string_to_array(change.needed, ' ')));
 END $$;
 
-CREATE FUNCTION sb_watch_message(wanted uuid, listed jsonb[]) RETURNS jsonb
+CREATE FUNCTION sb_watch_summary(wanted uuid, listed jsonb[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
     AS $$ BEGIN
@@ -1406,7 +1406,7 @@ CREATE TABLE audit_events (
     status text NOT NULL,
     correlation_id uuid NOT NULL,
     metadata jsonb DEFAULT '{}'::jsonb NOT NULL,
-    http_request_id text DEFAULT ''::text NOT NULL,
+    api_request_id text DEFAULT ''::text NOT NULL,
     occurred_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
     CONSTRAINT audit_events_status_check CHECK ((status = ANY (ARRAY['success'::text, 'failure'::text, 'denied'::text])))
 );
@@ -1422,7 +1422,7 @@ ALTER TABLE audit_events ALTER COLUMN seq ADD GENERATED ALWAYS AS IDENTITY (
 
 CREATE UNLOGGED TABLE call_rates (
     subject text NOT NULL,
-    refill_at timestamp with time zone NOT NULL
+    replenished_at timestamp with time zone NOT NULL
 );
 
 CREATE VIEW current_locks AS
@@ -1539,7 +1539,7 @@ CREATE TABLE gitops_observations (
     stable_polls integer DEFAULT 0 NOT NULL,
     evidence text DEFAULT ''::text NOT NULL,
     claim_id uuid,
-    lease_until timestamp with time zone,
+    claimed_until timestamp with time zone,
     last_polled_at timestamp with time zone,
     polls_count integer DEFAULT 0 NOT NULL,
     last_error text DEFAULT ''::text NOT NULL,
@@ -1598,13 +1598,13 @@ CREATE TABLE invitations (
     email text NOT NULL,
     user_id uuid,
     inviter_id uuid NOT NULL,
-    link_hash bytea,
+    token_hash bytea,
     sealed_link bytea,
     mail_id uuid,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     expires_at timestamp with time zone,
     accepted_at timestamp with time zone,
-    CONSTRAINT invitations_link_has_account CHECK (((link_hash IS NULL) OR ((user_id IS NOT NULL) AND (expires_at IS NOT NULL))))
+    CONSTRAINT invitations_link_has_account CHECK (((token_hash IS NULL) OR ((user_id IS NOT NULL) AND (expires_at IS NOT NULL))))
 );
 
 CREATE TABLE issued_deks (
@@ -1658,7 +1658,7 @@ CREATE TABLE notification_outbox (
     channel text NOT NULL,
     attempts integer DEFAULT 0 NOT NULL,
     due_at timestamp with time zone DEFAULT now() NOT NULL,
-    delivery_id uuid,
+    attempt_id uuid,
     finished_at timestamp with time zone,
     fault text,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -1679,7 +1679,7 @@ CREATE TABLE open_asks (
     key_name text NOT NULL,
     user_id uuid,
     link_hash bytea,
-    link_until timestamp with time zone,
+    link_valid_until timestamp with time zone,
     CONSTRAINT open_asks_check CHECK (((user_id IS NULL) OR (link_hash IS NULL)))
 );
 
@@ -1736,7 +1736,7 @@ CREATE TABLE protections (
 );
 
 CREATE UNLOGGED TABLE provider_logins (
-    login_hash bytea NOT NULL,
+    state_digest bytea NOT NULL,
     challenge text NOT NULL,
     port integer,
     client_state text NOT NULL,
@@ -1757,7 +1757,7 @@ CREATE TABLE recovery_codes (
 CREATE TABLE refresh_tokens (
     session_id uuid NOT NULL,
     sealed bytea NOT NULL,
-    renewal_at timestamp with time zone DEFAULT now() NOT NULL
+    next_renewal_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE TABLE request_accesses (
@@ -1778,7 +1778,7 @@ CREATE TABLE request_comments (
 CREATE TABLE request_reminders (
     request_id uuid NOT NULL,
     due_at timestamp with time zone NOT NULL,
-    reminded_users uuid[] DEFAULT '{}'::uuid[] NOT NULL
+    reminded_user_ids uuid[] DEFAULT '{}'::uuid[] NOT NULL
 );
 
 CREATE TABLE roles (
@@ -1842,7 +1842,7 @@ CREATE TABLE scim_members (
 CREATE TABLE scim_tokens (
     id uuid NOT NULL,
     name text NOT NULL,
-    credential_hash bytea NOT NULL,
+    bearer_hash bytea NOT NULL,
     created_by text NOT NULL,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     last_used_at timestamp with time zone,
@@ -1887,7 +1887,7 @@ CREATE TABLE secret_wraps (
     superseded_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     reveal_mark bytea,
-    reminder_at timestamp with time zone,
+    reminder_queued_at timestamp with time zone,
     is_binary boolean DEFAULT false NOT NULL,
     CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
     CONSTRAINT secret_wraps_byte_length_check CHECK ((byte_length >= 0)),
@@ -1945,7 +1945,7 @@ CREATE TABLE sessions (
 
 CREATE UNLOGGED TABLE signing_secrets (
     fingerprint bytea NOT NULL,
-    first_used_at timestamp with time zone NOT NULL,
+    in_use_since timestamp with time zone NOT NULL,
     used_at timestamp with time zone NOT NULL
 );
 
@@ -2096,7 +2096,7 @@ CREATE TABLE users (
     display_name text DEFAULT ''::text NOT NULL,
     kind text DEFAULT 'person'::text NOT NULL,
     password_hash text,
-    has_temporary_password boolean DEFAULT false NOT NULL,
+    needs_new_password boolean DEFAULT false NOT NULL,
     enabled boolean DEFAULT true NOT NULL,
     last_login_at timestamp with time zone,
     created_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -2332,7 +2332,7 @@ ALTER TABLE ONLY idempotency_keys
     ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (identity, method, path, key);
 
 ALTER TABLE ONLY invitations
-    ADD CONSTRAINT invitations_link_hash_key UNIQUE (link_hash);
+    ADD CONSTRAINT invitations_link_hash_key UNIQUE (token_hash);
 
 ALTER TABLE ONLY invitations
     ADD CONSTRAINT invitations_mail_id_key UNIQUE (mail_id);
@@ -2377,7 +2377,7 @@ ALTER TABLE ONLY protections
     ADD CONSTRAINT protections_pkey PRIMARY KEY (policy_id);
 
 ALTER TABLE ONLY provider_logins
-    ADD CONSTRAINT provider_logins_pkey PRIMARY KEY (login_hash);
+    ADD CONSTRAINT provider_logins_pkey PRIMARY KEY (state_digest);
 
 ALTER TABLE ONLY recovery_codes
     ADD CONSTRAINT recovery_codes_pkey PRIMARY KEY (user_id, code_hash);
@@ -2419,7 +2419,7 @@ ALTER TABLE ONLY scim_tokens
     ADD CONSTRAINT scim_tokens_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY scim_tokens
-    ADD CONSTRAINT scim_tokens_token_hash_key UNIQUE (credential_hash);
+    ADD CONSTRAINT scim_tokens_token_hash_key UNIQUE (bearer_hash);
 
 ALTER TABLE ONLY scim_users
     ADD CONSTRAINT scim_users_external_id_key UNIQUE (external_id);
@@ -2570,7 +2570,7 @@ CREATE INDEX audit_events_in_order ON audit_events USING btree (xid, seq);
 
 CREATE INDEX audit_events_newest ON audit_events USING btree (occurred_at DESC, id DESC);
 
-CREATE INDEX call_rates_by_end ON call_rates USING btree (refill_at);
+CREATE INDEX call_rates_by_end ON call_rates USING btree (replenished_at);
 
 CREATE UNIQUE INDEX discoveries_once ON discoveries USING btree (store_id, md5(((((COALESCE(kv_mount, ''::text) || '
 '::text) || prefix) || '
@@ -2610,7 +2610,7 @@ CREATE INDEX idempotency_keys_by_expiry ON idempotency_keys USING btree (expires
 
 CREATE INDEX invitations_oldest ON invitations USING btree (created_at, id);
 
-CREATE INDEX invitations_open ON invitations USING btree (inviter_id) WHERE (link_hash IS NOT NULL);
+CREATE INDEX invitations_open ON invitations USING btree (inviter_id) WHERE (token_hash IS NOT NULL);
 
 CREATE UNIQUE INDEX invitations_without_account ON invitations USING btree (email) WHERE (user_id IS NULL);
 
@@ -2656,7 +2656,7 @@ CREATE INDEX projects_oldest ON projects USING btree (created_at, id);
 
 CREATE INDEX provider_logins_by_end ON provider_logins USING btree (expires_at);
 
-CREATE INDEX refresh_tokens_by_time ON refresh_tokens USING btree (renewal_at);
+CREATE INDEX refresh_tokens_by_time ON refresh_tokens USING btree (next_renewal_at);
 
 CREATE INDEX request_accesses_by_end ON request_accesses USING btree (ends_at) WHERE (NOT is_stopped);
 

@@ -68,7 +68,7 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                    WHEN 'wrap' THEN (SELECT request_id FROM secret_wraps WHERE id = e.resource_id)
                    WHEN 'job' THEN (SELECT request_id FROM sync_jobs WHERE id = e.resource_id)
                END AS access_request
-        FROM (SELECT *, http_request_id AS request_id, %1 AS resource_id FROM audit_events e
+        FROM (SELECT *, api_request_id AS request_id, %1 AS resource_id FROM audit_events e
               WHERE (xid, seq) > ((SELECT ?::xid8), (SELECT ?::bigint)) AND status <> 'denied'
                 AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
               ORDER BY xid, seq
@@ -155,7 +155,7 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
     // PostgreSQL would read all rows of an action or actor for each page.
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
-        FROM (SELECT *, http_request_id AS request_id
+        FROM (SELECT *, api_request_id AS request_id
               FROM (SELECT * FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) AS ahead
               WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
                 AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)

@@ -60,7 +60,7 @@ ArchiveSql sqlOfRequests()
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
         'emergency', (SELECT to_jsonb(m) FROM emergencies m WHERE m.request_id = x.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
-        'rollouts', ARRAY(SELECT to_jsonb(o) - 'lease_until' || jsonb_build_object('claim_expires_at', o.lease_until)
+        'rollouts', ARRAY(SELECT to_jsonb(o) - 'claimed_until' || jsonb_build_object('claim_expires_at', o.claimed_until)
                           FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
             SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
@@ -99,7 +99,7 @@ ArchiveSql sqlOfAuditEvents()
                 .arg(archiveDate, archiveAction, isOldRequest(u"r"_s)),
         // A restore changes `xid`. `request_id` is the name in the API.
         .record =
-            u"to_jsonb(x) - 'xid' - 'http_request_id' || jsonb_build_object('request_id', x.http_request_id)"_s,
+            u"to_jsonb(x) - 'xid' - 'api_request_id' || jsonb_build_object('request_id', x.api_request_id)"_s,
         .names =
             u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +
             joinActors + u')',

@@ -47,12 +47,15 @@ class MixedServers(DatabaseTest):
         asking = self.submit("asked", key_values={"K": {"ask": {"link": True}}})
         link = self.ask(201, "developer", f"POST /requests/{asking}/links", {"key_name": "K"})["url"].split("#")[1]
         enrollment = self.ask(201, "admin", "POST /agents/enrollments", {"name": "next"})["token"]
+        invitation = self.ask(201, "admin", "POST /invitations", {"email": "new@example.org"})["url"].split("#")[1]
         admin = self.ask(200, "admin", "GET /users/me")["id"]
         for name, route, body in (("token", f"POST /users/{admin}/tokens", {"expires_in_seconds": 86400}), ("scim", "POST /scim-tokens", {})):
             self.headers[name] = {"Authorization": f"Bearer {self.ask(201, 'admin', route, {'name': name} | body)['token']}"}
         return [(None, "POST /auth/login", {"email": "admin@example.org", "password": PASSWORD}),
                 (None, "POST /links/open", {"token": link}),
                 (None, "POST /links/enter", {"token": link, "value": "v"}),
+                (None, "POST /invitations/open", {"token": invitation}),
+                (None, "POST /invitations/accept", {"token": invitation, "password": PASSWORD}),
                 (None, "POST /agents/enroll", {"token": enrollment, "secret_sha256": hashlib.sha256(b"secret").hexdigest()}),
                 ("token", "GET /users"),
                 ("approver", f"POST /requests/{self.submit('waits', key_values={'K': 'v'})}/approve", {}),

@@ -219,7 +219,7 @@ private Q_SLOTS:
         for (const char *assignment :
              {"actor = 'system'", "action = 'other'", "resource = 'other'", "status = 'success'",
               "correlation_id = gen_random_uuid()", R"(metadata = '{"a":1}')",
-              "http_request_id = 'x'", "occurred_at = occurred_at + interval '1 microsecond'"})
+              "api_request_id = 'x'", "occurred_at = occurred_at + interval '1 microsecond'"})
             QTest::newRow(assignment) << QByteArray(assignment) << u"1, changed middle"_s;
         QTest::newRow("id") << "id = gen_random_uuid()"_ba
                             << u"1, backdated middle, missing middle"_s;

@@ -23,8 +23,7 @@ QString oldPassword()
 
 void demandNewPassword(ConsoleFixture &fixture)
 {
-    fixture.broker.sql(
-        "UPDATE users SET has_temporary_password = true WHERE email LIKE 'approver@%'");
+    fixture.broker.sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'approver@%'");
 }
 
 ChangePasswordDialog *dialogAfterLogin(ConsoleFixture &fixture)
@@ -72,7 +71,7 @@ private Q_SLOTS:
         type(dialog, newPassword, newPassword);
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(fixture.broker.count("users WHERE has_temporary_password"), 0);
+        QCOMPARE(fixture.broker.count("users WHERE needs_new_password"), 0);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         QVERIFY(!fixture.window().loginDialog());
@@ -157,7 +156,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return fixture.broker.count("sessions WHERE revoked_at IS NULL") == 0; }));
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(fixture.broker.count("users WHERE has_temporary_password"), 1);
+        QCOMPARE(fixture.broker.count("users WHERE needs_new_password"), 1);
     }
 
     void aDemandInTheMiddleIsMetToo()

@@ -140,7 +140,7 @@ void TestInit::firstRun()
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_class WHERE pg_get_userbyid(relowner) = "
                            "current_user"),
              u"0"_s);
-    QCOMPARE(sqlValue(url, "SELECT email || has_temporary_password FROM users"),
+    QCOMPARE(sqlValue(url, "SELECT email || needs_new_password FROM users"),
              u"ada@example.orgtrue"_s);
 }
 

@@ -29,8 +29,9 @@ private Q_SLOTS:
         for (int tries = 0; tries < 5; ++tries)
             refused += other.take(call).isAdmitted ? 0 : 1;
         QVERIFY2(refused >= 4, qPrintable(QString::number(refused)));
-        QCOMPARE(fixture.value("SELECT refill_at <= now() + interval '60 seconds' FROM call_rates"),
-                 u"t"_s);
+        QCOMPARE(
+            fixture.value("SELECT replenished_at <= now() + interval '60 seconds' FROM call_rates"),
+            u"t"_s);
     }
 };
 

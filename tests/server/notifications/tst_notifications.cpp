@@ -244,7 +244,7 @@ void TestNotifications::whoDiedIsFollowedUp()
     setChannels(fixture, hookAt(receiver));
     // State of a message whose server was killed during the delivery.
     fixture.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-                "NEW.delivery_id := gen_random_uuid(); NEW.attempts := 1; "
+                "NEW.attempt_id := gen_random_uuid(); NEW.attempts := 1; "
                 "NEW.due_at := now() + interval '3 s'; RETURN NEW; END $$;"
                 "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
                 "EXECUTE FUNCTION claim_at_once()");

@@ -194,7 +194,7 @@ QByteArray BrokerFixture::scimToken()
 {
     const QByteArray token = "sbs_" + QByteArray(43, 's');
     if (!std::exchange(m_hasScimToken, true))
-        sql("INSERT INTO scim_tokens (id, name, credential_hash, created_by) VALUES "
+        sql("INSERT INTO scim_tokens (id, name, bearer_hash, created_by) VALUES "
             "(gen_random_uuid(), 'directory', sha256('" +
             token + "'), 'test')");
     return token;

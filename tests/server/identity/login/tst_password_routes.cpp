@@ -123,7 +123,7 @@ void TestPasswordRoutes::mustChangePassword()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.gitops.enabled = true; });
     fixture.tokenOf(u"developer"_s);
-    fixture.sql("UPDATE users SET has_temporary_password = true WHERE email LIKE 'developer@%'");
+    fixture.sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'developer@%'");
     QCOMPARE(fixture.get(mePath, u"developer"_s).object().value("must_change_password"_L1),
              QJsonValue(true));
     const QByteArrayList open{"/api/v1/users/me", "/api/v1/auth/logout", "/api/v1/auth/password"};
@@ -147,7 +147,7 @@ void TestPasswordRoutes::mustChangePassword()
                        passwordBody(BrokerFixture::password, "another long password"))
                  .status,
              204);
-    QCOMPARE(fixture.count("users WHERE has_temporary_password"), 0);
+    QCOMPARE(fixture.count("users WHERE needs_new_password"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestPasswordRoutes)

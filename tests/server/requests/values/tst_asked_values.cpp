@@ -383,7 +383,7 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QByteArrayList dead{"unknown", newLink(), newLink()};
-        m_fixture->sql("UPDATE open_asks SET link_until = now()");
+        m_fixture->sql("UPDATE open_asks SET link_valid_until = now()");
         const QJsonValue detail = use(dead.back()).object()[u"detail"];
         dead.append(newLink());
         QCOMPARE(submit(R"("K":)" + byLink, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status,
