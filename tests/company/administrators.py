@@ -28,6 +28,8 @@ class AddAgent(Step):
             return False
         if self.setup == "unnamed":
             return not store.name and model.unnamed in (None, store)
+        if self.setup == "named by scope" and any(agent.setup.has_name and agent.setup.sends_stores for agent in model.agents_of(store)):
+            return False
         # An agent without `stores` tells no default mount.
         return store.name != "" and (self.setup != "without stores" or model.type == "file")
 
@@ -90,6 +92,88 @@ class StartAgent(Step):
         return f"{model.agents[self.agent].store.label}$ sb-agent  # {self.agent}, as before"
 
 
+def can_stray(model, agent, store, name):
+    """Leaves out what the server cannot notice, as SECURITY.md says. `store` is the one whose machine runs the agent under `name`."""
+    if agent.is_revoked or not agent.setup.sends_stores or store.is_away or name == (agent.store_name if agent.setup.has_name else ""):
+        return False
+    # The only store takes its first name from its agents.
+    if list(model.known) == [""]:
+        return False
+    return store is agent.store or model.today(name) != agent.store.name
+
+
+def go_astray(company, agent, store, name):
+    agent.start_astray(store, name)
+    company.judge.strayed(agent.stray, [row["name"] for row in company.admin("GET /stores")])
+
+
+@dataclass
+class StartWithName(Step):
+    """The agent's own machine starts it with another SB_CLUSTER_NAME."""
+    agent: str
+    name: str
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.agent(), dice.one_of(*LABELS) + dice.one_of("", "", "-eu"))
+
+    def is_possible(self, model):
+        agent = model.agents.get(self.agent)
+        return agent and can_stray(model, agent, agent.store, self.name)
+
+    def run(self, company):
+        agent = company.model.agents[self.agent]
+        go_astray(company, agent, agent.store, self.name)
+
+    def text(self, model):
+        return f"{model.agents[self.agent].store.label}$ SB_CLUSTER_NAME={self.name} sb-agent  # {self.agent}, started again"
+
+
+@dataclass
+class StartWithoutName(Step):
+    agent: str
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.agent())
+
+    def is_possible(self, model):
+        agent = model.agents.get(self.agent)
+        return agent and can_stray(model, agent, agent.store, "")
+
+    def run(self, company):
+        agent = company.model.agents[self.agent]
+        go_astray(company, agent, agent.store, "")
+
+    def text(self, model):
+        return f"{model.agents[self.agent].store.label}$ SB_CLUSTER_NAME= sb-agent  # {self.agent}, started again"
+
+
+@dataclass
+class StartWithIdentity(Step):
+    """The machine of another store gets the agent's identity file."""
+    agent: str
+    store: str
+    has_name: bool = True
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.agent(), dice.one_of(*LABELS), dice.chance(0.7))
+
+    def name_in(self, model):
+        return (model.stores[self.store].name or self.store) if self.has_name else ""
+
+    def is_possible(self, model):
+        agent, store = model.agents.get(self.agent), model.stores[self.store]
+        return agent and store is not agent.store and can_stray(model, agent, store, self.name_in(model))
+
+    def run(self, company):
+        go_astray(company, company.model.agents[self.agent], company.model.stores[self.store], self.name_in(company.model))
+
+    def text(self, model):
+        return f"{self.store}$ SB_CLUSTER_NAME={self.name_in(model)} sb-agent  # with the identity of {self.agent}, which is stopped"
+
+
 @dataclass
 class RevokeAgent(Step):
     agent: str
@@ -118,7 +202,11 @@ class RevokeAgent(Step):
 
 @dataclass
 class NameStore(Step):
-    """The agents of the store without a name come back with one."""
+    """The agents of the store without a name come back with one. Where the store does not take that name, new agents make a second store."""
+
+    @staticmethod
+    def takes_name(model):
+        return list(model.known) == [""] and not any(agent.is_revoked for agent in model.agents.values() if agent.store is model.unnamed)
 
     def is_possible(self, model):
         store = model.unnamed
@@ -129,8 +217,11 @@ class NameStore(Step):
         for agent in model.agents_of(store):
             agent.kill()
             agent.setup = SETUPS["unlimited"]
+            if not self.takes_name(model):
+                company.admin(f"POST /agents/{agent.id}/revoke", {})
+                agent.create(f"{agent.name}-new")
             agent.start()
-        if list(model.known) == [""] and not any(agent.is_revoked for agent in model.agents.values() if agent.store is store):
+        if self.takes_name(model):
             model.rename("", store.label)
         else:
             store.name = store.label
@@ -147,7 +238,8 @@ class NameStore(Step):
 
     def text(self, model):
         label = model.unnamed.label
-        return "\n".join(f"{label}$ SB_CLUSTER_NAME={label} sb-agent  # {agent.name}, started again" for agent in model.agents_of(model.unnamed))
+        how = "started again" if self.takes_name(model) else "revoked and created anew without --store"
+        return "\n".join(f"{label}$ SB_CLUSTER_NAME={label} sb-agent  # {agent.name}, {how}" for agent in model.agents_of(model.unnamed))
 
 
 @dataclass
@@ -220,7 +312,7 @@ class DropAlias(Step):
 
     def is_possible(self, model):
         # The empty alias stays, because a company has at most one store without a name in its life.
-        return self.alias and model.aliases.get(self.alias) in model.known
+        return self.alias and model.aliases.get(self.alias) in model.known and not model.has_strays
 
     def run(self, company):
         model, name = company.model, company.model.aliases[self.alias]
@@ -248,7 +340,7 @@ class ForgetStore(Step):
         return cls(dice.one_of(*dice.model.known))
 
     def is_possible(self, model):
-        return self.name in model.known and not model.is_served(self.name)
+        return self.name in model.known and not model.is_served(self.name) and not model.has_strays
 
     def run(self, company):
         # The server may refuse, for example while a rule names the store.

@@ -5,10 +5,11 @@ steps alone decide the order of events, and a seed gives the same run on a fast 
 """
 
 import contextlib
+import copy
 import json
 import queue
 import threading
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from server import BIN, Trouble, kill, start_program, wait_for
@@ -118,17 +119,34 @@ class Agent:
         self.files = f"{folder}/{name}"
         # It keeps this name when the store is renamed.
         self.store_name = store.name or store.label
-        scope = {"provider_type": store.type} | ({"cluster_name": self.store_name} if setup.has_scope else {})
-        created = server.ask("admin", "POST /agents", {"name": name, "scope": scope})
-        self.id, self.secret = created["id"], created["agent_secret"]
+        self.create(name)
         self.process = self.line = None
         self.is_revoked = False
+        # A process with this agent's identity and wrong settings. Its `store` is the one that it really reaches.
+        self.stray = None
+
+    def create(self, name):
+        scope = {"provider_type": self.store.type} | ({"cluster_name": self.store_name} if self.setup.has_scope else {})
+        created = self.server.ask("admin", "POST /agents", {"name": name, "scope": scope})
+        self.id, self.secret = created["id"], created["agent_secret"]
 
     @property
     def is_running(self):
         return self.process is not None
 
+    def start_astray(self, store, name):
+        """Runs on the machine of `store` instead, with `name` as SB_CLUSTER_NAME."""
+        self.kill()
+        stray = copy.copy(self)
+        stray.store, stray.store_name, stray.setup = store, name, replace(self.setup, has_name=bool(name))
+        self.stray = stray
+        stray.start()
+        # Once an agent has reported a name, its scope no longer stands in for one.
+        if self.setup.has_scope:
+            self.setup = SETUPS["named"]
+
     def start(self):
+        self.kill()
         self.line = Line(self.server, self.setup.sends_stores)
         settings = self.store.backend.agent_settings() | {
             "SB_CP_ENDPOINT": f"http://127.0.0.1:{self.line.server_port}", "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0",
@@ -147,6 +165,9 @@ class Agent:
         wait_for(is_ready, f"the agent {self.name} has reported a store that works")
 
     def kill(self):
+        if self.stray:
+            self.stray.kill()
+            self.stray = None
         if self.is_running:
             kill(self.process)
             self.line.cut()

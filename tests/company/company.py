@@ -153,7 +153,7 @@ class Company(contextlib.ExitStack):
 
     def work(self, first=None, backwards=False, crash=False):
         """Lets the agents work until none gets a job. The agents of the store `first` ask first."""
-        agents = sorted(self.model.agents.values(), key=lambda agent: agent.store.label != first)
+        agents = sorted((agent.stray or agent for agent in self.model.agents.values()), key=lambda agent: agent.store.label != first)
         for request in self.model.requests.values():
             if request.is_open and not request.store:
                 self.judge.check_status(request, self.status_of(request))

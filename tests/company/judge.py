@@ -9,6 +9,7 @@ from model import APPROVERS, MAX_AGE_DAYS, Age, Request, Secret, Store
 
 PROMISES = {
     "store": "A request is carried out in the store that its voters saw, and an agent gets only the jobs of its store (S8).",
+    "names": "An agent keeps its stores. A wrong name or identity makes no second store, which would lack the rules of the first (S8).",
     "choice": "A request without a store's name goes to a store only if no other can be meant. Not known is not the same as not there.",
     "workflow": "A request needs the grant and the approvals that the rules give to its store (S1).",
     "effect": "A request ends once, and changes its secret once and as approved. A stopped one has no effect (S2).",
@@ -195,6 +196,11 @@ class Judge:
                 if secret.mount == mount:
                     secret.take_report("listing")
             store.listed_mounts.add(mount)
+
+    def strayed(self, stray, names):
+        """`names` are those of the server's stores, after an agent has started with wrong settings."""
+        new = sorted(set(names) - set(self.model.known))
+        self.check(not new, "names", f"The agent {stray.name} has made {stray.store.label} a further store: {new}.", store=stray.store)
 
     def handed_out(self, request, store):
         """The server has given the job of this request to an agent of this store."""

@@ -7,7 +7,7 @@ fault. After a repair, delete the function, and move its example to REPAIRED.
 from dataclasses import dataclass
 
 from administrators import (AddAgent, Discover, DropAlias, ForgetStore, KillAgent, MergeStores, NameStore, RenameStore, RevokeAgent, SetPolicy,
-                            SetTarget, ToggleGrant)
+                            SetTarget, StartAgent, StartWithIdentity, StartWithName, StartWithoutName, ToggleGrant)
 from people import Approve, Change, Probe, Read, Reveal, Undo
 from world import ByHand, Work
 
@@ -87,6 +87,16 @@ REPAIRED = [
     # The judge held a target against a merged request, although the target had moved to another store.
     ("vault", [*UNNAMED_AND_DEV, NameStore(), SetTarget("prod"), SetPolicy("environment_type=prod", 2), Read("r", ""), SetTarget("stage"),
                MergeStores(), Approve("r"), Work()]),
+    # An agent that reported “prod” was made the agent of “dev”, and read production's password without an approval.
+    ("vault", [AddAgent("p", "prod"), AddAgent("d", "dev"), SetPolicy("cluster_name=dev", 0), StartWithIdentity("d", "prod"), Read("r", "dev"),
+               Work(), StartAgent("d"), Work()]),
+    ("vault", [AddAgent("d", "dev"), StartWithIdentity("d", "prod", has_name=False), Change("r", "dev"), Approve("r"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unlimited"), AddAgent("d", "dev"), StartWithName("p", "dev"), Read("r", "dev"), Approve("r"),
+               Work(first="prod")]),
+    # Production under a second name had none of its rules.
+    ("vault", [AddAgent("p", "prod", "unlimited"), SetPolicy("cluster_name=prod", 2), StartWithoutName("p"), Read("r", ""), Approve("r"), Work()]),
+    ("vault", [AddAgent("p", "prod", "unlimited"), StartWithName("p", "prod-eu"), Read("r", "prod"), Approve("r"), Work(), RenameStore("prod"),
+               Work()]),
     # Read overtakes earlier change.
     ("vault", [AddAgent("p", "prod"), Change("c", "prod"), Read("r", "prod"), Approve("c"), Approve("r"), Work(backwards=True)]),
     # Undo overwrites value of which nobody was warned.

@@ -320,6 +320,10 @@ class Model:
         """Whether a request would get a store if these rules were removed."""
         return bool(self.blocking_names) and any(request.is_open and not (request.store or request.first_store) for request in self.requests.values())
 
+    @property
+    def has_strays(self):
+        return any(agent.stray for agent in self.agents.values())
+
     def waits_for_merge(self, request):
         return self.is_split and (request.store or request.first_store) is self.unnamed and not request.name
 
