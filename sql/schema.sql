@@ -1037,6 +1037,7 @@ CREATE TABLE agents (
     linked_stores jsonb,
     linked_at timestamp with time zone,
     store_note text DEFAULT ''::text NOT NULL,
+    types_needing_name text[] DEFAULT '{}'::text[] NOT NULL,
     CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
     CONSTRAINT agents_check CHECK (((former_secret_hash IS NULL) = (previous_secret_until IS NULL))),
     CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
@@ -1129,7 +1130,8 @@ BEGIN
         SELECT count(*) AS stores,
                CASE WHEN count(*) FILTER (WHERE l.takes_scope) = 1 THEN min(s.id::text) FILTER (WHERE l.takes_scope AND NOT s.is_forgotten) END AS id
         FROM store_agents l JOIN stores s ON s.id = l.store_id WHERE l.agent_id = a.id AND s.provider_type = provider) AS own
-    WHERE wanted = ANY (a.scope_clusters) AND (provider = ANY (a.scope_providers)) IS NOT FALSE AND (own.stores > 0 OR a.linked_stores IS NULL)
+    WHERE wanted = ANY (a.scope_clusters) AND (provider = ANY (a.scope_providers)) IS NOT FALSE
+      AND (own.stores > 0 OR a.linked_stores IS NULL OR provider = ANY (a.types_needing_name))
     HAVING count(*) > 0;
     IF FOUND THEN
         RETURN store;

@@ -163,7 +163,7 @@ Result<void> OwnIdentity::enroll(AgentConfig &config, crypto::RandomSource &rand
                        u"SB_ENROLLMENT_TOKEN is unknown, used or expired. If this agent has lost "
                        "its identity, run “sbctl agent rotate NAME --identity-file FILE” and set "
                        "SB_IDENTITY_FILE to this file. For a new agent, create another token: "
-                       "“sbctl agent create NAME --token”."_s);
+                       "“sbctl agent create NAME --store STORE --token”."_s);
     if (!enrolled)
         return failure(ErrorCode::Unavailable,
                        u"The agent cannot be enrolled. "_s + enrolled.error().toText());

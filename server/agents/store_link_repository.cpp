@@ -51,6 +51,7 @@ std::optional<LinkedAgent> store_links::lockAgent(Transaction &tx, const QUuid &
 {
     static const QString lockRow = uR"(
         SELECT to_jsonb(a.scope_providers) AS providers, to_jsonb(a.scope_clusters) AS clusters, a.linked_stores,
+               to_jsonb(a.types_needing_name) AS types_needing_name,
                to_jsonb(ARRAY(SELECT DISTINCT r.target_provider_type FROM )"_s +
                                    requestsForAgent + uR"()) AS waiting_types
         FROM agents a WHERE a.id = ? AND a.status <> 'revoked' FOR NO KEY UPDATE)"_s;
@@ -59,7 +60,8 @@ std::optional<LinkedAgent> store_links::lockAgent(Transaction &tx, const QUuid &
     if (!row)
         return std::nullopt;
     lockNames(tx);
-    LinkedAgent agent{.waitingTypes = row->textList("waiting_types"_L1)};
+    LinkedAgent agent{.typesNeedingName = row->textList("types_needing_name"_L1),
+                      .waitingTypes = row->textList("waiting_types"_L1)};
     readColumn(*row, "providers"_L1, agent.scope.providers);
     readColumn(*row, "clusters"_L1, agent.scope.clusters);
     if (!row->isNull("linked_stores"_L1))
@@ -87,7 +89,9 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
 {
     static const QString listStores = uR"(
         SELECT s.id, s.provider_type, s.name, s.is_forgotten, to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id)) AS aliases,
-               (SELECT jsonb_agg(jsonb_build_object('id', a.id, 'name', l.meant_name, 'is_serving', l.is_current AND a.status <> 'revoked'))
+               EXISTS (SELECT FROM served_stores o WHERE o.store_id = s.id AND jsonb_exists(o.report, 'cluster_name')) AS is_reported_by_name,
+               (SELECT jsonb_agg(jsonb_build_object('id', a.id, 'reported', l.reported_name, 'name', l.meant_name,
+                                                    'is_serving', l.is_current AND a.status <> 'revoked'))
                 FROM store_agents l JOIN agents a ON a.id = l.agent_id WHERE l.store_id = s.id AND (s.name = '' OR l.agent_id = ?)) AS servers
         FROM stores s)"_s;
 
@@ -97,9 +101,11 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
                          .providerType = row.text("provider_type"_L1),
                          .name = row.text("name"_L1),
                          .aliases = row.textList("aliases"_L1),
-                         .isForgotten = row.flag("is_forgotten"_L1)});
+                         .isForgotten = row.flag("is_forgotten"_L1),
+                         .isReportedByName = row.flag("is_reported_by_name"_L1)});
         for (const QJsonValue one : arrayIn(row, "servers"_L1))
             known.back().servers.push_back({.agentId = QUuid::fromString(one["id"_L1].toString()),
+                                            .reportedName = one["reported"_L1].toString(),
                                             .meantName = one["name"_L1].toString(),
                                             .isServing = one["is_serving"_L1].toBool()});
     }
@@ -143,7 +149,8 @@ void store_links::save(Transaction &tx, const QUuid &agentId,
             SELECT :agent, id, reported, meant, takes_scope FROM wanted
             ON CONFLICT (agent_id, store_id) DO UPDATE
             SET reported_name = excluded.reported_name, meant_name = excluded.meant_name, takes_scope = excluded.takes_scope, is_current = true)
-        UPDATE agents SET linked_stores = ?::jsonb, linked_at = CASE WHEN ? THEN clock_timestamp() END, store_note = ?
+        UPDATE agents SET linked_stores = ?::jsonb, linked_at = CASE WHEN ? THEN clock_timestamp() END, store_note = ?,
+                          types_needing_name = ARRAY(SELECT jsonb_array_elements_text(?::jsonb))
         WHERE id = :agent)"_s;
 
     QJsonArray rows;
@@ -152,9 +159,12 @@ void store_links::save(Transaction &tx, const QUuid &agentId,
                                 {u"reported"_s, link.reported.name},
                                 {u"meant"_s, link.meantName},
                                 {u"takes_scope"_s, link.reported.takesScope}});
-    tx.execute(
-        saveLinks,
-        {jsonText(rows), {"agent", agentId}, storesText(stores), links.isSettled, links.note});
+    tx.execute(saveLinks, {jsonText(rows),
+                           {"agent", agentId},
+                           storesText(stores),
+                           links.isSettled,
+                           links.note,
+                           jsonText(links.typesNeedingName)});
 }
 
 std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &agentId,

@@ -14,6 +14,7 @@ namespace sb::storage {
 struct LinkedAgent
 {
     domain::AgentScope scope = {};
+    QStringList typesNeedingName = {};
     /// Unset if it has never sent any.
     std::optional<QJsonArray> stores = {};
     /// The types of approved requests that wait for a first store, which could be this agent's.

@@ -1,7 +1,7 @@
 #include "server/agents/store_links.h"
 
+#include "server/agents/store_naming.h"
 #include "shared/api/provider_types.h"
-#include "shared/core/wording.h"
 
 #include <algorithm>
 
@@ -26,23 +26,9 @@ const StoreServer *serverOf(const KnownStore &store, const QUuid &agentId)
     return found == store.servers.end() ? nullptr : &*found;
 }
 
-/// Returns nullopt for a store outside the scope. `named` is the store with the reported name.
-std::optional<QString> nameWithinScope(const AgentScope &scope, const ReportedStore &store,
-                                       const KnownStore *named, const QUuid &agentId)
+bool isNameInScope(const AgentScope &scope, const QString &name)
 {
-    if (scope.providers && !scope.providers->contains(store.providerType))
-        return std::nullopt;
-    if (!scope.clusters || scope.clusters->contains(store.name))
-        return store.name;
-    // The scope is from before a rename.
-    const auto isInScope = [&](const QString &name) { return scope.clusters->contains(name); };
-    if (named && serverOf(*named, agentId) && std::ranges::any_of(named->aliases, isInScope))
-        return store.name;
-    if (store.name.isEmpty() && scope.clusters->size() > 1)
-        return store.name;
-    if (store.takesScope && !scope.clusters->isEmpty())
-        return scope.clusters->first();
-    return std::nullopt;
+    return !scope.clusters || scope.clusters->contains(name);
 }
 
 /// Returns the only store of its type, if it has no name and may be getting that of `link`.
@@ -64,68 +50,92 @@ const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStor
     return std::ranges::all_of(only->servers, mayAgree) ? &*only : nullptr;
 }
 
-QString foreignAliasText(const StoreLink &link, const KnownStore &store)
+/// A reported store, and the known one that it would be. `store` is null for a new one.
+struct WantedLink
 {
-    return u"It gets no %1 jobs, because it reports %2, as the store %3 did before it was renamed. "
-           "If it serves that store, give it that name as SB_CLUSTER_NAME. Otherwise give it a "
-           "name of its own, or run “sbctl store drop-alias”."_s.arg(
-               store.providerType,
-               link.meantName.isEmpty() ? u"a store without a name"_s
-                                        : u"the name "_s + core::quoted(link.meantName),
-               store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name));
-}
+    StoreLink link = {};
+    const KnownStore *store = nullptr;
+    /// The agent's tie to `store`, also an ended one.
+    const StoreServer *own = nullptr;
+};
 
-/// Those with the name as it was reported come first, because they win against the scope's.
-std::vector<StoreLink> wantedLinks(const QUuid &agentId, const AgentScope &scope,
-                                   const std::vector<ReportedStore> &reported,
-                                   const std::vector<KnownStore> &known)
+WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &reported, bool isOnlyOne,
+                        const std::vector<KnownStore> &known)
 {
-    std::vector<StoreLink> wanted;
-    for (const ReportedStore &store : reported) {
-        const KnownStore *named = storeWithName(known, store.providerType, store.name);
-        if (const auto name = nameWithinScope(scope, store, named, agentId))
-            wanted.push_back({.reported = store, .meantName = *name});
+    const auto &names = agent.scope.clusters;
+    const bool isNamedByScope = reported.name.isEmpty() && names && names->size() == 1;
+    StoreLink link{.reported = reported,
+                   .meantName = isNamedByScope ? names->first() : reported.name};
+    const KnownStore *store = storeWithName(known, reported.providerType, link.meantName);
+    if (!store && isOnlyOne && isNameInScope(agent.scope, link.meantName)) {
+        store = storeToName(link, known, agent.id);
+        link.namesStore = store && std::ranges::all_of(store->servers, [&](const StoreServer &one) {
+                              return one.agentId == agent.id || one.meantName == link.meantName;
+                          });
     }
-    std::ranges::stable_partition(
-        wanted, [](const StoreLink &link) { return link.meantName == link.reported.name; });
-    return wanted;
+    // A name that no store has stays with the store that the agent has served under that name.
+    for (const KnownStore &each : known) {
+        const StoreServer *own = serverOf(each, agent.id);
+        if (!store && own && each.providerType == reported.providerType &&
+            !reported.name.isEmpty() && own->reportedName == reported.name) {
+            store = &each;
+            link.meantName = own->meantName;
+        }
+    }
+    if (!store)
+        return {.link = link};
+    link.storeId = store->id;
+    return {.link = link, .store = store, .own = serverOf(*store, agent.id)};
 }
 
-/// Whether the agent reports an alias of the store beside another of its names, and so has two
-/// stores. Today's name then keeps the store, or else the one that the agent has used so far.
-bool isDisplacedAlias(const StoreLink &link, const KnownStore &store,
-                      const std::vector<StoreLink> &wanted, const StoreServer &own)
+/// Whether the agent reports two names of one store, and so has two stores. Today's name then keeps
+/// the store, or else the one that the agent has used so far.
+bool isDisplaced(const WantedLink &one, const std::vector<WantedLink> &wanted)
 {
-    const auto isAsReported = [](const StoreLink &one) {
-        return one.meantName == one.reported.name;
-    };
-    const auto isRival = [&](const StoreLink &one) {
-        if (!isAsReported(one) || one.reported.providerType != store.providerType ||
-            one.meantName == link.meantName)
-            return false;
-        return one.meantName == store.name ||
-               (store.aliases.contains(one.meantName) && link.meantName != own.meantName);
-    };
-    return isAsReported(link) && std::ranges::any_of(wanted, isRival);
+    const QString &name = one.link.reported.name;
+    return name != one.store->name && std::ranges::any_of(wanted, [&](const WantedLink &other) {
+               const QString &rival = other.link.reported.name;
+               return other.store == one.store && rival != name &&
+                      (rival == one.store->name || name != one.own->reportedName);
+           });
 }
 
-/// Returns why the agent does not get the store through this name. Empty: it does.
-QString aliasRefusalOf(const StoreLink &link, const KnownStore &store,
-                       const std::vector<StoreLink> &wanted, const QUuid &agentId)
+/// Returns the names of the agent's stores of this type that it does not report now.
+QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
+                          const std::vector<WantedLink> &wanted,
+                          const std::vector<KnownStore> &known)
 {
-    if (store.name == link.meantName)
-        return {};
-    const StoreServer *own = serverOf(store, agentId);
-    if (!own)
-        return foreignAliasText(link, store);
-    if (!isDisplacedAlias(link, store, wanted, *own))
-        return {};
-    return u"It gets no jobs for its %1 store %2, because another of its stores was called so "
-           "before it became the store %3. Give each store a name of its own, or run “sbctl store "
-           "drop-alias”."_s.arg(
-               store.providerType,
-               link.meantName.isEmpty() ? u"without a name"_s : core::quoted(link.meantName),
-               store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name));
+    QStringList names;
+    for (const KnownStore &store : known) {
+        // An agent that has sent no stores has got the one without a name for lack of knowledge.
+        const bool isCertain = agent.hasSentStores || (agent.sendsStores && !store.name.isEmpty());
+        if (isCertain && store.providerType == type && serverOf(store, agent.id) &&
+            std::ranges::count(wanted, &store, &WantedLink::store) == 0)
+            names.append(store.name);
+    }
+    return names;
+}
+
+/// Returns why the agent does not get the store. Empty: it does.
+QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
+                      const std::vector<WantedLink> &wanted, const std::vector<KnownStore> &known)
+{
+    const QString &type = one.link.reported.providerType;
+    const QString &name = one.link.reported.name;
+    const bool isNamedByScope = name.isEmpty() && !one.link.meantName.isEmpty();
+    if (isNamedByScope && (agent.typesNeedingName.contains(type) ||
+                           (one.store && !one.own && one.store->isReportedByName)))
+        return wrongNameNote(type, name, {one.link.meantName});
+    if (one.own)
+        return isDisplaced(one, wanted) ? displacedNameNote(type, name, one.store->name)
+                                        : QString();
+    if (const QStringList had = storesLeftOut(agent, type, wanted, known); !had.isEmpty())
+        return wrongNameNote(type, name, had);
+    if (!isNameInScope(agent.scope, one.link.meantName))
+        return wrongNameNote(type, name, *agent.scope.clusters);
+    if (one.store && one.store->name != one.link.meantName)
+        return foreignAliasNote(type, one.link.meantName, one.store->name);
+    return {};
 }
 
 bool isSameStore(const StoreLink &one, const StoreLink &other)
@@ -177,40 +187,50 @@ std::vector<ReportedStore> impliedStores(const QUuid &agentId, const AgentScope 
     return implied;
 }
 
-StoreLinks linkStores(const QUuid &agentId, const AgentScope &scope,
-                      const std::vector<ReportedStore> &reported,
+StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &reported,
                       const std::vector<KnownStore> &known)
 {
-    const std::vector<StoreLink> wanted = wantedLinks(agentId, scope, reported, known);
+    std::vector<WantedLink> wanted;
+    for (const ReportedStore &store : reported) {
+        const QString &type = store.providerType;
+        const bool isOnlyOne =
+            std::ranges::count(reported, type, &ReportedStore::providerType) == 1;
+        if (!agent.scope.providers || agent.scope.providers->contains(type))
+            wanted.push_back(wantedLinkOf(agent, store, isOnlyOne, known));
+    }
+    // A store that the agent reports by name wins against the one that its scope names.
+    std::ranges::stable_partition(
+        wanted, [](const WantedLink &one) { return !one.link.reported.name.isEmpty(); });
     StoreLinks result;
-    for (StoreLink link : wanted) {
-        const QString &type = link.reported.providerType;
-        const KnownStore *store = storeWithName(known, type, link.meantName);
-        const bool isOnlyOne = std::ranges::count(wanted, type, [](const StoreLink &one) {
-                                   return one.reported.providerType;
-                               }) == 1;
-        if (!link.reported.mayBeNew && (!store || store->isForgotten))
+    QString advice;
+    for (const WantedLink &one : wanted) {
+        const ReportedStore &store = one.link.reported;
+        if (!store.mayBeNew && (!one.store || one.store->isForgotten))
             continue;
-        const QString refusal = store ? aliasRefusalOf(link, *store, wanted, agentId) : QString();
+        const QString refusal = linkRefusalOf(agent, one, wanted, known);
+        // Otherwise a refused machine would get the store by leaving out its name, or by waiting.
+        if (agent.sendsStores && (!store.name.isEmpty() || !refusal.isEmpty()))
+            agent.typesNeedingName.append(store.providerType);
         if (!refusal.isEmpty()) {
             result.note = refusal;
             result.isSettled = false;
             continue;
         }
-        if (const auto *unnamed =
-                !store && isOnlyOne ? storeToName(link, known, agentId) : nullptr) {
-            store = unnamed;
-            link.namesStore = std::ranges::all_of(store->servers, [&](const StoreServer &one) {
-                return one.agentId == agentId || one.meantName == link.meantName;
-            });
-            result.isSettled = result.isSettled && link.namesStore;
+        if (store.name.isEmpty() && !one.link.meantName.isEmpty()) {
+            advice = missingNameNote(store.providerType, one.link.meantName);
+        } else if (one.store && !one.link.namesStore &&
+                   !storeWithName(known, store.providerType, store.name)) {
+            advice = unknownNameNote(store.providerType, store.name, one.store->name);
+            result.isSettled = false;
         }
-        if (store)
-            link.storeId = store->id;
-        if (std::ranges::none_of(result.links,
-                                 [&](const StoreLink &other) { return isSameStore(link, other); }))
-            result.links.push_back(std::move(link));
+        if (std::ranges::none_of(
+                result.links, [&](const StoreLink &other) { return isSameStore(one.link, other); }))
+            result.links.push_back(one.link);
     }
+    result.typesNeedingName = agent.typesNeedingName;
+    result.typesNeedingName.removeDuplicates();
+    if (result.note.isEmpty())
+        result.note = advice;
     return result;
 }
 

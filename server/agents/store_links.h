@@ -1,4 +1,8 @@
 // Decides which stores an agent serves. Nothing else ties an agent to a store.
+//
+// An agent keeps its stores. It gets a further store only by a name in its scope, and only while it
+// reports all stores of that type that it has ever had. Under any other name, the machine may reach
+// another store than the one whose rules apply.
 #pragma once
 
 #include "server/agents/agent_targeting.h"
@@ -16,7 +20,7 @@ struct ReportedStore
     QString providerType = {};
     /// Empty for a store without a name.
     QString name = {};
-    /// It also takes the other names in the agent's scope.
+    /// A name in the agent's scope that no store has means this store.
     bool takesScope = false;
     /// False if it is only a guess that the agent has a store of this type.
     bool mayBeNew = true;
@@ -26,7 +30,9 @@ struct ReportedStore
 struct StoreServer
 {
     QUuid agentId = {};
-    /// The name that it has last given the store, within its scope.
+    /// The name under which it has last served the store.
+    QString reportedName = {};
+    /// The same, unless the store has got its name from the agent's scope.
     QString meantName = {};
     /// It reports the store, and is not revoked.
     bool isServing = false;
@@ -39,8 +45,22 @@ struct KnownStore
     QString name = {};
     QStringList aliases = {};
     bool isForgotten = false;
+    /// An agent serves it now, and reports a name for it.
+    bool isReportedByName = false;
     /// For a store with a name, only the agent in question.
     std::vector<StoreServer> servers = {};
+};
+
+struct ReportingAgent
+{
+    QUuid id = {};
+    AgentScope scope = {};
+    /// The types for which its scope no longer stands in for a missing name.
+    QStringList typesNeedingName = {};
+    /// Otherwise its stores are only implied.
+    bool sendsStores = false;
+    /// It has sent `stores` in an earlier call.
+    bool hasSentStores = false;
 };
 
 struct StoreLink
@@ -56,8 +76,9 @@ struct StoreLink
 struct StoreLinks
 {
     std::vector<StoreLink> links = {};
-    /// Why the agent gets no jobs of a store that it reports.
+    /// Why the agent gets no jobs of a store that it reports, or which name it should report.
     QString note = {};
+    QStringList typesNeedingName = {};
     /// False if the result depends on what other agents or an administrator do next.
     bool isSettled = true;
 };
@@ -72,7 +93,7 @@ struct StoreLinks
 impliedStores(const QUuid &agentId, const AgentScope &scope, const std::vector<KnownStore> &known,
               const QStringList &workedTypes, const std::optional<ReportedStore> &listed);
 
-[[nodiscard]] StoreLinks linkStores(const QUuid &agentId, const AgentScope &scope,
+[[nodiscard]] StoreLinks linkStores(ReportingAgent agent,
                                     const std::vector<ReportedStore> &reported,
                                     const std::vector<KnownStore> &known);
 

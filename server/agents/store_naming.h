@@ -21,4 +21,21 @@ struct NamingFacts
 /// Returns the note of an agent that takes jobs for any name, while rules name stores.
 [[nodiscard]] QString anyNameNote();
 
+// Notes of an agent that reports a store of `type` as `name`. `store` is today's name of a store.
+
+/// The agent gets no jobs, because it is the agent of the stores `expected`.
+[[nodiscard]] QString wrongNameNote(const QString &type, const QString &name,
+                                    const QStringList &expected);
+/// The agent gets no jobs, because `name` is an alias of a store that the agent has never served.
+[[nodiscard]] QString foreignAliasNote(const QString &type, const QString &name,
+                                       const QString &store);
+/// The agent gets no jobs, because it reports `store` under another name, too.
+[[nodiscard]] QString displacedNameNote(const QString &type, const QString &name,
+                                        const QString &store);
+/// The agent serves `store`, although no store has `name`.
+[[nodiscard]] QString unknownNameNote(const QString &type, const QString &name,
+                                      const QString &store);
+/// The agent serves `store` only because that is the one name in its scope.
+[[nodiscard]] QString missingNameNote(const QString &type, const QString &store);
+
 } // namespace sb::domain

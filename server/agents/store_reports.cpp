@@ -75,7 +75,12 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
     const auto reported =
         sent ? domain::reportedStoresFrom(*sent)
              : domain::impliedStores(agentId, agent->scope, known, agent->waitingTypes, listed);
-    domain::StoreLinks links = domain::linkStores(agentId, agent->scope, reported, known);
+    domain::StoreLinks links = domain::linkStores({.id = agentId,
+                                                   .scope = agent->scope,
+                                                   .typesNeedingName = agent->typesNeedingName,
+                                                   .sendsStores = sent.has_value(),
+                                                   .hasSentStores = agent->stores.has_value()},
+                                                  reported, known);
 
     std::vector<AuditEvent> events;
     for (domain::StoreLink &link : links.links) {

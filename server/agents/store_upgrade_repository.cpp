@@ -47,4 +47,13 @@ qint64 store_upgrade::countWithoutStore(Transaction &tx)
     return tx.queryRow(countRequests).value().integer("how_many"_L1);
 }
 
+QStringList store_upgrade::listEndedTies(Transaction &tx)
+{
+    static const QString listNotes = uR"(
+        SELECT to_jsonb(ARRAY(SELECT format('Agent “%s”: %s', name, store_note) FROM agents
+                              WHERE starts_with(store_note, 'Since the upgrade,') AND status <> 'revoked' ORDER BY name)) AS notes)"_s;
+
+    return tx.queryRow(listNotes).value().textList("notes"_L1);
+}
+
 } // namespace sb::storage

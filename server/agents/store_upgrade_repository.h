@@ -1,4 +1,5 @@
-// What 0102_stores_as_rows.sql has made of the names of stores. Only true right after it.
+// What migrations have made of the names of stores, and of their agents. Only true right after
+// them.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -23,6 +24,8 @@ namespace store_upgrade {
 [[nodiscard]] std::vector<NameAfterUpgrade> listNames(Transaction &tx);
 /// Counts the executed requests that name no store, and have got none.
 [[nodiscard]] qint64 countWithoutStore(Transaction &tx);
+/// Returns the name and the note of each agent that has lost a store and has not reported since.
+[[nodiscard]] QStringList listEndedTies(Transaction &tx);
 
 } // namespace store_upgrade
 

@@ -72,6 +72,12 @@ QStringList storeDecisions(const storage::Database &database)
     return lines;
 }
 
+QStringList agentsThatLostStores(const storage::Database &database)
+{
+    storage::Transaction tx(database.connection(), storage::Access::OneSelect);
+    return storage::store_upgrade::listEndedTies(tx);
+}
+
 QStringList grantsThatGainReach(const storage::Database &database)
 {
     storage::Transaction tx(database.connection(), storage::Access::ReadOnly);

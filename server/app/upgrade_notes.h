@@ -18,5 +18,7 @@ namespace sb::app {
 [[nodiscard]] bool hasStoresAsRows(const storage::Database &database);
 /// Returns what that migration has decided, and what is left to an administrator.
 [[nodiscard]] QStringList storeDecisions(const storage::Database &database);
+/// Returns one line for each agent from which a migration has taken a store.
+[[nodiscard]] QStringList agentsThatLostStores(const storage::Database &database);
 
 } // namespace sb::app

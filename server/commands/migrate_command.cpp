@@ -97,6 +97,8 @@ int migrateDatabase(const QString &url, const QString &appRole)
     say(applied == 0 ? u"The schema is current."_s : u"Applied %1 migrations."_s.arg(applied));
     for (const QString &note : decidesStores ? storeDecisions(database) : QStringList())
         say(note);
+    for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
+        say(note);
     giveRights(migrator, appRole);
     return exit_codes::done;
 }

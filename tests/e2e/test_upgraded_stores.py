@@ -51,7 +51,8 @@ class Shapes:
             self.sql(f"""INSERT INTO stores (provider_type, name, created_at)
                          SELECT '{kind}', '{name}', {'now()' if name else 'created_at'} FROM agents WHERE id = '{agent}';
                          INSERT INTO secrets (cluster_name, provider_type, secret_ref)
-                         SELECT '{name}', provider_type, secret_ref FROM secrets WHERE provider_type = '{kind}' AND '{name}' <> ''""")
+                         SELECT '{name}', provider_type, secret_ref FROM secrets WHERE provider_type = '{kind}' AND '{name}' <> ''
+                         ON CONFLICT DO NOTHING""")
 
     def add_agent(self, kind, name):
         agent = self.sql(f"""INSERT INTO agents (name, scope_providers, scope_clusters, secret_hash, last_seen_at)
@@ -151,6 +152,51 @@ class Version4(Shapes, DatabaseTest):
         store = self.sql("SELECT id FROM stores WHERE provider_type = 'vault'")
         self.ask(200, "admin", f"PUT /stores/{store}/name", {"name": "prod", "merge": True})
         self.assertEqual(len(self.claimed_by("vault", self.agents["vault"], "")), 1)
+
+    def add_misnamed_agent(self):
+        """An agent that was created for `dev` reports `prod`."""
+        agent = self.add_agent("vault", "dev")
+        self.sql(f"UPDATE agents SET stores = '{json.dumps(self.stores('vault', 'prod'))}' WHERE id = '{agent}'")
+        return agent
+
+    def served_after(self, agent, name):
+        """Returns the stores that the agent serves after it has reported this name, and its note."""
+        self.claimed_by("vault", agent, name)
+        return self.sql(f"SELECT ARRAY(SELECT name FROM served_stores WHERE agent_id = a.id), store_note FROM agents a WHERE id = '{agent}'")
+
+    def test_a_tie_stays_only_for_the_name_that_the_agent_has_reported(self):
+        agent = self.add_misnamed_agent()
+        self.assertNotIn("Since the upgrade", self.upgrade())
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}\|It reports the name “prod”, but gets the jobs of the vault store “dev”")
+        for other in ("stage", ""):
+            self.assertRegex(self.served_after(agent, other), r"^\{\}\|It gets no jobs")
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}")
+        self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{\}")
+
+    def test_such_a_tie_ends_when_a_store_gets_that_name(self):
+        agent = self.add_misnamed_agent()
+        self.upgrade()
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}")
+        self.sql("INSERT INTO stores (provider_type, name) VALUES ('vault', 'prod')")
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{\}\|It gets no jobs")
+
+    def test_a_tie_under_the_name_of_another_store_ends(self):
+        agent = self.add_misnamed_agent()
+        self.add_agent("vault", "prod")
+        self.assertIn("Agent “vault-dev”: Since the upgrade, it gets no jobs of the vault store “dev”, because it reports “prod”", self.upgrade())
+        self.assertEqual(self.sql(f"SELECT name FROM served_stores WHERE agent_id = '{agent}'"), "")
+        for name in ("", "prod"):
+            self.assertRegex(self.served_after(agent, name), r"^\{\}\|It gets no jobs")
+        self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
+
+    def test_agents_without_a_name_keep_their_stores(self):
+        single, unnamed = self.add_agent("vault", "dev"), self.agents["vault"]
+        self.sql(f"""UPDATE agents SET stores = '{json.dumps(self.stores("vault", ""))}' WHERE id = '{single}';
+                     UPDATE agents SET scope_clusters = '{{eu,us}}' WHERE id = '{unnamed}'""")
+        self.assertNotIn("Since the upgrade", self.upgrade())
+        self.assertRegex(self.served_after(single, ""), r"^\{dev\}\|It reports no name")
+        self.assertEqual(self.served_after(unnamed, ""), '{""}|')
 
     def has_served_beside_prod(self, name):
         """The agent for Vault has executed a change for this name, and now reports only `prod`."""

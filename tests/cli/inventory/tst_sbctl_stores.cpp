@@ -250,6 +250,11 @@ private Q_SLOTS:
         VERIFY_MATCH(admin(u"store drop-alias aws-sm one"_s).ending(), u"“cloud” still reports"_s);
         reportAs("three");
         VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out),
+                     u"cloud: It gets no jobs for its aws-sm store “three”, .* the store “two”"_s);
+        report(u"cloud"_s, R"({"provider_type":"aws-sm","cluster_name":"two"},
+                              {"provider_type":"aws-sm","cluster_name":"three"})");
+        reportAs("three");
+        VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out),
                      u"aws-sm “two”: No agent serves this store"_s);
         VERIFY_MATCH(admin(u"store rename aws-sm two three"_s).ending(),
                      uR"(“two” +agents: 0.*\n.*“three” +agents: 1.*\n.*--merge)"_s);

@@ -2,6 +2,7 @@
 #include "server/requests/submit/late_placement.h"
 #include "server/requests/values/timed_access.h"
 #include "shared/core/wording.h"
+#include "tests/support/services/file_stores.h"
 #include "tests/support/services/job_fixture.h"
 #include "tests/support/services/secret_rows.h"
 
@@ -12,28 +13,11 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using domain::AccessRequest;
 using services::Submission;
+using test::fileStores;
 using test::JobFixture;
 using test::quoted;
 
 namespace {
-
-/// Reads `eu+us`, the file stores of an agent. `-` has no name, and `old` sends no stores. As in
-/// sb-agent, the first store also serves the agent's scope.
-std::optional<QJsonArray> fileStores(const QString &names)
-{
-    if (names == u"old")
-        return std::nullopt;
-    QJsonArray stores;
-    for (const QString &name : names.split(u'+')) {
-        QJsonObject store{{u"provider_type"_s, u"file"_s}};
-        if (name != u"-")
-            store.insert(u"cluster_name"_s, name);
-        if (name != u"-" && stores.isEmpty())
-            store.insert(u"serves_scope"_s, true);
-        stores.append(store);
-    }
-    return stores;
-}
 
 Submission inStore(Submission submission, const QString &name)
 {
@@ -53,11 +37,7 @@ private:
     /// `agent` is `STORES` or `STORES@SCOPE`, such as `eu@eu+us`.
     QUuid started(const QString &agent)
     {
-        QJsonObject scope{{u"provider"_s, u"file"_s}};
-        if (agent.contains(u'@'))
-            scope.insert(u"clusters"_s,
-                         QJsonArray::fromStringList(agent.section(u'@', 1).split(u'+')));
-        const QUuid id = m_fixture->mint(scope);
+        const QUuid id = m_fixture->mint(test::fileScope(agent.section(u'@', 1)));
         const storage::Heartbeat beat{.stores = fileStores(agent.section(u'@', 0, 0))};
         if (!m_fixture->lifecycle.heartbeat(JobFixture::asAgent(id), beat))
             qFatal("the heartbeat has failed");
@@ -163,7 +143,7 @@ private Q_SLOTS:
             QTest::newRow(what) << QString::fromLatin1(named) << QString::fromLatin1(agents)
                                 << QString::fromLatin1(takers);
         };
-        row("its own name", "eu", "eu us eu@eu -@eu", "eu eu@eu -@eu");
+        row("its own name", "eu", "-@eu eu us eu@eu", "-@eu eu eu@eu");
         row("nobody stands in for a reported name", "eu", "eu - us@us+eu", "eu");
         row("a further name in a scope", "ap", "eu - us@us+ap", "us@us+ap");
         row("a further name in two scopes", "ap", "eu@eu+ap us@us+ap", "");
@@ -210,7 +190,9 @@ private Q_SLOTS:
 
     void aJobHasTheAgentsNameForItsStore()
     {
-        const QUuid agent = started(u"local@eu"_s);
+        const QUuid agent = started(u"local"_s);
+        m_fixture->sql("UPDATE stores SET name = 'eu'; INSERT INTO store_aliases SELECT 'file', "
+                       "'local', id FROM stores");
         approved(inStore(JobFixture::aRead(), u"eu"_s));
         QCOMPARE(m_fixture->claimed(agent).payload.value("cluster_name"_L1), u"local"_s);
     }
@@ -336,10 +318,10 @@ private Q_SLOTS:
         row("several", "eu us", "", "cluster_ambiguous");
         row("several of one agent", "eu+us", "", "cluster_ambiguous");
         row("an agent without stores keeps its requests", "old eu", "", "none");
-        row("a name that the scope excludes", "local@eu", "", "eu");
+        row("a name that the scope excludes", "local@eu us", "", "us");
         row("a store that the scope excludes", "eu+us@eu", "", "eu");
         row("stores that only scopes name", "-@eu -@us", "", "cluster_ambiguous");
-        row("one store for a whole scope", "-@eu+us", "", "none");
+        row("one store for a whole scope", "eu@eu+us", "", "eu");
     }
 
     void aRequestWithoutAStoreGetsOne()

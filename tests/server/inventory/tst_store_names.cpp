@@ -198,9 +198,11 @@ private Q_SLOTS:
         one.serve(vaultCalled("prod"));
         two.serve(vaultCalled("prd"));
         m_fixture->submitApproved(changeIn(""));
-        QCOMPARE(one.claim(), QJsonObject());
         QCOMPARE(two.claim(), QJsonObject());
-        QCOMPARE(names(), (QStringList{QString(), u"prd"_s, u"prod"_s}));
+        one.claim(u"patch"_s);
+        QCOMPARE(names(), QStringList{QString()});
+        two.serve(vaultCalled("prod"));
+        QCOMPARE(names(), QStringList{u"prod"_s});
     }
 
     void twoStoresBecomeOneOnlyOnAnAdministratorsWord()

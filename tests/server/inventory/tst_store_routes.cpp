@@ -138,8 +138,9 @@ void TestStoreRoutes::aStoreWithoutAgentsCanBeForgotten()
     QCOMPARE(fixture.send("DELETE", path, {}).status, 409);
 
     // Another name is another store, and the secrets of the old one are not missing.
-    agent.serve(servedVault(u"europe"_s, u"secret"_s));
-    agent.discover({{u"app/db"_s, 1}});
+    QCOMPARE(fixture.send("POST", u"/agents/%1/revoke"_s.arg(agent.id()), {}).status, 204);
+    PlayedAgent next(fixture, servedVault(u"europe"_s, u"secret"_s));
+    next.discover({{u"app/db"_s, 1}});
     QCOMPARE(fixture.listed(u"status=present"_s).size(), 2);
     QCOMPARE(fixture.send("DELETE", path, {}).status, 204);
     QCOMPARE(test::eachOf(fixture.read(u"/stores"_s), u"name"_s), QStringList{u"europe"_s});
