@@ -31,7 +31,21 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
     const auto probe = m_kms.generateDataKey();
     if (!probe)
         return failure(probe);
-    return storage::CurrentKey{.keyId = probe->keyId, .mark = m_kms.generationMark(probe->wrapped)};
+    const storage::CurrentKey key{.keyId = probe->keyId,
+                                  .mark = m_kms.generationMark(probe->wrapped)};
+    // A key that was deleted and created again has the name and the version of the lost one.
+    const auto stored = m_unitOfWork.readOnce(storage::fingerprint_keys::find);
+    if (!stored || !isCurrent(*stored, key))
+        return key;
+    const auto opened = m_kms.decryptDataKey(stored->wrapped, stored->kmsKeyId);
+    if (opened)
+        return key;
+    if (opened.error().code != core::ErrorCode::InvalidValue)
+        return failure(opened);
+    return failure(core::ErrorCode::WrongState,
+                   u"The key service cannot decrypt the stored values, because its key was "
+                   "replaced by another of the same name. Bring the old key back. If that key is "
+                   "lost for good, follow “A lost key” in docs/operations.md."_s);
 }
 
 api::KmsStatus KmsRewrap::lookedUp(Transaction &tx, const storage::CurrentKey &key) const

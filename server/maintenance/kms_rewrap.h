@@ -20,7 +20,8 @@ public:
     KmsRewrap(const UnitOfWork &unitOfWork, crypto::Kms &kms) : m_unitOfWork(unitOfWork), m_kms(kms)
     {}
 
-    /// Returns Unavailable when the key service is unavailable.
+    /// Returns Unavailable when the key service is unavailable. Like `rewrap`, returns WrongState
+    /// when the key was replaced by another of the same name.
     [[nodiscard]] core::Result<api::KmsStatus> status() const;
     /// Re-encrypts at most `limit` values and as many secrets of second factors after the given ID.
     /// The last batch also includes the endpoint tokens and the fingerprint key. Rows that others

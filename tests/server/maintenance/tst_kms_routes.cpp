@@ -80,6 +80,7 @@ private Q_SLOTS:
     void movesTokensOfEndpoints();
     void olderKeyCanBeTakenAway();
     void wrongFingerprintKeyIsNotKept();
+    void aReplacedKeyIsNotCurrent();
     void waitsForDataKeysWithAgents();
     void whatCannotBeOpenedStays();
     void awayChangesNothing();
@@ -328,6 +329,20 @@ void TestKmsRoutes::wrongFingerprintKeyIsNotKept()
     QCOMPARE(fixture->value(stored), before);
     vault.mood = FakeVault::Mood::Well;
     QCOMPARE(fixture->post(rewrapPath, u"admin"_s).object().value("remaining"_L1).toInt(-1), 0);
+}
+
+/// The key was deleted and created again, so it has its old name and version.
+void TestKmsRoutes::aReplacedKeyIsNotCurrent()
+{
+    FakeVault vault;
+    const auto fixture = benchWith(vault);
+    fixture->submitPatch(R"({"A":"1"})");
+    vault.mood = FakeVault::Mood::Amnesia;
+    for (const Reply &reply :
+         {fixture->get(statusPath, u"admin"_s), fixture->post(rewrapPath, u"admin"_s)}) {
+        QCOMPARE(reply.status, 409);
+        QVERIFY2(reply.body.contains("Bring the old key back"), reply.body.constData());
+    }
 }
 
 void TestKmsRoutes::waitsForDataKeysWithAgents()
