@@ -22,6 +22,7 @@
 #include <algorithm>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <utility>
 
 #include <QDateTime>
 #include <QFile>
@@ -41,6 +42,7 @@ constexpr double minFreePart = 0.05;
 constexpr std::chrono::minutes sweeperTolerance{10};
 /// Default for STATE_DIRECTORY, as in the systemd unit of the packages.
 const QString stateDirectory = QStringLiteral("/var/lib/secret-broker");
+const QString usualDatabaseFiles = QStringLiteral("/var/lib/postgresql");
 
 void checkTls(CheckReport &report, const config::ServerConfig &config)
 {
@@ -214,15 +216,14 @@ void checkSweepers(CheckReport &report, const config::ServerConfig &config,
 }
 
 /// Returns the data directory of a database on this machine, or an empty string for a remote one.
-/// PostgreSQL's default directory is used when this role may not read the setting.
+/// Returns `usualDatabaseFiles` when this role may not read the setting.
 QString databaseDirectory(const storage::Database &database)
 {
     static const QString look = uR"(
-        SELECT coalesce((SELECT setting FROM pg_settings WHERE name = 'data_directory'), '/var/lib/postgresql')
-               AS directory
+        SELECT coalesce((SELECT setting FROM pg_settings WHERE name = 'data_directory'), ?) AS directory
         WHERE inet_server_addr() IS NULL OR inet_server_addr() << inet '127.0.0.0/8' OR inet_server_addr() = inet '::1')"_s;
     Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const auto row = tx.queryRow(look);
+    const auto row = tx.queryRow(look, {usualDatabaseFiles});
     tx.commit();
     return row ? row->text("directory"_L1) : QString();
 }
@@ -234,6 +235,11 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
                        u"/var/log"_s};
     if (!databaseFiles.isEmpty())
         places.append(databaseFiles);
+    QString unseen;
+    if (!QFile::exists(databaseFiles))
+        unseen = u". The database’s disk was not checked"_s;
+    else if (databaseFiles == usualDatabaseFiles)
+        unseen = u". The database’s disk was checked only if it is that of "_s + databaseFiles;
     QSet<quint64> seen;
     for (const QString &place : places) {
         const QByteArray path = QFile::encodeName(place);
@@ -250,7 +256,8 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
         const double files = part(facts.f_favail, facts.f_files);
         const QString text = u"%1: %2 % of the space and %3 % of the files are free"_s.arg(place)
                                  .arg(space * 100, 0, 'f', 0)
-                                 .arg(files * 100, 0, 'f', 0);
+                                 .arg(files * 100, 0, 'f', 0) +
+                             std::exchange(unseen, {});
         if (std::min(space, files) < minFreePart)
             report.warn(u"disk"_s, text);
         else
