@@ -39,6 +39,8 @@ constexpr NamedAction namedActions[] = {
     {"auth.scim_token", "Use SCIM token"},
     {"auth.token", "Use API token"},
     {"auth.trust_login", "Sign in as pipeline"},
+    {"database.new_key", "Give up lost key"},
+    {"database.restore", "Restore database"},
     {"dek.issue", "Issue data key"},
     {"discovery.lapse", "Lose contact during automatic discovery"},
     {"discovery.missing", "Mark secrets as missing"},

@@ -20,6 +20,7 @@
 #include "server/identity/sweepers.h"
 #include "server/identity/users/user_service.h"
 #include "server/inventory/sweepers.h"
+#include "server/maintenance/recovery.h"
 #include "server/maintenance/routes.h"
 #include "server/maintenance/sweepers.h"
 #include "server/notifications/notification_delivery.h"
@@ -213,6 +214,8 @@ Result<void> Application::Parts::prepareSchema()
     const storage::SchemaState state = m_migrator.state();
     if (state.fit == storage::SchemaFit::Foreign)
         return failure(ErrorCode::WrongState, state.fault);
+    if (const QString fault = services::unfinishedRestoreFault(m_database); !fault.isEmpty())
+        return failure(ErrorCode::WrongState, fault);
     if (state.fit == storage::SchemaFit::Current)
         return {};
     if (!m_migrator.mayMigrate())

@@ -64,8 +64,8 @@ Result<MadeKms> makeKms(const config::ServerConfig &config, crypto::RandomSource
 QString anotherKeyFault(const config::ServerConfig &config)
 {
     const bool isLocal = config.kms.backend == KmsBackend::Local;
-    return u"%1 not the key that this database was created with. Set that key again."_s.arg(
-        isLocal ? u"SB_WRAP_MASTER_KEY is"_s : u"The key of SB_KMS_* is"_s);
+    return u"%1 not the key that this database was created with. Set that key again. Only if that key is lost for good, run “sb-server recover --new-key”."_s
+        .arg(isLocal ? u"SB_WRAP_MASTER_KEY is"_s : u"The key of SB_KMS_* is"_s);
 }
 
 } // namespace sb::app

@@ -426,7 +426,8 @@ QString knownValuesSentence(const api::KnownValueSummary &summary, const QString
     }
     const QString who = email.isEmpty() ? u"Disabled users know"_s : u"%1 knows"_s.arg(email);
     const QString gap =
-        isIncomplete ? u" That count may be too low, because requests were archived."_s : QString();
+        isIncomplete ? u" That count may be too low, because requests were archived or lost."_s
+                     : QString();
     return u"%1 %2.%3"_s.arg(who, what, gap);
 }
 

@@ -64,6 +64,19 @@ QString archiveNoteOf(Transaction &tx, const std::optional<core::Timestamp> &sin
                                                                     effect);
 }
 
+/// Returns sentences if the period reaches into an archive, or into what a restore has lost.
+QString gapNoteOf(Transaction &tx, const storage::ReportFilter &period, const QString &effect)
+{
+    const QString archived = archiveNoteOf(tx, period.since, effect);
+    const auto lost = storage::reports::lostPeriod(tx, period);
+    if (!lost)
+        return archived;
+    return u"A restore may have lost requests and reveals between %1 and %2. %3 %4"_s
+        .arg(QString::fromLatin1(core::toTextTs(lost->first)),
+             QString::fromLatin1(core::toTextTs(lost->second)), effect, archived)
+        .trimmed();
+}
+
 /// Returns the rows of one secret that follow the cursor, by key and user.
 std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
                                          const storage::Knowers &knowers,
@@ -166,7 +179,7 @@ Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &cal
         auto rows = storage::reports::requests(tx, filter, page);
         for (api::RequestReportRow &row : rows.items)
             row.allKeys = row.allKeys || api::isValueKey(row.provider, row.keys.value(0));
-        const QString note = archiveNoteOf(tx, filter.since, u"This report lacks them."_s);
+        const QString note = gapNoteOf(tx, filter, u"This report lacks them."_s);
         return RequestsReportPage{.report = {.items = std::move(rows.items), .archiveNote = note},
                                   .next = rows.next};
     });
@@ -197,8 +210,8 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
         KnownValuesPage found = knownValuesPageOf(tx, knowers, page);
         api::KnownValueReport &report = found.report;
-        report.archiveNote =
-            archiveNoteOf(tx, knowers.since, u"This report lacks the values known from them."_s);
+        report.archiveNote = gapNoteOf(tx, {.since = knowers.since},
+                                       u"This report lacks the values known from them."_s);
         if (report.summary)
             report.summary->text =
                 domain::knownValuesSentence(*report.summary, email, !report.archiveNote.isEmpty());

@@ -140,6 +140,23 @@ QDate reports::archivedBefore(Transaction &tx)
                              Qt::ISODate);
 }
 
+std::optional<std::pair<core::Timestamp, core::Timestamp>>
+reports::lostPeriod(Transaction &tx, const ReportFilter &filter)
+{
+    static const QString findLosses = uR"(
+        SELECT sb_us(min(began)) AS began, sb_us(max(ended)) AS ended
+        FROM (SELECT coalesce((metadata ->> 'last_event_at')::timestamptz, occurred_at) AS began, occurred_at AS ended
+              FROM audit_events WHERE action = ? AND metadata -> 'kept_open' = 'false' OFFSET 0) AS loss
+        WHERE (:since::bigint IS NULL OR ended > sb_ts(:since)) AND (:until::bigint IS NULL OR began < sb_ts(:until)))"_s;
+
+    const Row row =
+        tx.queryRow(findLosses, {restoreAction, {"since", filter.since}, {"until", filter.until}})
+            .value();
+    if (row.isNull("ended"_L1))
+        return std::nullopt;
+    return std::pair(row.time("began"_L1), row.time("ended"_L1));
+}
+
 bool reports::hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
                              const QJsonObject &filter)
 {

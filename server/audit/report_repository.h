@@ -36,6 +36,10 @@ requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest 
 
 /// Returns the latest day before which an archive has taken requests. Invalid if none has.
 [[nodiscard]] QDate archivedBefore(Transaction &tx);
+/// Returns from when to when restores have lost data, for those restores whose loss reaches into
+/// the period of `filter`.
+[[nodiscard]] std::optional<std::pair<core::Timestamp, core::Timestamp>>
+lostPeriod(Transaction &tx, const ReportFilter &filter);
 /// Returns whether the audit trail has an export with this filter from the last hour.
 [[nodiscard]] bool hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
                                   const QJsonObject &filter);

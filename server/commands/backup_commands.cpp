@@ -42,6 +42,8 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
     QStringList arguments{path};
     if (line.replacesDatabase)
         arguments << u"--replace"_s;
+    if (line.keepsOpen)
+        arguments << u"--keep-open"_s;
     // The script would take a name that begins with a dash for an option.
     arguments << (line.backupFile.startsWith(u'-') ? u"./"_s + line.backupFile : line.backupFile);
     script.start(u"/bin/bash"_s, arguments);

@@ -98,8 +98,14 @@ const std::vector<Syntax> &syntaxes()
          .command = Command::Restore,
          .options = withServiceOptions(
              {{u"--file"_s, &CommandLine::backupFile}, {u"--app-role"_s, &CommandLine::appRole}}),
-         .flags = {{u"--replace"_s, &CommandLine::replacesDatabase}},
+         .flags = {{u"--replace"_s, &CommandLine::replacesDatabase},
+                   {u"--keep-open"_s, &CommandLine::keepsOpen}},
          .required = {u"--file"_s}},
+        {.words = {u"recover"_s},
+         .command = Command::Recover,
+         .options = withServiceOptions({}),
+         .flags = {{u"--new-key"_s, &CommandLine::takesNewKey},
+                   {u"--yes"_s, &CommandLine::isConfirmed}}},
     };
     return all;
 }
@@ -159,6 +165,9 @@ Result<void> checkCombination(const Syntax &syntax, const CommandLine &line,
         return failure(
             ErrorCode::InvalidValue,
             u"The option --password-stdin needs --trial. Without it, init prints a password."_s);
+    if (line.isConfirmed && !line.takesNewKey)
+        return failure(ErrorCode::InvalidValue,
+                       u"The option --yes needs --new-key. Without it, recover asks nothing."_s);
     return {};
 }
 
@@ -219,7 +228,7 @@ static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
       with --app-role. Roles that already have access keep it. Root needs no
       DATABASE_URL if PostgreSQL runs on this machine: the command then uses the
       service's database as the owner of its tables. Also run it after you have moved
-      the database to another PostgreSQL.
+      the database to another PostgreSQL. It also finishes a restore.
 
   sb-server check-config [--env-file FILE] [--service-user USER]
       Checks the settings, then the database, the key service and the port. The exit
@@ -259,13 +268,21 @@ static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
       Writes a backup of the service's database to a new file, and verifies it. Servers
       keep running. Run it as root, or set DATABASE_URL. It needs pg_dump.
 
-  sb-server restore --file FILE [--replace] [--app-role ROLE] [--env-file FILE]
-                    [--service-user USER]
+  sb-server restore --file FILE [--replace] [--keep-open] [--app-role ROLE]
+                    [--env-file FILE] [--service-user USER]
       Restores a backup into the service's database, migrates it, and prints the time of
-      the backup. The database must be empty. With --replace, the command fills a new
-      database, and keeps the old one under another name. It connects as the owner, like
-      migrate. If you set DATABASE_URL, name the role of the server with --app-role. It
-      needs pg_restore and psql.
+      the backup. Ends the requests, timed accesses, logins, invitations and enrolment
+      tokens that were open. Use --keep-open only if no server has run since the backup.
+      The database must be empty. With --replace, the command fills a new database, and
+      keeps the old one under another name. It connects as the owner, like migrate. If
+      you set DATABASE_URL, name the role of the server with --app-role. It needs
+      pg_restore and psql.
+
+  sb-server recover [--new-key [--yes]] [--env-file FILE] [--service-user USER]
+      Ends all that is open, as restore does. Run it after a point-in-time recovery or a
+      return to a snapshot, before a server starts. With --new-key, it gives up a lost
+      key of the key service, and also deletes all second factors and ArgoCD servers. It
+      lists them and asks, unless you add --yes. It connects as the owner, like migrate.
 
   sb-server archive --before DATE --file FILE [--env-file FILE] [--service-user USER]
       Moves finished requests, jobs and audit events from before DATE (2025-01-31, 0:00

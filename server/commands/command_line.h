@@ -23,7 +23,8 @@ enum class Command {
     MoveIdentities,
     Archive,
     Backup,
-    Restore
+    Restore,
+    Recover
 };
 
 /// Path of the service's settings file in the packages.
@@ -64,6 +65,11 @@ struct CommandLine
     QString backupFile = {};
     /// restore: sets a database with tables aside, instead of refusing it.
     bool replacesDatabase = false;
+    /// restore: nothing has happened since the backup, so open requests and logins go on.
+    bool keepsOpen = false;
+    /// recover: gives up the key of the database, and does so without a question.
+    bool takesNewKey = false;
+    bool isConfirmed = false;
     /// openapi: prints the Markdown page instead of the JSON document.
     bool asMarkdown = false;
     /// webhook-secret: URL of the receiver.

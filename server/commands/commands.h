@@ -41,6 +41,9 @@ inline constexpr int refused = 78;
 [[nodiscard]] bool lacksSchemaGrant(const storage::Database &database);
 /// Does the work of `migrate` with this URL, and returns its exit code.
 [[nodiscard]] int migrateDatabase(const QString &url, const QString &appRole);
+/// Ends what was open in a migrated backup, and prints the counts. Does nothing unless
+/// scripts/restore has left its mark.
+void finishRestore(const storage::Database &database);
 /// Returns the first line of standard input.
 [[nodiscard]] core::SecretBytes passwordFromStdin();
 /// Prints one line to standard error.
@@ -60,6 +63,7 @@ void say(const QString &text);
 [[nodiscard]] int runArchive(const CommandLine &line);
 [[nodiscard]] int runBackup(const CommandLine &line);
 [[nodiscard]] int runRestore(const CommandLine &line);
+[[nodiscard]] int runRecover(const CommandLine &line);
 [[nodiscard]] int runMoveIdentities(const CommandLine &line);
 
 } // namespace sb::app

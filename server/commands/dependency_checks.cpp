@@ -2,6 +2,8 @@
 
 #include "server/app/kms_factory.h"
 #include "server/commands/port_holder.h"
+#include "server/maintenance/recovery.h"
+#include "server/platform/database/conninfo.h"
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/migrator.h"
 #include "server/platform/transactions/fingerprint_key.h"
@@ -22,6 +24,11 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
 {
     const storage::Migrator migrator(database, storage::embeddedMigrations());
     const storage::SchemaState state = migrator.state();
+    if (const QString fault = services::unfinishedRestoreFault(database);
+        !fault.isEmpty() && state.fit != storage::SchemaFit::Foreign) {
+        report.bad(u"schema"_s, fault);
+        return false;
+    }
     switch (state.fit) {
     case storage::SchemaFit::Current:
         report.good(u"schema"_s, u"current"_s);
@@ -42,6 +49,23 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
     }
     report.bad(u"schema"_s, state.fault);
     return false;
+}
+
+/// A replica that is cut off has only its slot, or its place in DATABASE_URL.
+void checkReplication(CheckReport &report, const storage::Database &database)
+{
+    static const QString look = uR"(
+        SELECT EXISTS (SELECT FROM pg_stat_replication) OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical') AS has_replica,
+               current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS waits)"_s;
+    Transaction tx(database.connection(), storage::Access::OneSelect);
+    const auto row = tx.queryRow(look).value();
+    const bool hasSeveralHosts =
+        storage::conninfoValue(database.options().url, u"host"_s).contains(u',');
+    if (!row.flag("waits"_L1) && (hasSeveralHosts || row.flag("has_replica"_L1)))
+        report.warn(u"replication"_s,
+                    u"The database does not wait for a replica. After a failover, an old value can "
+                    "overwrite a newer one. Set synchronous_standby_names, with "
+                    "synchronous_commit = on."_s);
 }
 
 /// Checks that all servers of this database accept each other's logins.
@@ -84,6 +108,7 @@ bool checkDatabase(CheckReport &report, const storage::Database &database,
                        row.text("encoding"_L1)));
     else
         report.good(u"database"_s, u"PostgreSQL "_s + row.text("version"_L1));
+    checkReplication(report, database);
     const qint64 skew = qAbs(QDateTime::currentSecsSinceEpoch() - row.integer("seconds"_L1));
     const QString text = u"differs from the database’s clock by %1 s"_s.arg(skew);
     if (skew > toleratedSkewSeconds)
@@ -118,6 +143,11 @@ void checkKeyService(CheckReport &report, const config::ServerConfig &config,
     if (!stored)
         return;
     auto key = services::FingerprintKey::unwrap(**kms, *stored);
+    if (!key && key.error().code != core::ErrorCode::InvalidValue) {
+        const core::Error &error = key.error();
+        report.bad(u"stored keys"_s, error.internal.isEmpty() ? error.message : error.internal);
+        return;
+    }
     if (!key) {
         report.bad(u"stored keys"_s, anotherKeyFault(config), exit_codes::refused);
         return;

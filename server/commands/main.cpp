@@ -48,6 +48,8 @@ int run(const CommandLine &line)
         return runBackup(line);
     case Command::Restore:
         return runRestore(line);
+    case Command::Recover:
+        return runRecover(line);
     case Command::Version:
         say(u"sb-server "_s + sb::core::versionText());
         return exit_codes::done;

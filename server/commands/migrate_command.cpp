@@ -3,6 +3,7 @@
 #include "server/app/upgrade_notes.h"
 #include "server/commands/commands.h"
 #include "server/commands/owner_login.h"
+#include "server/maintenance/recovery.h"
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/provisioning.h"
 
@@ -50,12 +51,13 @@ void sayWhoGainsReach(const Database &database)
             rules.join(u"\n  "_s));
 }
 
-/// Returns whether the service's role finds the schema current or may migrate it.
+/// Returns whether the service's role may migrate, or finds nothing to do.
 bool mayServiceMigrate(const QString &url)
 {
     const Database database({.url = url, .applicationName = applicationName});
     const Migrator migrator(database, storage::embeddedMigrations());
-    return migrator.state().fit == storage::SchemaFit::Current || migrator.mayMigrate();
+    return migrator.mayMigrate() || (migrator.state().fit == storage::SchemaFit::Current &&
+                                     services::unfinishedRestoreFault(database).isEmpty());
 }
 
 } // namespace
@@ -99,6 +101,7 @@ int migrateDatabase(const QString &url, const QString &appRole)
         say(note);
     for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
         say(note);
+    finishRestore(database);
     giveRights(migrator, appRole);
     return exit_codes::done;
 }

@@ -47,7 +47,7 @@ QString ownerOfTables(const QString &url)
         SELECT pg_get_userbyid(coalesce(
             (SELECT relowner FROM pg_class WHERE oid = to_regclass('schema_migrations')),
             (SELECT datdba FROM pg_database WHERE datname = current_database()))) AS owner)"_s;
-    const storage::Database database({.url = url, .applicationName = u"sb-server"_s});
+    const storage::Database database({.url = url, .applicationName = u"sb-server owner"_s});
     storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
     QString owner = tx.queryRow(look).value().text("owner"_L1);
     tx.commit();

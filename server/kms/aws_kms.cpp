@@ -108,7 +108,9 @@ Result<SecretBytes> AwsKms::decryptDataKey(const QByteArray &wrapped, const QStr
         return failure(answer);
     if (answer->status != 200) {
         const QString fault = aws::errorTextOf(*answer);
-        if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1)
+        // The last means that the key is deleted for good.
+        if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1 ||
+            fault == "NotFoundException"_L1)
             return notOurs();
         return unavailable(u"AWS KMS did not decrypt the data key: "_s + fault);
     }

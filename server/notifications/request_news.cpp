@@ -234,7 +234,9 @@ private:
         for (const QString &code : request.warnings)
             warnings.push_back(
                 {model::warningText(code, shortage), model::warningLevel(code) == "danger"_L1});
-        if (m_told.event == NotificationEvent::Failed && request.outcome == domain::unknownOutcome)
+        const bool hasEnded =
+            m_told.event == NotificationEvent::Failed || m_told.event == NotificationEvent::Expired;
+        if (hasEnded && request.outcome == domain::unknownOutcome)
             warnings.push_back({u"An agent may have written the values."_s, true});
         return warnings;
     }

@@ -23,6 +23,7 @@ PROMISES = {
                "A write of every key ends that.",
     "history": "The history and the warnings of a secret tell all that has happened to it, and nothing of another store.",
     "known": "A value that a user knows and that is still in a store is never reported as replaced. After a plain change, nothing is unclear.",
+    "restore": "Nothing that was open at a backup survives its restore. No change is written, no value is revealed, and no login works.",
     "secrecy": "No answer tells what a store contains that the caller's grants do not cover.",
 }
 

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 
 from administrators import (AddAgent, Discover, DropAlias, ForgetStore, KillAgent, MergeStores, NameStore, RenameStore, RevokeAgent, SetPolicy,
                             SetTarget, StartAgent, StartWithIdentity, StartWithName, StartWithoutName, ToggleGrant)
-from people import Approve, Change, Probe, Read, Reveal, Undo
+from backups import BackUp, Restore
+from people import Approve, Change, Probe, Read, Reveal, Stop, Undo
 from world import ByHand, Work
 
 KNOWN_FAILURES = []
@@ -17,6 +18,10 @@ UNNAMED_AND_DEV = [AddAgent("p", "prod", "unnamed"), AddAgent("d", "dev")]
 
 # Examples that must run without a violation: each a type of store and steps, below the fault that it has shown.
 REPAIRED = [
+    # A restore wrote a rejected change, took a vote for a replaced one, and revealed a value again.
+    ("vault", [AddAgent("p", "prod"), Change("r", "prod"), Approve("r"), BackUp(), Stop("r", rejects=True), Restore()]),
+    ("file", [AddAgent("p", "prod"), Change("r", "prod"), BackUp(), Approve("r"), Work(), Change("s", "prod"), Approve("s"), Work(), Restore()]),
+    ("vault", [AddAgent("p", "prod"), Read("r", "prod"), Approve("r"), Work(), BackUp(), Reveal("r"), Restore()]),
     # Name of revoked agent leads to unnamed store.
     ("vault", [*UNNAMED_AND_DEV, RevokeAgent("d"), Read("r", "dev"), Approve("r"), Work()]),
     # Unknown name leads to unnamed store.

@@ -296,6 +296,9 @@ class Model:
     # A second store without a name could not be told from the first, so a company has at most one in its life.
     unnamed: Store = None
     rules: Rules = Rules()
+    # See backups.py.
+    backup: object = None
+    is_restored: bool = False
 
     @property
     def secrets(self):

@@ -5,6 +5,7 @@ import random
 from dataclasses import dataclass, field
 
 from administrators import AddAgent, AllowListing, Discover, NameStore, SetPolicy, SetTarget, ToggleGrant
+from backups import BackUp, Restore, with_restore
 from company import Company
 from judge import PROMISES
 from people import Approve, Change
@@ -14,7 +15,8 @@ from world import Work
 
 STEPS_OF_A_SEED = 70
 # What a seed does must not depend on the order of imports.
-KINDS_OF_STEPS = sorted(Step.__subclasses__(), key=lambda kind: ("people", "administrators", "world").index(kind.__module__))
+KINDS_OF_STEPS = sorted((kind for kind in Step.__subclasses__() if kind not in (BackUp, Restore)),
+                        key=lambda kind: ("people", "administrators", "world").index(kind.__module__))
 
 STRICT_PRODUCTION = [SetTarget("prod"), SetPolicy("environment_type=prod", 2)]
 FREE_DEVELOPMENT = [ToggleGrant("dev"), SetPolicy("cluster_name=dev", 0)]
@@ -68,7 +70,8 @@ class Simulation:
 
     def run_seed(self, seed):
         source = random.Random(seed)
-        return self.run(source.choice(["vault", "vault", "vault", "file"]), lambda model: random_steps(Dice(source, model)))
+        return self.run(source.choice(["vault", "vault", "vault", "file"]),
+                        lambda model: with_restore(random_steps(Dice(source, model)), model, random.Random(f"restore {seed}")))
 
     def replay(self, store_type, steps):
         return self.run(store_type, lambda _model: steps)
@@ -93,6 +96,8 @@ class Simulation:
                         run.steps.append(step)
                         run.commands.append(step.text(company.model))
                         step.run(company)
+                        if company.model.is_restored:
+                            return run
                         # A change of the rules can give a waiting request its store.
                         if company.model.note_stores():
                             company.take_store_changes()

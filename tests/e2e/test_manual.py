@@ -86,10 +86,12 @@ class Manual(TrialTest):
         backup = self.back_up_before_and_after("later")
         self.type("sbctl project create lost")
         said = self.type("".join(blocks_of("operations", "Restore")))
+        self.log_in()
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["later"])
         assert_shows(blocks_of("operations", "Restore", "text")[0].splitlines(), said)
         self.assertNotIn("Warning", said)
-        self.carry_out(request)
+        self.assertEqual(json.loads(self.type(f"sbctl request show {request['id']} -o json"))["status"], "expired")
+        self.carry_out(self.ask("app/db"))
         # The nightly line has not taken the name.
         self.type(backup)
 
@@ -110,6 +112,7 @@ class Manual(TrialTest):
         self.type("sed --in-place '/^DATABASE_URL/s/secret_broker/restored/' /etc/secret-broker/server.env; systemctl start sb-server")
         self.type(blocks_of("operations", "Backup and restore")[0] + "sbctl project create lost")
         said = self.type("".join(blocks_of("operations", "Restore")))
+        self.log_in()
         self.assertEqual(json.loads(self.type("sbctl project list -o json")), [])
         aside = re.search(r"The old database restored is now called (\w+)", said).group(1)
         self.assertEqual(self.sql("SELECT name FROM projects", aside), "lost\n")
@@ -156,7 +159,6 @@ class Manual(TrialTest):
 
     def test_a_restore_with_postgresql_on_another_machine(self):
         """As on Azure, a role of the administrator owns the schema of a new database."""
-        request = self.ask("app/db")
         self.type(*blocks_of("operations", "Backup and restore"))
         self.sql("CREATE ROLE cloud_admin; CREATE ROLE installer LOGIN CREATEDB PASSWORD 'its-password' IN ROLE sb_owner, cloud_admin; "
                  "ALTER DATABASE template0 ALLOW_CONNECTIONS true")
@@ -165,7 +167,8 @@ class Manual(TrialTest):
         self.replaced = {"db.example.org": "127.0.0.1", "password=…": "password=its-password", "--replace": "--replace --app-role sb_app"}
         login = re.search("DATABASE_URL='.*?'", section_of("operations", "The database")).group()
         self.type(f"export {login}\n" + "".join(blocks_of("operations", "Restore")))
-        self.carry_out(request)
+        self.log_in()
+        self.carry_out(self.ask("app/db"))
 
     def test_tls_for_a_trial(self):
         self.make_certificate()

@@ -69,8 +69,12 @@ class TrialTest(unittest.TestCase):
                   'sb-server init --trial ada@example.org --password-stdin <<<"$PASSWORD"')
         self.append("/etc/secret-broker/agent.env", "SB_LOCAL_ADDR=127.0.0.1:0\nSB_CLAIM_INTERVAL=100ms\n")
         self.type("systemctl start sb-server sb-agent")
+        self.address = address
+        self.log_in()
+
+    def log_in(self):
         for person in ("ada", "ben"):
-            self.type(f"export SB_SERVER=http://{address}; sbctl login {person}@example.org", person)
+            self.type(f"export SB_SERVER=http://{self.address}; sbctl login {person}@example.org", person)
 
     def end_trial(self):
         self.systemctl("stop", "sb-agent", "sb-server")

@@ -261,7 +261,7 @@ void TestSbServer::helpAndVersion()
     for (const QString &command :
          {u"dev"_s, u"serve"_s, u"migrate"_s, u"check-config"_s, u"user add"_s, u"doctor"_s,
           u"init"_s, u"openapi"_s, u"webhook-secret"_s, u"move-identities"_s, u"backup"_s,
-          u"restore"_s, u"--version"_s}) {
+          u"restore"_s, u"recover"_s, u"--version"_s}) {
         const Ended one = serverRun(command.split(u' ') + QStringList{u"--help"_s});
         QCOMPARE(one.exitCode, 0);
         QVERIFY2(one.out.startsWith("  sb-server " + command.toUtf8()), one.out.constData());

@@ -298,7 +298,9 @@ class PackageLife(unittest.TestCase):
         backup, restore, start = commands_of("operations", "Backup and restore")
         self.machine.run(backup)
         self.assertNotIn("WARNING", self.machine.run(restore + start))
-        self.assertIn("no end", self.run_as("developer", f"sbctl reveal {request} --key PASSWORD"))
+        for role in PEOPLE:
+            self.log_in(role)
+        self.assertNotIn("no end", self.run_as("developer", f"! sbctl reveal {request} --key PASSWORD"))
         self.write_and_read("third", "after the restore")
 
     def old_data(self):

@@ -14,6 +14,8 @@ namespace sb::storage {
 
 /// Action of the audit event that names an archive. These events are never archived.
 inline const QString archiveAction = QStringLiteral("archive.create");
+/// Action of the audit event that follows the period which a restore has lost.
+inline const QString restoreAction = QStringLiteral("database.restore");
 
 /// Exact matches. Absent members match everything.
 struct AuditFilter

@@ -190,6 +190,8 @@ QString rejectedText(const api::AccessRequest &request)
 
 QString expiredText(const api::AccessRequest &request)
 {
+    if (!request.failureReason.isEmpty())
+        return u"Expired. "_s + withDoubledBraces(request.failureReason);
     if (request.lacksValues())
         return u"Expired. No value came from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));

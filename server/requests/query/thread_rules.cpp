@@ -131,7 +131,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
     if (action == "request.transition"_L1)
         return transitionLine(event, request);
     if (action == "request.expire"_L1)
-        return {.text = u"The request expired."_s};
+        return {.text = u"The request expired."_s, .quote = request.failureReason};
     if (action == "request.comment"_L1) {
         const auto comment =
             std::ranges::find(comments, QUuid(textIn(event, "comment_id"_L1)), &api::Comment::id);

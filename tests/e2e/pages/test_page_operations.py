@@ -31,7 +31,7 @@ class Operations(TrialTest):
         self.type(f"timeout 60 sbctl request watch {request}; grep '{value}' $MACHINE/agent/secrets/app/db.json")
 
     def test_a_new_machine(self):
-        request = self.ask("from before the loss")
+        request = self.ask("open at the backup")
         backup, _, settings = recipes_of("operations", "Backup and restore")
         self.type("touch /etc/ssl/broker.crt /etc/ssl/broker.key")
         self.follow(*backup)
@@ -49,8 +49,9 @@ class Operations(TrialTest):
         self.replaced = {create: f"printf '%s\\n' '{password}' '{password}' | setsid --wait {create}", "enable --now": "start"}
         self.follow(*restore)
         self.follow(*start)
-        self.type("ls /etc/ssl/broker.key; sbctl login ada@example.org")
-        self.carry_out(request, "from before the loss")
+        self.log_in()
+        self.assertIn('"expired"', self.type(f"ls /etc/ssl/broker.key; sbctl request show {request} -o json"))
+        self.carry_out(self.ask("after the loss"), "after the loss")
 
     def test_checks_and_rotations(self):
         self.carry_out(self.ask("first"), "first")

@@ -478,7 +478,7 @@ private Q_SLOTS:
         QCOMPARE(said(3, 1), u"a@b knows 3 values that are in use, and 1 that may be."_s);
         QCOMPARE(domain::knownValuesSentence({}, {}, true),
                  u"Disabled users know no value that is in use. That count may be too low, because "
-                 "requests were archived."_s);
+                 "requests were archived or lost."_s);
     }
 };
 

@@ -1,6 +1,7 @@
 // Backup of a running server with scripts/backup, and restore into an empty cluster with
-// scripts/restore. The server then starts only with the original KMS key, and open requests
-// continue. A database that is moved to that cluster with pg_dump and psql loses no audit event.
+// scripts/restore. The server then starts only after `migrate` and with the original KMS key, and
+// open requests have ended. A database that is moved to that cluster with pg_dump and psql loses no
+// audit event.
 #include "server/commands/private_cluster.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/programs/agent_process.h"
@@ -102,6 +103,7 @@ private Q_SLOTS:
     void clientsMayBeNewerThanTheServer();
     void passwordsAreNoArguments_data();
     void passwordsAreNoArguments();
+    void noServerStartsBeforeTheRestoreIsFinished();
     void theLifeCycleGoesOn();
     void aMovedDatabaseLosesNoEvent_data();
     void aMovedDatabaseLosesNoEvent();
@@ -323,6 +325,29 @@ void TestRestore::passwordsAreNoArguments()
     QCOMPARE(ended.exitCode, 0);
 }
 
+/// Even a server that may migrate by itself.
+void TestRestore::noServerStartsBeforeTheRestoreIsFinished()
+{
+    const QString owner = emptyDatabase();
+    QCOMPARE(script(u"restore"_s, m_file, owner).exitCode, 0);
+    for (const QString &command : {u"serve"_s, u"check-config"_s, u"doctor"_s}) {
+        const Ended refused = serverCommand({command}, owner);
+        QVERIFY2(refused.said.contains("is not finished. Run: sb-server migrate"),
+                 refused.said.constData());
+        QCOMPARE(refused.exitCode, 1);
+    }
+    QCOMPARE(serverCommand({u"migrate"_s, u"--app-role"_s, u"nobody"_s}, owner).exitCode, 1);
+    QVERIFY(serverCommand({u"serve"_s}, owner).said.contains("is not finished"));
+
+    QVERIFY(
+        serverCommand({u"migrate"_s}, owner).said.contains("Ended all that was open: 1 request"));
+    QVERIFY(!serverCommand({u"migrate"_s}, owner).said.contains("Ended"));
+    QCOMPARE(serverCommand({u"check-config"_s}, owner).exitCode, 0);
+    QCOMPARE(test::sqlValue(owner,
+                            "SELECT count(*) FROM audit_events WHERE action = 'database.restore'"),
+             u"1"_s);
+}
+
 void TestRestore::theLifeCycleGoesOn()
 {
     const QString owner = emptyDatabase();
@@ -358,13 +383,16 @@ void TestRestore::theLifeCycleGoesOn()
     startAgent(server.url());
     People people(server.url());
     QTRY_COMPARE_WITH_TIMEOUT(people.call("GET", u"/readyz"_s, {}).status, 200, 60'000);
-    // The waiting value can be revealed. The pending request can be approved and is executed.
-    QCOMPARE(reveal(people, m_unseen), "one");
+    // The waiting value is gone, and the pending request has expired. A new one is executed.
+    QCOMPARE(reveal(people, m_unseen), "");
+    QCOMPARE(people.waitForStatus(m_pending, {u"expired"_s, u"pending"_s}), u"expired"_s);
+    const QString change =
+        ask(people, u""_s, R"("target_secret_ref":"b","key_values":{"K":"two"}})");
     QCOMPARE(
-        people.call("POST", u"/api/v1/requests/"_s + m_pending + u"/approve"_s, u"approver"_s, "{}")
+        people.call("POST", u"/api/v1/requests/"_s + change + u"/approve"_s, u"approver"_s, "{}")
             .status,
         200);
-    QCOMPARE(people.waitForStatus(m_pending, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(people.waitForStatus(change, {u"executed"_s, u"failed"_s}), u"executed"_s);
     const QString read = ask(people, u"/read"_s, R"("target_secret_ref":"b","target_keys":["K"]})");
     QCOMPARE(people.call("POST", u"/api/v1/requests/"_s + read + u"/approve"_s, u"approver"_s, "{}")
                  .status,
@@ -479,7 +507,8 @@ void TestRestore::backupsOfTheFirstVersionRestore()
     const Ended restored =
         serverCommand({u"restore"_s, u"--file"_s, file, u"--app-role"_s, u"sb_app"_s}, owner);
     QVERIFY2(restored.exitCode == 0, restored.said.constData());
-    for (const char *told : {"schema 25", "was moved", "sb_app has access"})
+    for (const char *told :
+         {"schema 25", "was moved", "Ended all that was open", "sb_app has access"})
         QVERIFY2(restored.said.contains(told), restored.said.constData());
     QVERIFY2(!restored.said.contains("Next, run"), restored.said.constData());
     const Ended doctor = serverCommand({u"doctor"_s}, asAppRole(owner));

@@ -79,6 +79,8 @@ void TestAwsKms::answers_data()
     QTest::newRow("not this key's")
         << 400 << R"({"__type":"InvalidCiphertextException"})"_ba << true;
     QTest::newRow("another key's") << 400 << R"({"__type":"a.b#IncorrectKeyException"})"_ba << true;
+    QTest::newRow("deleted") << 400 << R"({"__type":"NotFoundException"})"_ba << true;
+    QTest::newRow("to be deleted") << 400 << R"({"__type":"KMSInvalidStateException"})"_ba << false;
     QTest::newRow("disabled") << 400 << R"({"__type":"DisabledException"})"_ba << false;
     QTest::newRow("denied") << 400 << R"({"__type":"AccessDeniedException"})"_ba << false;
     QTest::newRow("internal") << 500 << R"({"__type":"KMSInternalException"})"_ba << false;

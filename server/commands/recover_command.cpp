@@ -1,0 +1,202 @@
+// `sb-server recover`, and the same step at the end of a restore.
+#include "server/app/kms_factory.h"
+#include "server/commands/commands.h"
+#include "server/commands/owner_login.h"
+#include "server/commands/service_settings.h"
+#include "server/maintenance/recovery.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/platform/database/embedded_migrations.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "server/platform/transactions/fingerprint_key.h"
+#include "shared/core/wording.h"
+
+#include <cstdio>
+#include <thread>
+#include <unistd.h>
+
+#include <QFile>
+#include <QTextStream>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+using domain::countText;
+using storage::Database;
+using storage::Transaction;
+
+namespace {
+
+storage::DatabaseOptions recoverOptions(const QString &url)
+{
+    // Root logs in as another user, which it no longer is when a connection would be renewed.
+    return {.url = url,
+            .connectionLifetime = std::chrono::years(1),
+            .applicationName = u"sb-server recover"_s};
+}
+
+bool mayRecover(const Database &database)
+{
+    return storage::Migrator(database, storage::embeddedMigrations()).mayMigrate();
+}
+
+/// PostgreSQL can take a moment to notice that a server has stopped.
+bool refusesRunningServer(const Database &database)
+{
+    for (int attempt = 0; attempt < 10; ++attempt) {
+        Transaction tx(database.connection(), storage::Access::OneSelect);
+        if (!storage::recovery::isServerConnected(tx))
+            return false;
+        std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    }
+    complain(u"A server uses this database. Stop all servers, and run this again."_s);
+    return true;
+}
+
+/// Returns the exit code.
+int checkRecoverable(const Database &database)
+{
+    const auto state = storage::Migrator(database, storage::embeddedMigrations()).state();
+    QString fault =
+        state.fault.isEmpty() ? services::unfinishedRestoreFault(database) : state.fault;
+    if (fault.isEmpty() && state.fit != storage::SchemaFit::Current)
+        fault = u"Migrations are missing. Run sb-server migrate first, but start no server."_s;
+    if (fault.isEmpty() && !mayRecover(database))
+        fault = u"Only the owner of the tables can do this. Set DATABASE_URL to a connection as "
+                "the owner. Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s;
+    if (!fault.isEmpty())
+        complain(fault);
+    return !fault.isEmpty() || refusesRunningServer(database) ? exit_codes::failed
+                                                              : exit_codes::done;
+}
+
+void sayEnded(const storage::EndedWork &ended)
+{
+    say(u"Ended all that was open: %1."_s.arg(core::enumeration(
+        {countText(std::ssize(ended.requests), u"request"_s),
+         countText(std::ssize(ended.values), u"stored value"_s),
+         ended.accesses.size() == 1 ? u"1 timed access"_s
+                                    : u"%1 timed accesses"_s.arg(ended.accesses.size()),
+         countText(ended.logins, u"login"_s), countText(ended.invitations, u"invitation"_s),
+         countText(ended.enrolments, u"enrolment token"_s)})));
+}
+
+void sayRecovered(const services::Recovered &recovered)
+{
+    if (!recovered.ended) {
+        say(u"Open requests and logins go on, because of --keep-open."_s);
+        return;
+    }
+    sayEnded(*recovered.ended);
+    if (recovered.lastEventAt)
+        say(u"The database knows nothing after %1. What was revoked since then works again. Follow "
+            "“After a restore” in docs/operations.md."_s.arg(
+                QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
+}
+
+/// Returns why the key of the database does not count as lost, or an empty string.
+QString whyKeyIsNotLost(const Database &database, const config::ServerConfig &config)
+{
+    const auto causeOf = [](const core::Error &error) {
+        return u"The key may not be lost, because the key service has failed: "_s +
+               (error.internal.isEmpty() ? error.message : error.internal);
+    };
+    crypto::SystemRandom random;
+    const auto kms = makeKms(config, random);
+    if (!kms)
+        return causeOf(kms.error());
+    Transaction tx(database.connection(), storage::Access::OneSelect);
+    const auto stored = storage::fingerprint_keys::find(tx);
+    if (!stored)
+        return u"The database has no key. A server starts with the key of its settings."_s;
+    const auto key = services::FingerprintKey::unwrap(**kms, *stored);
+    if (key)
+        return u"The key in the settings still decrypts this database."_s;
+    if (key.error().code != core::ErrorCode::InvalidValue)
+        return causeOf(key.error());
+    // An HSM with a fault may reject any key.
+    const auto works = crypto::tryKms(**kms);
+    return works ? QString() : causeOf(works.error());
+}
+
+void sayKeyLosses(const services::KeyLosses &losses)
+{
+    say(u"The key in the settings does not decrypt this database. If a setting is only mistyped, "
+        "correct it instead.\nWith a new key, you lose for good:\n"
+        "  all open requests, stored values, timed accesses, logins, invitations and enrolment tokens"_s);
+    for (const storage::KeyUser &user : losses.secondFactors)
+        say(u"  the second factor of "_s + user.name);
+    for (const storage::KeyUser &server : losses.argocdServers)
+        say(u"  the ArgoCD server %1, with its mappings"_s.arg(core::quoted(server.name)));
+}
+
+bool isNewKeyConfirmed()
+{
+    if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) {
+        complain(u"Nothing was changed. To accept these losses, add --yes."_s);
+        return false;
+    }
+    std::fputs("To go on, type yes: ", stdout);
+    std::fflush(stdout);
+    const bool isYes = QTextStream(stdin).readLine().trimmed().toLower() == "yes"_L1;
+    if (!isYes)
+        complain(u"Nothing was changed."_s);
+    return isYes;
+}
+
+/// Without `hasOwnSettings`, DATABASE_URL is only the way to the owner, and the key service is that
+/// of the service.
+int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSettings)
+{
+    if (!hasOwnSettings && QFile::exists(line.envFile)) {
+        qunsetenv("DATABASE_URL");
+        qunsetenv("DATABASE_URL_FILE");
+    }
+    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    if (!service) {
+        complain(service.error().message);
+        return exit_codes::usage;
+    }
+    const auto config = readConfiguration();
+    if (!config)
+        return exit_codes::usage;
+    if (const QString why = whyKeyIsNotLost(database, *config); !why.isEmpty()) {
+        complain(u"Nothing was changed. "_s + why);
+        return exit_codes::failed;
+    }
+    const services::Recovery recovery(database);
+    sayKeyLosses(recovery.keyLosses());
+    if (!line.isConfirmed && (!isNewKeyConfirmed() || refusesRunningServer(database)))
+        return exit_codes::failed;
+    sayEnded(recovery.giveUpKey(sweepers::systemCall()));
+    say(u"Start the server. It then takes the key of its settings."_s);
+    return exit_codes::done;
+}
+
+} // namespace
+
+void finishRestore(const Database &database)
+{
+    if (const auto recovered = services::Recovery(database).finishRestore(sweepers::systemCall()))
+        sayRecovered(*recovered);
+}
+
+int runRecover(const CommandLine &line)
+{
+    const bool hasOwnSettings = !qEnvironmentVariableIsEmpty("SB_JWT_SECRET") ||
+                                !qEnvironmentVariableIsEmpty("SB_JWT_SECRET_FILE");
+    // Only the login needs PostgreSQL's system user. The key service needs that of the server.
+    std::optional<Database> database;
+    const int access = asOwner(
+        line, [](const QString &url) { return mayRecover(Database(recoverOptions(url))); },
+        [&](const QString &url) {
+            return checkRecoverable(database.emplace(recoverOptions(url)));
+        });
+    if (access != exit_codes::done || !database)
+        return access;
+    if (line.takesNewKey)
+        return takeNewKey(line, *database, hasOwnSettings);
+    sayRecovered(services::Recovery(*database).recover(sweepers::systemCall()));
+    return exit_codes::done;
+}
+
+} // namespace sb::app

@@ -1,0 +1,248 @@
+#!/usr/bin/env python3
+"""What docs/operations.md says of a restore, a snapshot, a lost key and a replica, on a trial."""
+
+import base64
+import hashlib
+import hmac
+import json
+import os
+import re
+import socket
+import time
+import unittest
+import urllib.error
+import urllib.request
+
+from desktop import wait_for
+from manual_pages import PASSWORD, assert_shows, recipes_of
+from trial_machine import TrialTest
+
+SETTINGS = "/etc/secret-broker/server.env"
+RESTORE = "systemctl stop sb-server; sb-server restore --replace --file backup.dump"
+ANOTHER_KEY = "//////////////////////////////////////////8="
+
+
+def code_of(key):
+    """RFC 6238."""
+    digest = hmac.digest(base64.b32decode(key.replace(" ", "").upper()), int(time.time() // 30).to_bytes(8, "big"), "sha1")
+    start = digest[-1] & 15
+    return f"{(int.from_bytes(digest[start:start + 4], 'big') & 0x7fffffff) % 10**6:06}"
+
+
+@unittest.skipUnless(os.geteuid() == 0, "needs root, whom PostgreSQL lets in as its administrator")
+class Recovery(TrialTest):
+    def setUp(self):
+        super().setUp()
+        self.tokens = {}
+
+    def send(self, route, body=None, headers=None):
+        method, path = route.split()
+        request = urllib.request.Request(f"http://{self.address}/api/v1{path}", None if body is None else json.dumps(body).encode(),
+                                         {"Content-Type": "application/json", **(headers or {})}, method=method)
+        try:
+            answer = urllib.request.urlopen(request, timeout=60)
+        except urllib.error.HTTPError as refusal:
+            answer = refusal
+        with answer:
+            return answer.status, json.loads(answer.read() or "null")
+
+    def attempt(self, route, body=None, person="ada"):
+        if person not in self.tokens:
+            self.tokens[person] = self.send("POST /auth/login", {"email": f"{person}@example.org", "password": PASSWORD})[1]["token"]
+        return self.send(route, body, {"Authorization": f"Bearer {self.tokens[person]}"})
+
+    def call(self, route, body=None, person="ada"):
+        status, answer = self.attempt(route, body, person)
+        self.assertLess(status, 300, answer)
+        return answer
+
+    def start_and_log_in(self):
+        self.tokens = {}
+        self.type("systemctl start sb-server")
+        self.log_in()
+
+    def ask(self, kind="", **body):
+        place = {"target_provider_type": "file", "target_secret_ref": "app/db"}
+        return self.call(f"POST /requests{kind}", {**place, "justification": "a test", **body})["id"]
+
+    def approved(self, request):
+        self.call(f"POST /requests/{request}/approve", {}, "ben")
+        return request
+
+    def executed(self, request):
+        self.type(f"timeout 120 sbctl request watch {self.approved(request)}")
+        return request
+
+    def change(self, value):
+        self.executed(self.ask(key_values={"PASSWORD": value}))
+        self.assertEqual(self.stored(), value)
+
+    def stored(self):
+        return json.loads(self.type("cat $MACHINE/agent/secrets/app/db.json"))["PASSWORD"]
+
+    def reveal(self, request):
+        (value,) = self.call(f"GET /requests/{request}/wraps")
+        return self.attempt(f"POST /requests/{request}/wraps/{value['id']}/consume", {})[0]
+
+    def test_nothing_that_was_open_survives_a_restore(self):
+        for workflow in self.call("GET /workflows"):
+            self.call(f"PUT /workflows/{workflow['id']}", workflow | {"max_access_seconds": 3600})
+        self.change("first")
+        unseen = self.executed(self.ask("/read", target_keys=["PASSWORD"]))
+        access = self.executed(self.ask("/read", access_seconds=3600))
+        self.assertEqual(self.reveal(access), 200)
+        self.type("systemctl stop sb-agent")
+        claimed = self.approved(self.ask(key_values={"PASSWORD": "claimed"}))
+        self.sql(f"UPDATE sync_jobs SET status = 'claimed', claimed_by = (SELECT id FROM agents), claim_id = gen_random_uuid(), claimed_at = now(), "
+                 f"claim_expires_at = now() + interval '1 hour' WHERE request_id = '{claimed}'", "secret_broker")
+        scheduled = self.approved(self.ask(key_values={"PASSWORD": "later"}, not_before=time.strftime("%FT%TZ", time.gmtime(time.time() + 3600))))
+        pending = self.ask(key_values={"PASSWORD": "pending"})
+        invitation = {"token": re.split("[#=]", self.call("POST /invitations", {"email": "guest@example.org"})["url"])[-1]}
+        self.assertEqual(self.send("POST /invitations/open", invitation)[0], 200)
+        enrolment = {"token": self.call("POST /agents/enrollments", {"name": "late"})["token"], "secret_sha256": hashlib.sha256(b"x").hexdigest()}
+        self.type("sb-server backup --file backup.dump")
+
+        said = self.type(RESTORE)
+        self.assertRegex(said, r"Ended all that was open: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
+        self.type("systemctl start sb-server sb-agent")
+        self.assertEqual(self.attempt("GET /requests")[0], 401)
+        self.start_and_log_in()
+        for request in (claimed, scheduled, pending):
+            shown = self.call(f"GET /requests/{request}")
+            self.assertEqual((shown["status"], shown["outcome"]), ("expired", "unknown"))
+            self.assertEqual(shown["progress_text"], "Expired. The database was restored to an earlier state.")
+            self.assertEqual(len(self.call(f"GET /audit-events?action=request.expire&correlation_id={request}")), 1)
+        self.assertEqual(self.reveal(unseen), 410)
+        self.assertEqual(self.attempt(f"POST /requests/{access}/reveal-again", {})[0], 409)
+        self.assertGreaterEqual(self.send("POST /invitations/open", invitation)[0], 400)
+        self.assertEqual(self.send("POST /agents/enroll", enrolment)[0], 401)
+        (event,) = self.call("GET /audit-events?action=database.restore")
+        self.assertEqual((event["metadata"]["requests"], event["metadata"]["kept_open"]), (3, False))
+        self.assertLess(event["metadata"]["last_event_at"], event["occurred_at"])
+        self.assertEqual(self.stored(), "first")
+        self.change("second")
+
+    def test_a_restore_names_what_it_has_lost(self):
+        self.change("first")
+        self.type("sbctl user add leaver@example.org; sbctl grant add leaver@example.org approver")
+        early, token = (self.call("POST /scim-tokens", {"name": name})["id"] for name in ("revoked-before", "provisioning"))
+        self.call(f"DELETE /scim-tokens/{early}")
+        self.type("sb-server backup --file backup.dump")
+        self.assertEqual(self.reveal(self.executed(self.ask("/read", target_keys=["PASSWORD"]))), 200)
+        self.call(f"DELETE /scim-tokens/{token}")
+        self.type("sbctl grant remove leaver@example.org approver; sbctl user disable leaver@example.org; sbctl agent revoke trial")
+        self.type("sbctl report known-values ben@example.org")
+
+        said = self.type(RESTORE)
+        lost = re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  (.*)  by ada@example.org$", said)
+        self.assertEqual([re.sub(r"\S+:app/db", "app/db", line) for line in lost],
+                         ["wrap.retrieve  app/db PASSWORD", "scim_token.revoke  provisioning", "user_role.revoke  approver leaver@example.org",
+                          "user.disable  leaver@example.org", "agent.revoke  trial"], said)
+        self.start_and_log_in()
+        self.assertIn("A restore may have lost requests and reveals between", self.type("sbctl report known-values ben@example.org", exit_code=1))
+        self.assertIn("A restore may have lost", self.call("GET /reports/requests")["archive_note"])
+        self.assertNotIn("archive_note", self.call("GET /reports/requests?until=2020-01-01T00:00:00Z"))
+        self.type("sbctl user add newcomer@example.org; sbctl report known-values newcomer@example.org")
+
+    def test_a_move_keeps_what_is_open(self):
+        pending = self.ask(key_values={"PASSWORD": "moved"})
+        self.type(f"systemctl stop sb-server; sb-server backup --file backup.dump; {RESTORE} --keep-open; systemctl start sb-server")
+        self.executed(pending)
+        self.assertEqual(self.stored(), "moved")
+        self.assertTrue(self.call("GET /audit-events?action=database.restore")[0]["metadata"]["kept_open"])
+        self.type("sbctl report known-values ben@example.org")
+
+    def test_recover_after_a_snapshot(self):
+        approved = self.ask(key_values={"PASSWORD": "old"})
+        self.type("systemctl stop sb-agent")
+        self.approved(approved)
+        self.assertIn("Stop all servers", self.type("sb-server recover", exit_code=1))
+        self.type("systemctl stop sb-server")
+        self.sql("CREATE DATABASE snapshot TEMPLATE secret_broker OWNER sb_owner")
+        self.type(f"systemctl start sb-server sb-agent; timeout 120 sbctl request watch {approved}")
+        self.change("new")
+        self.type("systemctl stop sb-server")
+        self.sql("DROP DATABASE secret_broker WITH (FORCE)")
+        self.sql("ALTER DATABASE snapshot RENAME TO secret_broker")
+
+        self.assertIn("Ended all that was open: 1 request,", self.type("sb-server recover"))
+        self.start_and_log_in()
+        self.executed(self.ask(key_values={"OTHER": "key"}))
+        self.assertEqual(self.stored(), "new")
+
+    def test_a_lost_key(self):
+        # This port refuses all connections.
+        closed = socket.socket()
+        self.addCleanup(closed.close)
+        closed.bind(("127.0.0.1", 0))
+        away = f"127.0.0.1:{closed.getsockname()[1]}"
+        self.append(SETTINGS, "SB_GITOPS_ENABLED=true\n")
+        self.type("systemctl restart sb-server")
+        self.call("POST /argocd-endpoints", {"name": "argo", "base_url": f"https://{away}", "token_b64": "dG9rZW4="})
+        key = self.call("POST /auth/second-factor", {"password": PASSWORD}, "ben")["secret"]
+        self.call("POST /auth/second-factor/confirm", {"code": code_of(key)}, "ben")
+        pending = self.ask(key_values={"PASSWORD": "unreadable"})
+        (recipe,) = recipes_of("operations", "A lost key")
+        new_key = "sb-server recover --new-key"
+
+        self.assertIn("Stop all servers", self.type(f"{new_key} --yes", exit_code=1))
+        self.type("systemctl stop sb-server")
+        self.assertIn("still decrypts this database", self.type(f"{new_key} --yes", exit_code=1))
+        self.type(f"cp {SETTINGS} before.env; sed --in-place /^SB_WRAP_MASTER_KEY/d {SETTINGS}")
+        self.append(SETTINGS, f"SB_KMS_BACKEND=vault-transit\nSB_KMS_VAULT_ADDR=http://{away}\nSB_KMS_VAULT_TOKEN=s.token\n"
+                              "SB_KMS_VAULT_KEY=broker\n")
+        self.assertIn("the key service has failed", self.type(f"{new_key} --yes", exit_code=1))
+        self.type(f"cp before.env {SETTINGS}")
+        self.append(SETTINGS, f"SB_WRAP_MASTER_KEY={ANOTHER_KEY}\n")
+        self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. Only if .*{new_key}")
+        said = self.type(f"echo yes | {new_key}", exit_code=1)
+        for loss in ("the second factor of ben@example.org", "the ArgoCD server “argo”", "add --yes"):
+            self.assertIn(loss, said)
+        at_terminal = f"script --quiet --return --command '{new_key} --env-file {SETTINGS} --service-user root' /dev/null"
+        self.assertIn("Nothing was changed", self.type(f"echo no | {at_terminal}", exit_code=1))
+        self.assertEqual(self.sql("SELECT count(*) FROM fingerprint_keys", "secret_broker"), "1\n")
+
+        self.replaced = {new_key: f"echo yes | {at_terminal}"}
+        assert_shows(recipe.shown, self.type(recipe.commands).replace("\r", ""))
+        self.replaced = {}
+        self.start_and_log_in()
+        shown = self.call(f"GET /requests/{pending}")
+        self.assertEqual((shown["status"], shown.get("outcome")), ("expired", None))
+        self.assertEqual(self.call("GET /argocd-endpoints"), [])
+        self.change("with the new key")
+        self.assertRegex(self.type("sb-server doctor; sbctl report known-values ben@example.org"), "ok +stored keys")
+
+        # With a database on another machine, DATABASE_URL is only the way to the owner.
+        self.sql("CREATE ROLE installer LOGIN PASSWORD 'its-password' IN ROLE sb_owner")
+        self.addCleanup(self.sql, "DROP ROLE installer")
+        as_owner = "DATABASE_URL='host=127.0.0.1 port='$PGPORT' dbname=secret_broker user=installer password=its-password options=-crole=sb_owner'"
+        self.assertIn("still decrypts", self.type(f"systemctl stop sb-server; {as_owner} {new_key} --yes", exit_code=1))
+        self.type(f"cp before.env {SETTINGS}; {as_owner} {new_key} --yes; systemctl start sb-server")
+
+    def test_doctor_warns_of_a_replica_that_may_lag(self):
+        said = self.type("sb-server doctor")
+        self.assertNotIn("replication", said)
+        self.assertRegex(said, "disk .*The database’s disk was (not checked|checked only if)")
+        warning = "warn +replication *: .*an old value can overwrite a newer one"
+        self.sql("SELECT pg_create_physical_replication_slot('replica')")
+        self.assertRegex(self.type("sb-server doctor"), warning)
+        self.sql("SELECT pg_drop_replication_slot('replica')")
+        self.type(rf"""sed --in-place --regexp-extended "/^DATABASE_URL/s/host='([^']*)'/host='\1,\1'/" {SETTINGS}""")
+        self.assertRegex(self.type("sb-server doctor"), warning)
+
+        # Without a replica, every write would wait from here on.
+        self.type("systemctl stop sb-server")
+        self.addCleanup(self.sql, "SELECT pg_reload_conf()")
+        self.addCleanup(self.sql, "ALTER SYSTEM RESET synchronous_standby_names")
+        self.sql("ALTER SYSTEM SET synchronous_standby_names = '*'")
+        self.sql("SELECT pg_reload_conf()")
+        wait_for(lambda: "replication" not in self.type("sb-server doctor"), "doctor accepts synchronous replication")
+
+    def test_a_backup_with_an_older_client(self):
+        self.append("/root/pg_dump", '#!/bin/sh\n[ "$1" = --version ] && echo "pg_dump (PostgreSQL) 14.9 (Debian 14.9-1)"\n')
+        said = self.type("chmod +x pg_dump; PATH=$PWD:$PATH sb-server backup --file backup.dump", exit_code=1)
+        self.assertRegex(said, r"No backup was written. pg_dump 14 is older than the database. Install postgresql-client-\d\d from")
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
