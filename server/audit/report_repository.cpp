@@ -147,7 +147,7 @@ reports::lostPeriod(Transaction &tx, const ReportFilter &filter)
         SELECT sb_us(min(began)) AS began, sb_us(max(ended)) AS ended
         FROM (SELECT coalesce((metadata ->> 'last_event_at')::timestamptz, occurred_at) AS began, occurred_at AS ended
               FROM audit_events WHERE action = ? AND metadata -> 'kept_open' = 'false' OFFSET 0) AS loss
-        WHERE (:since::bigint IS NULL OR ended > sb_ts(:since)) AND (:until::bigint IS NULL OR began < sb_ts(:until)))"_s;
+        WHERE (:since::bigint IS NULL OR sb_us(ended) > :since) AND (:until::bigint IS NULL OR sb_us(began) < :until))"_s;
 
     const Row row =
         tx.queryRow(findLosses, {restoreAction, {"since", filter.since}, {"until", filter.until}})

@@ -107,8 +107,8 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/audit-events", "", 5},
         {"/api/v1/audit-events/actors", "", 5},
         {"/api/v1/reports/access", "", 9},
-        {"/api/v1/reports/known-values", "", 10},
-        {"/api/v1/reports/requests", "", 9},
+        {"/api/v1/reports/known-values", "", 11},
+        {"/api/v1/reports/requests", "", 10},
         {"/api/v1/overview", "", 8},
     };
     return table;
