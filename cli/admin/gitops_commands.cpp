@@ -1,5 +1,6 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
+#include "cli/core/near_secrets.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
@@ -85,6 +86,7 @@ Form mappingForm()
           u"project_name"_s, text}});
     form.fill = [fill = form.fill](Session &session, const QJsonObject &object,
                                    const Invocation &given) {
+        checkedPrefix(session, given.value(u"--prefix"_s));
         return withProjectId(session, fill(session, object, given));
     };
     return form;

@@ -3,6 +3,7 @@
 #include "cli/core/object_commands.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
 #include "shared/client/user_api.h"
 #include "shared/contract/routes.h"
 #include "shared/core/wording.h"
@@ -28,9 +29,9 @@ const QString inviteesRoleOption = u"--role"_s;
 /// A second invitation of an address would end the link of the first.
 QStringList inviteesIn(const Invocation &given)
 {
-    QStringList addresses = QStringList{given.argument(inviteeArgument)} + given.further;
-    for (QString &address : addresses)
-        address = address.trimmed().toLower();
+    QStringList addresses;
+    for (const QString &list : QStringList{given.argument(inviteeArgument)} + given.further)
+        addresses += api::addressesIn(list.toLower());
     addresses.removeDuplicates();
     return addresses;
 }

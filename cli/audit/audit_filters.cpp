@@ -3,6 +3,7 @@
 #include "cli/core/listing.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::cli {
@@ -105,6 +106,10 @@ QString actorFrom(Session &session, const QString &text)
     QStringList known;
     for (const QJsonValue &each : all)
         known.append(each[u"actor_display"].toString());
+    const QString pasted =
+        api::validateTypedAddress(text.startsWith("user:"_L1) ? text.sliced(5) : text);
+    if (found.empty() && text.contains(u'@') && !pasted.isEmpty())
+        stop(u"“%1” %2."_s.arg(harmless(text), pasted), exit_codes::notFound);
     if (found.empty())
         stop(u"“%1” has caused no events.%2"_s.arg(harmless(text), didYouMean(text, known)),
              exit_codes::notFound);

@@ -67,11 +67,14 @@ QString guessedCommand(const QStringList &plain)
     static const std::vector<std::pair<QString, QStringList>> guesses{
         {u"change NAME [KEY...]"_s,
          {u"request change"_s, u"request patch"_s, u"secret change"_s, u"secret set"_s,
-          u"secret put"_s, u"secret write"_s, u"set"_s, u"put"_s, u"write"_s, u"patch"_s}},
-        {u"read NAME [KEY...]"_s, {u"request read"_s, u"secret read"_s, u"secret get"_s, u"get"_s}},
+          u"secrets set"_s, u"secret put"_s, u"secret write"_s, u"set"_s, u"put"_s, u"write"_s,
+          u"patch"_s}},
+        {u"read NAME [KEY...]"_s,
+         {u"request read"_s, u"secret read"_s, u"secret get"_s, u"secrets get"_s, u"get"_s}},
+        {u"change NAME --remove KEY"_s, {u"secret delete"_s, u"secrets delete"_s}},
         {u"secrets [TEXT]"_s,
-         {u"secret list"_s, u"secret search"_s, u"secret find"_s, u"list"_s, u"ls"_s, u"search"_s,
-          u"find"_s}},
+         {u"secret list"_s, u"secrets list"_s, u"secret search"_s, u"secret find"_s, u"list"_s,
+          u"ls"_s, u"search"_s, u"find"_s}},
         {u"inbox"_s, {u"request inbox"_s}}};
     for (const auto &[command, typed] : guesses) {
         if (typed.contains(plain.mid(0, 2).join(u' ')) || typed.contains(plain.first()))

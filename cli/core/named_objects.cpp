@@ -1,9 +1,11 @@
 #include "cli/core/named_objects.h"
 
+#include "cli/core/near_secrets.h"
 #include "cli/core/value_text.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/secret_name.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -126,9 +128,15 @@ QString pluralOf(const QString &noun)
 }
 
 /// Suggests another name, from the first page of the list.
-QString suggestionFor(Session &session, const QString &path, const QString &member,
+QString suggestionFor(Session &session, const QString &path, const ObjectRoutes &routes,
                       const QString &text)
 {
+    if (routes.hasSecretNames)
+        return nearSecretsText(session, text);
+    const QString &member = routes.nameMember;
+    if (const QString pasted = api::validateTypedAddress(text);
+        member == "email"_L1 && !pasted.isEmpty())
+        return u" The name %1."_s.arg(pasted);
     const auto page = session.tryGet(path, {{u"limit"_s, u"1000"_s}});
     QStringList names;
     if (!page)
@@ -218,9 +226,9 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
                               u"The IDs of %1 %2 begin with “%3”. Type more characters:"_s.arg(
                                   QString::number(found.size()), nouns, harmless(text)));
     }
-    stop(u"There is no %1 “%2”.%3"_s.arg(
-             routes.noun, harmless(text),
-             hasNames ? suggestionFor(session, path, routes.nameMember, text) : QString()),
+    stop(u"There is no %1 “%2”.%3"_s.arg(routes.noun, harmless(text),
+                                         hasNames ? suggestionFor(session, path, routes, text)
+                                                  : QString()),
          exit_codes::notFound);
 }
 

@@ -30,6 +30,8 @@ constexpr int maxRetryAfterSeconds = 10;
 QString textFor(const core::Error &error)
 {
     const QString text = core::textOf(error);
+    if (text.startsWith("justification "_L1))
+        return u"The reason%1 Give it with --reason."_s.arg(text.sliced(text.indexOf(u' ')));
     static const QStringList options{u"cursor"_s, u"days"_s, u"limit"_s};
     const bool isAboutOption = options.contains(text.section(u' ', 0, 0));
     return isAboutOption ? u"--"_s + text : text;

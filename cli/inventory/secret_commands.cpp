@@ -1,5 +1,6 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
+#include "cli/core/near_secrets.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/parsed_object.h"
@@ -114,8 +115,10 @@ Command secretList()
                names::clusterName},
               {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
                names::provider},
-              {{u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
-               names::refPrefix},
+              {.option = {u"--prefix"_s, u"TEXT"_s,
+                          u"Only secrets whose path begins with this text"_s},
+               .parameter = names::refPrefix,
+               .find = checkedPrefix},
               {{u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
                names::status},
               {{u"--label"_s, u"KEY:VALUE"_s, u"Only secrets with this label"_s, true},
@@ -341,6 +344,7 @@ int discover(Session &session, const Invocation &given)
         agentId = lookUpId(session, agentRoutes, given.value(u"--agent-id"_s));
     else if (maySee && given.value(u"--store"_s).isEmpty())
         agentId = agentOfUnnamedStore(session, given.argument(u"provider"_s));
+    checkedPrefix(session, given.value(u"--scope"_s));
     const QByteArray body = discoverJson(given, agentId);
     if (body.isEmpty())
         stop(u"--label and --config need KEY=VALUE."_s);

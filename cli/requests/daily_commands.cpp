@@ -1,9 +1,11 @@
 // Short commands for every day that hand their work to a long form.
+#include "cli/core/arguments.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/locks/own_orders.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
 #include "shared/client/inventory_api.h"
 #include "shared/core/uuid_text.h"
 
@@ -22,6 +24,19 @@ Command longForm(const std::vector<Command> &all, const QString &words)
     return *std::ranges::find(all, words.split(u' '), &Command::words);
 }
 
+/// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
+void refuseForeignCommand(const QStringList &words)
+{
+    if (QStringList{u"set"_s, u"get"_s, u"delete"_s, u"list"_s}.contains(words.first()))
+        printError(unknownCommand({u"secrets"_s, words.first()}));
+    else if (std::ranges::all_of(words, [](const QString &word) {
+                 return api::validateTypedKey(word, {}).isEmpty();
+             }))
+        return;
+    stop(
+        u"Nothing was sent. Values are never arguments. If you have typed a value, remove it from the history of your shell. To search for a word with “=”, or for the name of a command, use --search."_s);
+}
+
 Command secretsCommand(const Command &list)
 {
     return {
@@ -33,8 +48,9 @@ Command secretsCommand(const Command &list)
             u"Find secrets by words in their names and known keys\n\nThe list has no values. “sbctl read” requests them."_s,
         .examples = {u"sbctl secrets stripe"_s, u"sbctl secrets --due-within 30d"_s},
         .run = [run = list.run](Session &session, const Invocation &typed) {
-            const QStringList words =
-                QStringList{typed.value(u"--search"_s), typed.argument(u"text"_s)} + typed.further;
+            QStringList words = QStringList{typed.argument(u"text"_s)} + typed.further;
+            refuseForeignCommand(words);
+            words.prepend(typed.value(u"--search"_s));
             Invocation given{.options = typed.options};
             if (const QString text = words.join(u' ').trimmed(); !text.isEmpty())
                 given.options.insert(u"--search"_s, QStringList{text});

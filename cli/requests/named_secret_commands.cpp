@@ -2,9 +2,9 @@
 #include "cli/core/command_groups.h"
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
-#include "cli/requests/key_view.h"
 #include "cli/requests/named_targets.h"
 #include "cli/requests/submit_commands.h"
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/private_file.h"
@@ -21,56 +21,14 @@ namespace {
 
 const QString namedKeyOption = u"--key"_s;
 
-/// Returns the keys of the secret. Waits for an agent while they lack one of `wanted`, which must
-/// not leave this machine.
-QStringList knownKeysOf(Session &session, const RequestTarget &target, const QStringList &wanted)
-{
-    // The command ends without these keys, so it waits longer than for a warning.
-    const QDeadlineTimer end(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3);
-    const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
-    for (;;) {
-        const api::RequestPreview preview = fetchPreview(session, draft, QDeadlineTimer());
-        const QStringList &known = preview.secretKeys;
-        const bool hasAll =
-            !known.isEmpty() &&
-            std::ranges::all_of(wanted, [&](const QString &key) { return known.contains(key); });
-        if (hasAll || !preview.keyChanges.isRefreshing || !pausesForKeys(end))
-            return known;
-    }
-}
-
-/// Ends the command at `--key KEY=VALUE`, unless the secret has such a key.
-void refuseValuesInKeys(Session &session, const Invocation &given, const RequestTarget &target)
-{
-    const QStringList pairs = given.options.value(namedKeyOption).filter(u"="_s);
-    if (pairs.isEmpty())
-        return;
-    const QStringList known = knownKeysOf(session, target, pairs);
-    if (!std::ranges::all_of(pairs, [&](const QString &key) { return known.contains(key); }))
-        stop(
-            u"A --key with “=” is not a known key. It was not sent anywhere, and nothing was requested. Values are never arguments. If you have typed a value, remove it from the history of your shell."_s);
-}
-
 /// Adds the keys among the arguments to `--key`. Any other word may be a value, so it is neither
 /// sent nor printed.
 Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
-    refuseValuesInKeys(session, given, target);
     if (!given.positionals.contains(u"key"_s))
         return given;
     const QStringList words = QStringList{given.argument(u"key"_s)} + given.further;
-    const QStringList known = knownKeysOf(session, target, words);
-    for (qsizetype at = 0; at < words.size(); ++at) {
-        if (known.contains(words[at]))
-            continue;
-        printError(harmless(
-            u"Word %1 after the name is not a known key of “%2”. It was not sent anywhere, and nothing was requested."_s
-                .arg(QString::number(at + 1), target.name)));
-        if (!known.isEmpty())
-            printError(harmless(u"Keys of the secret: "_s + known.join(u", "_s)));
-        stop(
-            u"Name other keys with --key KEY. Values are never arguments. If you have typed a value, remove it from the history of your shell."_s);
-    }
+    checkKeyArguments(session, target, words);
     QStringList &keys = given.options[namedKeyOption];
     keys = words + keys;
     keys.removeDuplicates();
@@ -79,7 +37,7 @@ Invocation withKeyArguments(Session &session, Invocation given, const RequestTar
 
 QStringList askedKeys(Session &session, const RequestTarget &target)
 {
-    const QStringList known = knownKeysOf(session, target, {});
+    const QStringList known = previewWithKeys(session, target, {}).secretKeys;
     if (!known.isEmpty())
         print(harmless(u"Keys of the secret: "_s + known.join(u", "_s)));
     QStringList keys;

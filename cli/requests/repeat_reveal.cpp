@@ -2,6 +2,7 @@
 
 #include "cli/core/value_text.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/typed_keys.h"
 #include "shared/core/uuid_text.h"
 
 #include <QElapsedTimer>
@@ -18,6 +19,9 @@ QString lookAgain(Session &session, const QString &requestId, const QString &key
     };
     // The server says why if the caller has lost the permission.
     const api::AccessRequest named = fetch(QUuid(requestId));
+    // An access to all keys does not say which ones there are.
+    if (!named.targetKeys.isEmpty())
+        refuseValuesInKeys({key}, named.targetKeys);
     if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)
         return {};
     const auto look = session.orStop(session.tryCall(

@@ -13,6 +13,7 @@
 #include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
@@ -113,7 +114,10 @@ private:
 
     [[nodiscard]] bool isMeant(const QString &key)
     {
-        const QStringList doubts = keyDoubts(previewWith({key}).keyChanges);
+        // The preview would send the key, and a doubt would repeat it.
+        const QString pair = api::validateTypedKey(key, m_knownKeys);
+        const QStringList doubts =
+            pair.isEmpty() ? keyDoubts(previewWith({key}).keyChanges) : QStringList{pair};
         for (const QString &doubt : doubts)
             print(doubt);
         return doubts.isEmpty() || askYesNo(u"Use this key anyway?"_s, Usual::No);
@@ -134,6 +138,7 @@ private:
                                                                      : preview.secretName;
         for (const QString &warning : secretWarnings(preview))
             print(warning);
+        m_knownKeys = preview.secretKeys;
         if (!preview.secretKeys.isEmpty())
             print(harmless(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
@@ -232,6 +237,7 @@ private:
     RequestDraft m_draft;
     QString m_name;
     lock::Secrets m_meant;
+    QStringList m_knownKeys;
     QStringList m_keys;
     PatchValues m_values;
     /// The form waits for an agent only once.

@@ -5,6 +5,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
@@ -17,15 +18,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool asksForReason(const Invocation &given, const RequestTarget &target)
+/// While a pipe or a file takes the output, a script may be running. So sbctl then asks only for a
+/// reason without which the request would fail.
+bool asksForReason(const Invocation &given, const RequestTarget &target, bool isRequired = true)
 {
-    return target.state && !given.has(u"--reason"_s) && canAsk();
+    return target.state && !given.has(u"--reason"_s) &&
+           (canAsk() || (isRequired && canAskAside() && !given.has(withoutQuestionOption().name)));
 }
 
 QString typedReason(const QString &hint)
 {
     if (!hint.isEmpty())
-        print(harmless(hint));
+        (canAsk() ? print : printError)(harmless(hint));
     const auto reason = askLine(u"Reason, for the approvers:"_s);
     if (!reason)
         stop(u"Nothing was requested."_s, exit_codes::refused);
@@ -98,6 +102,7 @@ void stopAtRefusedPath(const api::RequestPreview &preview)
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys)
 {
+    checkTypedKeys(session, given, targets.front(), keys);
     const bool isPatch = type == api::RequestType::Patch;
     const bool isForPerson = canAsk() && !isForPrograms(session);
     const bool asks = isForPerson && !given.has(withoutQuestionOption().name);
@@ -106,8 +111,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
     QStringList lines;
     QString hint;
+    bool needsReason = false;
     for (RequestTarget &target : targets) {
-        if (!isPatch && !canAsk())
+        if (!isPatch && !canAsk() && !asksForReason(given, target))
             break;
         const api::RequestPreview preview = fetchPreview(
             session, previewDraftOf(target.draft, type, keys, given.options.value(u"--remove"_s)),
@@ -125,9 +131,10 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
             lines.append(harmless(target.name) + u':');
         lines += warnings;
         hint = hint.isEmpty() ? preview.justificationHint : hint;
+        needsReason = needsReason || preview.requireJustification;
     }
     showWarnings(lines, asks);
-    if (!asksForReason(given, targets.front()))
+    if (!asksForReason(given, targets.front(), needsReason))
         return;
     const QString reason = typedReason(hint);
     for (RequestTarget &target : targets)

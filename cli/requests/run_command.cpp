@@ -9,6 +9,7 @@
 #include "cli/requests/request_view.h"
 #include "cli/requests/run_variables.h"
 #include "cli/requests/submit_commands.h"
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/other_program.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/value_lines.h"
@@ -108,8 +109,13 @@ QStringList keysIn(const KeysByVariable &variables)
 RequestTargets targetsOfRun(Session &session, Invocation given,
                             const std::vector<KeysByVariable> &variables)
 {
-    if (!given.has(runSecret))
-        return given.has(runRequest) ? RequestTargets() : literalTargets(session, given);
+    if (given.has(runRequest))
+        return {};
+    if (!given.has(runSecret)) {
+        RequestTargets literal = literalTargets(session, given);
+        checkTypedKeys(session, given, literal.front(), keysIn(variables.front()));
+        return literal;
+    }
     RequestTargets targets = namedTargets(session, given, given.options.value(runSecret));
     for (std::size_t at = 0; at < targets.size(); ++at) {
         RequestTargets one{targets[at]};

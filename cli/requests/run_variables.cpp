@@ -1,5 +1,6 @@
 #include "cli/requests/run_variables.h"
 
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/value_lines.h"
 #include "shared/core/system.h"
 #include "shared/core/wording.h"
@@ -40,8 +41,14 @@ core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys
     };
     std::vector<std::pair<QString, QString>> named;
     named.reserve(static_cast<std::size_t>(keys.size() + pairs.size()));
-    for (const QString &key : keys)
+    refuseValuesInKeys(keys, {});
+    for (const QString &key : keys) {
+        // A shell would not see such a variable. With --env, the person has chosen the name.
+        if (!key.isEmpty() && !isVariableName(key))
+            return refuse(u"%1 cannot be the name of a variable in a shell. Choose the name with "
+                          "--env NAME=KEY."_s.arg(core::quoted(key)));
         named.emplace_back(key, key);
+    }
     for (const QString &pair : pairs)
         named.emplace_back(pair.section(u'=', 0, 0), pair.section(u'=', 1));
     if (named.empty())
@@ -51,9 +58,8 @@ core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys
     for (const auto &[name, key] : named) {
         if (key.isEmpty())
             return refuse(u"A key is missing. Write --key KEY or --env NAME=KEY."_s);
-        if (!isVariableName(name))
-            return refuse(u"%1 cannot be the name of a variable. Choose another with --env "
-                          "NAME=KEY."_s.arg(core::quoted(name)));
+        if (name.isEmpty())
+            return refuse(u"The name of a variable is missing. Write --env NAME=KEY."_s);
         if (choosesCode(name))
             return refuse(u"The variable %1 decides which code runs, so no secret may set it. "
                           "Choose another name with --env NAME=KEY."_s.arg(name));

@@ -10,6 +10,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
@@ -292,6 +293,7 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
 QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
 {
     QStringList keys = earlier.targetKeys;
+    refuseValuesInKeys(given.options.value(withoutOption), keys);
     for (const QString &key : given.options.value(withoutOption)) {
         if (keys.removeAll(key) == 0)
             stop(harmless(u"The request has no key “%1”."_s.arg(key)));
@@ -323,6 +325,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
         stop(forOption + u" is for reads, and this request changes values."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
+    checkTypedKeys(session, given, {.draft = draft}, allKeys(values, given));
     PatchValues outline = values.outline(allKeys(values, given));
     addStaying(outline, draft, staying);
     const RequestTarget target{.draft = draft,
@@ -342,6 +345,7 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
         if (given.has(option))
             stop(option + u" is for changes, and this request reads values."_s);
     }
+    checkTypedKeys(session, given, {.draft = draft}, given.options.value(keyOption));
     QStringList keys = keysThatStay(given, draft) + given.options.value(keyOption);
     keys.removeDuplicates();
     // Without keys, it would ask for all.

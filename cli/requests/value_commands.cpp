@@ -4,6 +4,7 @@
 #include "cli/core/report.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
+#include "cli/requests/typed_keys.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
@@ -57,6 +58,8 @@ api::WantedValue chosenWanted(Session &session, const Invocation &given)
                 one.effectiveRef !=
                     api::foldedName(one.providerType, given.value(askedSecretOption)));
     });
+    if (wanted.items.empty())
+        refuseValuesInKeys(given.options.value(askedKeyOption), {});
     if (wanted.items.empty())
         stop(u"No such value is asked of you. “sbctl value list” shows those that are."_s,
              exit_codes::notFound);
@@ -131,6 +134,7 @@ int createLink(Session &session, const Invocation &given)
     const client::RequestApi &requests = session.requests();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const api::AccessRequest request = session.call(requests.get, id);
+    refuseValuesInKeys(given.options.value(askedKeyOption), request.targetKeys);
     const api::Location secret = lock::shownLocationOf(request);
     orRefuse(lock::checkNotLocked(ownLocks(), secret, u"A link for a value"_s));
     QStringList keys;

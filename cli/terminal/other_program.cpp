@@ -159,11 +159,11 @@ core::Result<int> runInstead(const OtherProgram &program)
     QByteArrayList lines;
     for (const auto &[name, value] : program.variables) {
         replaced.append(name);
-        lines.append(name.toLatin1().append('=').append(viewOf(value)));
+        lines.append(name.toUtf8().append('=').append(viewOf(value)));
     }
     std::vector<char *> variables;
     for (QByteArray &line : start.variables) {
-        if (!replaced.contains(QLatin1StringView(line.left(line.indexOf('=')))))
+        if (!replaced.contains(QString::fromUtf8(line.left(line.indexOf('=')))))
             variables.push_back(line.data());
     }
     for (QByteArray &line : lines)

@@ -85,4 +85,15 @@ bool canAsk()
            process::isTerminal(process::standardOutput);
 }
 
+bool canAskAside()
+{
+    constexpr int standardError = 2;
+    return process::isTerminal(process::standardInput) && process::isTerminal(standardError);
+}
+
+void writeQuestion(const QString &text)
+{
+    (void)(canAsk() || !canAskAside() ? writeOutput(text.toUtf8()) : write(stderr, text.toUtf8()));
+}
+
 } // namespace sb::cli

@@ -30,5 +30,9 @@ void printOnceOnly();
 [[nodiscard]] std::optional<int> terminalWidth();
 /// True if a command can ask questions: standard input and output are terminals.
 [[nodiscard]] bool canAsk();
+/// True if a command can ask beside its output: standard input and error are terminals.
+[[nodiscard]] bool canAskAside();
+/// Writes to standard output, or to standard error if only that is a terminal.
+void writeQuestion(const QString &text);
 
 } // namespace sb::cli

@@ -10,11 +10,11 @@ using namespace Qt::StringLiterals;
 std::optional<QString> askLine(const QString &question)
 {
     process::discardInput(process::standardInput);
-    (void)writeOutput((question + u' ').toUtf8());
+    writeQuestion(question + u' ');
     QByteArray line;
     for (char byte = 0; byte != '\n';) {
         if (!process::readByte(process::standardInput, byte)) {
-            print({});
+            writeQuestion(u"\n"_s);
             return std::nullopt;
         }
         line += byte;

@@ -1,5 +1,6 @@
-// Questions at the terminal. Call them only if canAsk() returns true. Input that was typed or
-// pasted before a question is dropped, so that it cannot answer the question by accident.
+// Questions at the terminal. Call them only if canAsk() or canAskAside() returns true. Input that
+// was typed or pasted before a question is dropped, so that it cannot answer the question by
+// accident.
 #pragma once
 
 #include <optional>

@@ -59,7 +59,10 @@ QLineEdit *BoundFields::words(const QString &key, const QString &label,
 {
     const auto joined = [=](const std::any &object) { return part.get(object).join(u' '); };
     const auto split = [](const QString &typed) {
-        return typed.simplified().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
+        return typed.simplified()
+            .replace(u',', u' ')
+            .replace(u';', u' ')
+            .split(u' ', Qt::SkipEmptyParts);
     };
     return line(
         key, label,

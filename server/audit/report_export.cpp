@@ -4,6 +4,7 @@
 #include "server/platform/common/permission_rules.h"
 #include "server/projects/secret_name_repository.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -194,6 +195,10 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
         return domain::lacksGlobally(model::permissions::requestReadAll);
     const storage::Knowers knowers = m_unitOfWork.readOnce(
         [&](Transaction &tx) { return storage::known_values::findKnowers(tx, filter); });
+    if (const QString pasted = api::validateTypedAddress(filter.email.value_or(QString()));
+        knowers.ids.empty() && !pasted.isEmpty())
+        return failure(core::ErrorCode::NotFound,
+                       u"There is no such user. The name %1."_s.arg(pasted));
     // An empty report would say that the user knows nothing.
     if (filter.namesUser() && knowers.ids.empty())
         return filter.userId ? notFound(u"user")

@@ -244,8 +244,8 @@ QString senderFrom(const QString &text)
 {
     // Some servers distinguish upper and lower case before the @, so the case is kept.
     const QString address = text.trimmed();
-    return domain::checkEmail(address, {}) ? domain::mailboxOf(address).value_or(QString())
-                                           : QString();
+    return domain::checkExistingEmail(address, {}) ? domain::mailboxOf(address).value_or(QString())
+                                                   : QString();
 }
 
 void readMail(SettingSource &settings, MailServer &mail)

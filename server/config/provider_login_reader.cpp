@@ -98,7 +98,7 @@ std::optional<QStringList> readPasswordLogin(SettingSource &settings, bool hasPr
                                     .value_or(QString())
                                     .split(u',', Qt::SkipEmptyParts);
     for (const QString &entry : entries) {
-        if (const auto email = domain::checkEmail(entry, {}))
+        if (const auto email = domain::checkExistingEmail(entry, {}))
             users.append(*email);
         else
             settings.addProblem(usersName, u"must have e-mail addresses, separated by commas"_s);

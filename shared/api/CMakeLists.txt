@@ -23,5 +23,6 @@ sb_add_library(sb_api
         store_names.cpp
         store_rules.cpp
         trust.cpp
+        typed_input.cpp
         value_json.cpp
     PUBLIC sb_codec sb_core)

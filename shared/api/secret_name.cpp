@@ -1,6 +1,7 @@
 #include "shared/api/secret_name.h"
 
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -17,7 +18,6 @@ namespace {
 
 /// Room for the longest store, mount and path, if each of their bytes is encoded.
 constexpr qsizetype maxSecretNameLength = 6000;
-constexpr qsizetype maxMountSegments = 8;
 
 /// A store's name has no slash, and a mount none at its end. No part has two in a row.
 enum class NamePart { Store, Mount, Path };
@@ -61,6 +61,20 @@ bool isUnfitForNames(QChar letter)
     return letter.category() == QChar::Other_Control || letter == QChar::ReplacementCharacter;
 }
 
+bool fitsLimits(const NameParts &parts)
+{
+    return parts.store.value_or(QString()).toUtf8().size() <= maxClusterBytes &&
+           parts.mount.value_or(QString()).toUtf8().size() <= maxMountBytes &&
+           parts.path.toUtf8().size() <= maxRefBytes;
+}
+
+core::Failure nameTooLong()
+{
+    return failure(ErrorCode::InvalidTarget,
+                   u"This is too long for the name of a secret. A path has at most 1,024 bytes, a "
+                   "mount 512, and a store 253."_s);
+}
+
 /// Returns e.g. `vault/eu:`.
 QString storeLabelOf(const NameParts &parts)
 {
@@ -84,7 +98,7 @@ QString writeSecretName(const NameParts &parts)
 core::Result<NameParts> readSecretName(const QString &text)
 {
     if (text.size() > maxSecretNameLength)
-        return failure(ErrorCode::InvalidTarget, u"This is too long for the name of a secret."_s);
+        return nameTooLong();
     QString rest = text.trimmed();
     if (std::ranges::any_of(decodedPart(rest), isUnfitForNames))
         return failure(ErrorCode::InvalidTarget,
@@ -109,6 +123,9 @@ core::Result<NameParts> readSecretName(const QString &text)
                        u"%1 is not the name of a secret. Write PATH, STORE:PATH or "
                        "STORE:MOUNT//PATH."_s.arg(core::quoted(text.trimmed())));
     parts.path = decodedPart(rest);
+    // The time of a look-up grows with the square of the path's length.
+    if (!fitsLimits(parts) && std::ranges::none_of(readTypedPath(parts).withMount, fitsLimits))
+        return nameTooLong();
     return parts;
 }
 
@@ -116,21 +133,6 @@ bool isPlainPath(const QString &text)
 {
     const auto parts = readSecretName(text);
     return parts && parts->path == text.trimmed();
-}
-
-std::vector<NameParts> vaultReadingsOf(const NameParts &parts)
-{
-    std::vector<NameParts> readings;
-    if (parts.mount)
-        return readings;
-    for (qsizetype slash = parts.path.indexOf(u'/', 1);
-         slash > 0 && std::ssize(readings) < maxMountSegments;
-         slash = parts.path.indexOf(u'/', slash + 1)) {
-        NameParts &reading = readings.emplace_back(parts);
-        reading.mount = parts.path.first(slash);
-        reading.path = parts.path.sliced(slash + 1);
-    }
-    return readings;
 }
 
 SecretNames::SecretNames(std::vector<NamedStore> stores) : m_stores(std::move(stores))
@@ -275,7 +277,13 @@ NameSearch SecretNames::searchFor(const QStringList &words) const
             if (!isType)
                 search.storeId = called.front()->id;
         }
-        word = parts->mount ? QString(*parts->mount + u'/' + parts->path) : parts->path;
+        NameParts meant = *parts;
+        // Other first segments are more likely folders, and so is a `data` after them.
+        for (const NameParts &reading : readTypedPath(*parts).withMount) {
+            if (std::ranges::count(m_stores, *reading.mount, &NamedStore::defaultMount) > 0)
+                meant = reading;
+        }
+        word = meant.mount ? QString(*meant.mount + u'/' + meant.path) : meant.path;
     }
     return search;
 }

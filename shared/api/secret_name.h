@@ -27,14 +27,11 @@ struct NameParts
 };
 
 [[nodiscard]] QString writeSecretName(const NameParts &parts);
-/// Ignores spaces around the text. Fails with InvalidTarget.
+/// Ignores spaces around the text. Fails with InvalidTarget, also for a part that is longer than a
+/// request allows.
 [[nodiscard]] core::Result<NameParts> readSecretName(const QString &text);
 /// Whether the text is the same as a name and as a path: it has no store, mount or encoding.
 [[nodiscard]] bool isPlainPath(const QString &text);
-
-/// Returns what `parts` say if their path begins with a mount, as Vault's own tools print it. That
-/// is one reading for each of its first slashes, and none if the name has a mount.
-[[nodiscard]] std::vector<NameParts> vaultReadingsOf(const NameParts &parts);
 
 /// What names depend on.
 struct NamedStore

@@ -39,7 +39,7 @@ QString sentenceOf(const ErrorDetail &detail)
         const QString name = memberName(detail.pointer);
         text.prepend((name.isEmpty() ? u"The body"_s : name) + u' ');
     }
-    return text.endsWith(u'.') ? text : text + u'.';
+    return text.endsWith(u'.') || text.endsWith(u'?') ? text : text + u'.';
 }
 
 } // namespace

@@ -84,23 +84,23 @@ private:
                                      : std::nullopt;
     }
 
-    /// A single text counts as a list of one.
+    /// A single text counts as a list of one. A key that is folded with `>` ends with a line break.
     QStringList listIn(const QJsonValue &value, const QString &member)
     {
         QStringList texts;
         if (value.isUndefined() || value.isNull())
             return texts;
         for (const QJsonValue entry : value.isArray() ? value.toArray() : QJsonArray{value})
-            texts.append(textIn(entry, member));
+            texts.append(textIn(entry.toString().trimmed(), member));
         return texts;
     }
 
     void readAgent(const QJsonObject &source)
     {
-        const auto text = textAt(source, {}, u"agent"_s);
-        if (!text && !m_file.hasLockedPlace())
+        if (!source.contains("agent"_L1) && !m_file.hasLockedPlace())
             return;
-        const auto key = core::bytesFromBase64(text.value_or(QString()).toStdString());
+        const QString text = source.value("agent"_L1).toString().trimmed();
+        const auto key = core::bytesFromBase64(text.toStdString());
         if (key && key->size() == crypto::x25519KeyBytes)
             m_file.agent = viewOf(*key).toByteArray();
         else

@@ -2,6 +2,7 @@
 
 #include "shared/api/provider_types.h"
 #include "shared/api/secret_name.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 #include "shared/lock/order_request.h"
 #include "shared/lock/order_text.h"
@@ -43,7 +44,7 @@ Secrets lockedSecretsNamed(const OwnLocks &locks, const QString &name)
 {
     Secrets readings = readingsOfName(name);
     if (const auto parts = api::readSecretName(name)) {
-        for (const api::NameParts &withMount : api::vaultReadingsOf(*parts))
+        for (const api::NameParts &withMount : api::readTypedPath(*parts).withMount)
             std::ranges::move(readingsOfName(api::writeSecretName(withMount)),
                               std::back_inserter(readings));
     }

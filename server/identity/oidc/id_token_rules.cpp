@@ -102,7 +102,7 @@ std::optional<QStringList> groupsIn(const QJsonObject &claims, const QString &na
 /// Returns an empty text if the claim is no valid address.
 QString addressIn(const QJsonObject &claims, QLatin1StringView name)
 {
-    return checkEmail(claims.value(name).toString(), {}).value_or(QString());
+    return checkExistingEmail(claims.value(name).toString(), {}).value_or(QString());
 }
 
 } // namespace

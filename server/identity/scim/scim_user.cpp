@@ -160,7 +160,7 @@ QString nameOf(const ScimUser &user)
 Result<QString> emailOf(const ScimUser &user)
 {
     for (const QString &address : {user.email, user.userName}) {
-        if (auto email = checkEmail(address, {}))
+        if (auto email = checkExistingEmail(address, {}))
             return email;
     }
     return failure(ErrorCode::InvalidField,

@@ -34,7 +34,7 @@ struct TrustedAccount
 
 std::optional<TrustedAccount> findTrustedAccount(Transaction &tx, const QString &email)
 {
-    const auto address = domain::checkEmail(email, {});
+    const auto address = domain::checkExistingEmail(email, {});
     const auto found = address ? storage::users::findByEmail(tx, *address) : std::nullopt;
     if (!found)
         return std::nullopt;

@@ -34,7 +34,8 @@ QJsonObject recordOf(const api::User &user)
 /// Returns the user with the changes, or InvalidValue.
 Result<api::User> withEdit(api::User user, const api::UserEdit &edit)
 {
-    if (edit.email) {
+    // Forms also send an address that stays, and an earlier version may have accepted that one.
+    if (edit.email && domain::normalisedEmail(*edit.email) != user.email) {
         const auto email = domain::checkEmail(*edit.email, u"/email"_s);
         if (!email)
             return failure(email);

@@ -3,6 +3,7 @@
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/word_table.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/json_pointer.h"
 
 #include <algorithm>
@@ -70,7 +71,7 @@ core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
     if (*kind == ChannelKind::Email) {
         if (address == "requester"_L1 || address == "approvers"_L1)
             return NotificationChannel{.kind = *kind, .address = address};
-        const auto email = checkEmail(address, pointer);
+        const auto email = checkExistingEmail(address, pointer);
         if (!email)
             return core::failure(email);
         if (!mailboxOf(*email))
@@ -96,7 +97,12 @@ core::Result<std::vector<NotificationChannel>> notificationChannelsFrom(const QS
     core::Error error{.code = core::ErrorCode::InvalidValue};
     for (qsizetype at = 0; at < texts.size(); ++at) {
         const QString place = core::jsonPointer(pointer, QString::number(at));
-        const auto channel = notificationChannelFrom(texts[at], place);
+        const QString pasted = texts[at].startsWith("email:"_L1)
+                                   ? api::validateTypedAddress(texts[at].section(u':', 1))
+                                   : QString();
+        const core::Result<NotificationChannel> channel =
+            pasted.isEmpty() ? notificationChannelFrom(texts[at], place)
+                             : core::failure(core::ErrorCode::InvalidValue, pasted, place);
         if (!channel) {
             const auto &details = channel.error().details;
             error.details.insert(error.details.end(), details.begin(), details.end());

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/visible_text.h"
+#include "shared/api/typed_input.h"
 
 #include <algorithm>
 
@@ -40,6 +41,13 @@ QString normalisedEmail(QStringView text)
 }
 
 core::Result<QString> checkEmail(QStringView text, const QString &pointer)
+{
+    if (const QString fault = api::validateTypedAddress(text.toString()); !fault.isEmpty())
+        return core::failure(core::ErrorCode::InvalidValue, fault, pointer);
+    return checkExistingEmail(text, pointer);
+}
+
+core::Result<QString> checkExistingEmail(QStringView text, const QString &pointer)
 {
     QString email = normalisedEmail(text);
     if (!isPlausible(email))

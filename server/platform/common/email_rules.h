@@ -16,9 +16,13 @@ QString normalisedEmail(QStringView text);
 
 /// Returns the normalised address. Fails with 422 invalid_value at `pointer` unless it is
 /// plausible. It has one @ with 1 to 64 bytes before it and a host after it. It has at most 254
-/// bytes in all. White space, control characters and invisible characters are rejected. Whether the
-/// mailbox exists is not checked.
+/// bytes in all. White space, control characters, invisible characters and the marks of a pasted
+/// list are rejected. Whether the mailbox exists is not checked.
 core::Result<QString> checkEmail(QStringView text, const QString &pointer);
+
+/// The same, but accepts the marks of a list. For what an earlier version may have accepted: an
+/// account, a saved channel, a setting, or an address from an identity provider.
+core::Result<QString> checkExistingEmail(QStringView text, const QString &pointer);
 
 /// Returns 409 conflict for an address that another user has. Says what to do if that user has
 /// left.

@@ -4,6 +4,7 @@
 #include "server/platform/common/visible_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 
@@ -16,11 +17,9 @@ namespace sb::domain {
 
 namespace {
 
-// In bytes of UTF-8. Locations have a unique index, and an index row holds at most 2,704 bytes. The
-// sum of these limits stays below that.
-constexpr qsizetype maxRefBytes = 1024;
-constexpr qsizetype maxMountBytes = 512;
-constexpr qsizetype maxClusterBytes = 253;
+using api::maxClusterBytes;
+using api::maxMountBytes;
+using api::maxRefBytes;
 
 QString validateSegments(const QStringList &segments)
 {
@@ -120,7 +119,14 @@ QString validateRefPrefix(const QString &prefix, const QString &providerType)
         return fault;
     const bool mayBeRooted = providerType.isEmpty() || providerType == u"aws-sm"_s;
     const QString path = prefix.sliced(mayBeRooted && prefix.startsWith(u'/') ? 1 : 0);
-    return validateSegments(path.split(u'/').sliced(0, path.count(u'/')));
+    if (validateSegments(path.split(u'/').sliced(0, path.count(u'/'))).isEmpty())
+        return {};
+    const QString rule =
+        u"must not begin with a slash, or have “//”, or have “.” or “..” between its slashes"_s;
+    const QString plain = api::readTypedPath({.path = prefix}).plain;
+    return plain.isEmpty() || !validateSegments(plain.split(u'/', Qt::SkipEmptyParts)).isEmpty()
+               ? rule
+               : u"%1. Write %2"_s.arg(rule, core::quoted(plain));
 }
 
 QString validateMountPath(const QString &mount)

@@ -7,6 +7,7 @@
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -114,21 +115,6 @@ QString subjectWords(const PathCheck &check)
            core::quoted(check.rule);
 }
 
-/// Returns what follows the mount, and Vault's `data/` or `metadata/`. nullopt: the prefix does not
-/// begin with the mount.
-std::optional<QString> behindMount(const QString &prefix, const QString &mount)
-{
-    QString rest = prefix.startsWith(u'/') ? prefix.sliced(1) : prefix;
-    if (!rest.startsWith(mount + u'/'))
-        return std::nullopt;
-    rest = rest.sliced(mount.size() + 1);
-    for (const QLatin1StringView part : {"/"_L1, "data/"_L1, "metadata/"_L1}) {
-        if (rest.startsWith(part))
-            return rest.sliced(part.size());
-    }
-    return rest;
-}
-
 class PathChecker
 {
 public:
@@ -219,25 +205,34 @@ private:
     /// A folder may have the name of its mount. So the rule is dead only if the secrets show that.
     void findLeadingMount(const TypedPath &path, PathCheck &check) const
     {
+        const auto guesses =
+            api::readTypedPath({.path = ruleIn(check.place, refPrefixKey)}).guesses;
         for (const Spot *spot : spotsOf(check.place)) {
-            const QString mount = spot->bare.location.kvMount.value_or(QString());
-            const auto rest = behindMount(ruleIn(check.place, refPrefixKey), mount);
-            if (mount.isEmpty() || !rest)
-                continue;
-            Scope meant = withRule(check.place, refPrefixKey, *rest);
-            if (!spot->bare.isDefaultMount || rest->isEmpty())
-                meant[mountKey] = mount;
-            const bool wouldMatch = countOf(path, meant) > 0;
-            if (!wouldMatch && !spot->bare.isDefaultMount)
-                continue;
-            const bool hasNoSuchFolder =
-                !m_isPartial && spot->isListed && pathsBelow(spot->paths, mount + u'/').empty();
-            check.state = wouldMatch || hasNoSuchFolder ? PathState::Dead : PathState::NearMiss;
-            check.leadingMount = mount;
-            check.correction = meant;
-            if (wouldMatch)
-                return;
+            for (const api::NameParts &guess : guesses) {
+                if (guess.mount && guess.mount == spot->bare.location.kvMount &&
+                    noteLeadingMount(path, *spot, guess, check))
+                    return;
+            }
         }
+    }
+
+    /// Returns whether the rule would cover something without the mount in its path.
+    bool noteLeadingMount(const TypedPath &path, const Spot &spot, const api::NameParts &guess,
+                          PathCheck &check) const
+    {
+        const QString mount = guess.mount.value_or(QString());
+        Scope meant = withRule(check.place, refPrefixKey, guess.path);
+        if (!spot.bare.isDefaultMount || guess.path.isEmpty())
+            meant[mountKey] = mount;
+        const bool wouldMatch = countOf(path, meant) > 0;
+        if (!wouldMatch && !spot.bare.isDefaultMount)
+            return false;
+        const bool hasNoSuchFolder =
+            !m_isPartial && spot.isListed && pathsBelow(spot.paths, mount + u'/').empty();
+        check.state = wouldMatch || hasNoSuchFolder ? PathState::Dead : PathState::NearMiss;
+        check.leadingMount = mount;
+        check.correction = meant;
+        return wouldMatch;
     }
 
     /// Returns the values of `key` with which the rule would cover something, if no spot has the
@@ -309,6 +304,10 @@ private:
             !dead.isEmpty()) {
             check.state = PathState::Dead;
             return dead;
+        }
+        if (check.correction.empty() && ruleIn(check.place, refPrefixKey).contains(u'*')) {
+            check.state = PathState::NearMiss;
+            return u"Paths have no wildcards. A rule covers all paths that begin with its text."_s;
         }
         const QString store = ruleIn(check.place, clusterKey);
         if (m_isPartial || store.isEmpty() || !spotsOf({{clusterKey, store}}).empty())

@@ -2,6 +2,7 @@
 
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/store_rules.h"
+#include "shared/api/typed_input.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,14 +14,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using SortedPaths = std::span<const QString>;
-
-QString withoutHabits(QString typed)
-{
-    typed = typed.trimmed().replace(u'\\', u'/');
-    while (typed.endsWith(u'*'))
-        typed.chop(1);
-    return typed.startsWith("./"_L1) ? typed.sliced(2) : typed;
-}
 
 QString inKnownCase(SortedPaths sorted, const QString &typed)
 {
@@ -77,16 +70,8 @@ QStringList editsAt(SortedPaths sorted, const QString &typed, qsizetype at, bool
     return edits;
 }
 
-} // namespace
-
-bool hasFolders(const QString &providerType)
+QString withOneEdit(SortedPaths sorted, const QString &plain, bool withFolders)
 {
-    return api::validateStoreName(providerType, u"a/a"_s).isEmpty();
-}
-
-QString respelledPrefix(SortedPaths sorted, const QString &typed, bool withFolders)
-{
-    const QString plain = withoutHabits(typed);
     if (plain.isEmpty())
         return {};
     if (QString known = inKnownCase(sorted, plain); !known.isEmpty())
@@ -104,6 +89,23 @@ QString respelledPrefix(SortedPaths sorted, const QString &typed, bool withFolde
             if (!edit.isEmpty() && !pathsBelow(sorted, edit).empty())
                 return edit;
         }
+    }
+    return {};
+}
+
+} // namespace
+
+bool hasFolders(const QString &providerType)
+{
+    return api::validateStoreName(providerType, u"a/a"_s).isEmpty();
+}
+
+QString respelledPrefix(SortedPaths sorted, const QString &typed, bool withFolders)
+{
+    for (const api::NameParts &guess : api::readTypedPath({.path = typed}).guesses) {
+        if (QString spelt = guess.mount ? QString() : withOneEdit(sorted, guess.path, withFolders);
+            !spelt.isEmpty())
+            return spelt;
     }
     return {};
 }

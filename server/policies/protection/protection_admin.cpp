@@ -13,6 +13,7 @@
 #include "server/policies/protection/protection_plan.h"
 #include "server/policies/protection/protection_repository.h"
 #include "server/policies/workflow_repository.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -178,11 +179,19 @@ private:
         };
         for (const QString &group : m_input.approverGroups)
             want(group, {});
-        for (const QString &typed : m_input.approvers) {
-            const auto email = domain::checkEmail(typed, u"/approvers"_s);
+        const auto accountOf = [&](const QString &typed) {
+            const auto email = domain::checkExistingEmail(typed, {});
+            return email ? storage::users::findByEmail(tx, *email) : std::nullopt;
+        };
+        QStringList addresses;
+        for (const QString &list : m_input.approvers)
+            addresses += accountOf(list) ? QStringList{list} : api::addressesIn(list);
+        for (const QString &typed : std::as_const(addresses)) {
+            const auto found = accountOf(typed);
+            const auto email = found ? Result<QString>(found->user.email)
+                                     : domain::checkEmail(typed, u"/approvers"_s);
             if (!email)
                 return failure(email);
-            const auto found = storage::users::findByEmail(tx, *email);
             if (!found || found->user.isService() || !found->user.enabled)
                 return failure(ErrorCode::InvalidValue,
                                (found

@@ -1,5 +1,6 @@
 #include "server/policies/protection/protection_plan.h"
 
+#include "server/platform/common/location.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/coverage_rows.h"
@@ -9,6 +10,7 @@
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -55,6 +57,32 @@ bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretAre
         return area.storeId == folder.store.id && area.mount == folder.target.kvMount &&
                !pathsBelow(area.paths, folder.target.secretRefPrefix).empty();
     });
+}
+
+/// As in the name of a secret, the mount may stand before the path of a known folder.
+api::NameParts withMountRead(const api::NameParts &typed, const std::vector<SecretArea> &secrets)
+{
+    const auto isKnown = [&](const api::NameParts &folder) {
+        return std::ranges::any_of(secrets, [&](const SecretArea &area) {
+            return (!folder.mount || area.mount == folder.mount) &&
+                   !pathsBelow(area.paths, folder.path).empty();
+        });
+    };
+    const auto readings = api::readTypedPath(typed).withMount;
+    const auto known = std::ranges::find_if(readings, isKnown);
+    return known == readings.end() || isKnown(typed) ? typed : *known;
+}
+
+/// Returns why no secret will ever be in the folder, so that `anyway` cannot help. Empty: one can.
+QString validateFolderPath(const ProtectedFolder &folder)
+{
+    const QString &path = folder.target.secretRefPrefix;
+    if (folder.check.state == api::PathState::Dead ||
+        (folder.check.secrets == 0 && path.contains(u'*')))
+        return folder.check.text;
+    const QString fault =
+        path.isEmpty() ? QString() : validateRefPrefix(path, folder.store.providerType);
+    return fault.isEmpty() ? fault : u"The path of a folder %1."_s.arg(fault);
 }
 
 /// Of several stores, a name means the only one that has the folder, if that is certain.
@@ -232,7 +260,9 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
     if (*parts == api::NameParts())
         return unfitFolder(u"Name a folder, such as shop/prod/."_s);
     const auto listed = secretsListedBy(caller, rules, std::move(secrets));
-    auto folder = theOnlyFolder(*parts, rules, listed, listsAllSecrets(caller));
+    const bool seesAll = listsAllSecrets(caller);
+    auto folder =
+        theOnlyFolder(seesAll ? withMountRead(*parts, listed) : *parts, rules, listed, seesAll);
     if (!folder)
         return folder;
     if (const QString fault = validateFolderLimits(*folder, rules); !fault.isEmpty())
@@ -246,8 +276,8 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
                         .stores = rules.stores,
                         .names = rules.names};
     folder->check = pathsWritten(RuleSet(), alone, listed, !listsAllSecrets(caller)).at(0);
-    if (folder->check.state == api::PathState::Dead)
-        return unfitFolder(folder->check.text);
+    if (const QString fault = validateFolderPath(*folder); !fault.isEmpty())
+        return unfitFolder(fault);
     return folder;
 }
 

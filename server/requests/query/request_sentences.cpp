@@ -7,6 +7,7 @@
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/person_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/request_warning.h"
@@ -241,28 +242,47 @@ QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
     return text + accessSentence(request);
 }
 
-/// Vault's own commands write `kv/shop/db`. Returns `shop/db` for such a name, and an
-/// empty text for others.
-QString nameBehindMount(const api::AccessRequest &request)
+/// Returns what the path is without a habit of typing, or an empty text if it has none.
+QString adviceForPath(const api::AccessRequest &request)
 {
-    const QString &name = request.effectiveRef;
-    return request.kvMount && name.startsWith(*request.kvMount + u'/')
-               ? name.sliced(request.kvMount->size() + 1)
-               : QString();
+    const auto guesses = api::readTypedPath({.path = request.effectiveRef}).guesses;
+    const QString &plain = guesses.front().path;
+    QString advice =
+        plain == request.effectiveRef || plain.isEmpty()
+            ? QString()
+            : u"No agent has seen this secret. Did you mean %1?"_s.arg(core::quoted(plain));
+    for (const api::NameParts &guess : guesses) {
+        if (guess.mount && guess.mount == request.kvMount)
+            advice = u"No agent has seen this secret, and its name begins with its mount. Did you "
+                     "mean %1 in the mount %2?"_s.arg(core::quoted(guess.path),
+                                                      core::quoted(*guess.mount));
+    }
+    return advice;
 }
 
 void warnOfUnseenSecret(api::AccessRequest &request)
 {
-    const QString meant = nameBehindMount(request);
     // Whoever has approved the request has accepted the name.
-    if ((!request.isPending() && request.requiredApprovals > 0) ||
-        (!request.isPatch() && meant.isEmpty()))
+    if (!request.isPending() && request.requiredApprovals > 0)
         return;
-    addWarning(request, u"unseen_secret"_s);
-    if (!meant.isEmpty())
-        request.warningTexts.last() = withDoubledBraces(
-            u"No agent has seen this secret, and its name begins with its mount. Did you mean %1 "
-            "in the mount %2?"_s.arg(core::quoted(meant), core::quoted(*request.kvMount)));
+    const QString advice = adviceForPath(request);
+    if (request.isPatch() || !advice.isEmpty())
+        addWarning(request, u"unseen_secret"_s);
+    if (!advice.isEmpty())
+        request.warningTexts.last() = withDoubledBraces(advice);
+}
+
+/// Forms show this warning of a preview before they send the request.
+void warnOfValueInKey(api::AccessRequest &request, const QStringList &known)
+{
+    for (const QString &key : std::as_const(request.targetKeys)) {
+        if (const QString fault = api::validateTypedKey(key, known); !fault.isEmpty()) {
+            request.warnings.append(u"value_in_key"_s);
+            request.warningLevels.append(u"danger"_s);
+            request.warningTexts.append(fault);
+            return;
+        }
+    }
 }
 
 } // namespace
@@ -280,6 +300,9 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
 {
     for (const QString &code : changes ? keyWarnings(*changes) : QStringList())
         addWarning(request, code);
+    // Without `changes`, the reader may not learn which keys the secret has.
+    if (changes && !changes->isResult)
+        warnOfValueInKey(request, facts.keys);
     if (facts.isUnseen)
         warnOfUnseenSecret(request);
     if (facts.isChangedOutside)

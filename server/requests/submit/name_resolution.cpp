@@ -4,6 +4,7 @@
 #include "server/projects/secret_name_repository.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
@@ -55,11 +56,11 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
     std::vector<PlacedSecret> secrets;
     // Vault encodes nothing in the names that it prints.
     if (isTypeWithMounts(target.providerType))
-        secrets = present(api::vaultReadingsOf({.path = target.effectiveRef}));
+        secrets = present(api::readTypedPath({.path = target.effectiveRef}).withMount);
     const auto parts = api::readSecretName(target.effectiveRef);
     if (!secrets.empty() || !parts || parts->path == target.effectiveRef)
         return secrets;
-    std::vector<api::NameParts> readings = api::vaultReadingsOf(*parts);
+    std::vector<api::NameParts> readings = api::readTypedPath(*parts).withMount;
     readings.push_back(*parts);
     secrets = present(readings);
     const auto stores = storage::secret_names::load(tx).storesOf(*parts);
@@ -187,7 +188,10 @@ private:
         std::vector<domain::Location> readings;
         std::vector<std::vector<PlaceInStore>> fitting;
         bool isCertain = true;
-        for (const api::NameParts &reading : api::vaultReadingsOf(parts)) {
+        for (const api::NameParts &reading : api::readTypedPath(parts).withMount) {
+            // A secret in a folder `data` wins over the same path without that folder.
+            if (isCertain && !readings.empty() && readings.back().kvMount == reading.mount)
+                continue;
             std::vector<PlaceInStore> places = placesOf(reading, stores);
             bool fits = false;
             for (const PlaceInStore &one : places) {

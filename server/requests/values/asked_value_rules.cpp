@@ -16,7 +16,7 @@ using core::failure;
 
 core::Result<void> checkAsk(const api::ValueAsk &ask, const QString &pointer)
 {
-    if (!ask.email.isEmpty() && !checkEmail(ask.email, pointer))
+    if (!ask.email.isEmpty() && !checkExistingEmail(ask.email, pointer))
         return failure(ErrorCode::InvalidValue,
                        u"Name the colleague by their e-mail address, such as ana@example.org."_s,
                        pointer);

@@ -6,6 +6,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/values/open_ask_repository.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -42,11 +43,13 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
     }
     const auto found = storage::users::findByEmail(tx, asked.email);
     // One answer for all three, and a row in the audit trail against the guessing of addresses.
+    const QString pasted = api::validateTypedAddress(asked.email);
     if (!found || !found->user.enabled || found->user.isService())
         return auditedRefusal(
             failure(ErrorCode::InvalidValue,
-                    u"Nobody with the address %1 can sign in here. Check it, or use a link."_s.arg(
-                        core::quoted(asked.email)),
+                    u"Nobody with the address %1 can sign in here. %2."_s.arg(
+                        core::quoted(asked.email), pasted.isEmpty() ? u"Check it, or use a link"_s
+                                                                    : QString(u"It "_s + pasted)),
                     value.pointer)
                 .value(),
             u"request.submit"_s, requestResource(request.id), request.id);

@@ -130,6 +130,15 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
+    void envTakesNamesThatNoShellHas()
+    {
+        const auto process = waiting(m_new + u"--env spring.user=USER --env TF_VAR_dä-user=USER"_s,
+                                     {u"printenv"_s, u"spring.user"_s, u"TF_VAR_dä-user"_s});
+        decide();
+        const SbctlRun done = endOf(*process);
+        QVERIFY2(done.exitCode == 0 && done.out.count('\n') == 2, done.error.constData());
+    }
+
     void commandTakesThePlaceOfSbctl()
     {
         const auto process = waiting(

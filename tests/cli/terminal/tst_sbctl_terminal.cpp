@@ -197,7 +197,9 @@ private Q_SLOTS:
             patch({u"--value-file"_s, u"K=1="_s + file.fileName(), u"-o"_s, u"json"_s});
         QVERIFY2(made.exitCode == 0, made.error.constData());
         QCOMPARE(made.json()[u"target_keys"], QJsonValue(QJsonArray{u"K=1"_s}));
-        QCOMPARE(made.error, "sbctl: Check the value of K=1: ends with a line break\n"_ba);
+        QCOMPARE(made.error, "sbctl: Warning: A name with “=” is not a known key. It may contain a "
+                             "value, and names of keys are not secret.\n"
+                             "sbctl: Check the value of K=1: ends with a line break\n"_ba);
         const SbctlRun lost = patch({u"--value-file"_s, u"K=no=such"_s});
         QCOMPARE(lost.exitCode, 2);
         QVERIFY2(lost.error.contains("Cannot open no=such"), lost.error.constData());

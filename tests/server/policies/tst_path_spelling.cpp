@@ -30,6 +30,9 @@ private Q_SLOTS:
         row("backslashes", "shop\\prod\\", "shop/prod/");
         row("two slashes", "shop//prod/", "shop/prod/");
         row("as in a shell", "./shop/prod/**", "shop/prod/");
+        row("a slash behind the star", "shop/prod/*/", "shop/prod/");
+        row("three habits", "/Shop/prod/*", "shop/prod/");
+        row("a wrong letter in a name of AWS", "/rootd/", "/rooted/");
         row("a capital that another folder has", "Shop/prod/", "shop/prod/");
         row("capitals are right", "sales/", "Sales/");
         row("a slash behind a secret", "shop/prod/db/", "shop/prod/db");

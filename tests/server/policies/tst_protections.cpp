@@ -209,7 +209,7 @@ private Q_SLOTS:
         QCOMPARE(shop.objections({}, u"shop/prd/"_s), QStringList{u"covers_nothing"_s});
         QCOMPARE(shop.objections(R"("approvals":3)"), QStringList{u"too_few_approvers"_s});
         VERIFY_STATUS(shop.protect(R"("weaken":true)", u"shop/prd/"_s), 409);
-        for (const QString &folder : {u"kv/shop/prod/"_s, u" "_s, u"us:shop/prod/"_s})
+        for (const QString &folder : {u"kv/shop/prod/*"_s, u" "_s, u"us:shop/prod/"_s})
             QCOMPARE(shop.protect(R"("anyway":true)", folder).error(), u"invalid_target"_s);
         shop.addServiceAccount(u"robot"_s);
         for (const char *members : {R"("approvers":[])", R"("approvers":["new@example.org"])",

@@ -136,6 +136,20 @@ private Q_SLOTS:
         QCOMPARE(meaningOf(namesWith(stores), text), meaning);
     }
 
+    void noPartIsLongerThanInARequest()
+    {
+        const QString path = u"a/"_s.repeated(511) + u"bb"_s;
+        const QString mount(512, u'm');
+        const QString store(253, u's');
+        for (const QString &name : QStringList{path, store + u':' + mount + u"//"_s + path,
+                                               mount + u"/data/"_s + path, u"%41"_s.repeated(1024)})
+            QVERIFY(api::readSecretName(name));
+        for (const QString &name :
+             QStringList{u"a/"_s.repeated(600), QString(513, u'ä'), u"m//a"_s + path,
+                         mount + u"m//a"_s, store + u"s:a"_s})
+            QCOMPARE(api::readSecretName(name).error().code, core::ErrorCode::InvalidTarget);
+    }
+
     void aRequestHasTodaysNameOfItsStore()
     {
         const api::SecretNames names = namesWith(u"vault/eu,vault/,file/eu2"_s);

@@ -73,6 +73,17 @@ private Q_SLOTS:
         }
     }
 
+    void keysMayBeFolded()
+    {
+        const auto file = read(usualFile()
+                                   .replace("agent: ", "agent: >\n  ")
+                                   .replace("  # from sb-agent --print-key", "")
+                                   .replace("  ana@example.org: ", "  ana@example.org: >\n    "));
+        QCOMPARE(file.value().nameOf(lock::publicKeyOf(test::signingKeyOf(u"ana"_s))),
+                 u"ana@example.org"_s);
+        QCOMPARE(file.value().agent, test::lockedAgentKey);
+    }
+
     void namesStayAsTheyAreWritten()
     {
         for (const char *name : {"007", "12", "True", "1.10"}) {

@@ -29,6 +29,11 @@ private Q_SLOTS:
         good("plus and dots", u"a.b+c@x.y.z"_s, u"a.b+c@x.y.z"_s);
         good("other script", u"Ünal@пример.рф"_s, u"ünal@пример.рф"_s);
         good("longest local part", QString(64, u'a') + u"@x.y"_s, QString(64, u'a') + u"@x.y"_s);
+        good("IPv6 literal", u"a@[IPv6:2001:db8::1]"_s, u"a@[ipv6:2001:db8::1]"_s);
+        bad("from a list", u"ada@example.org,"_s);
+        bad("from a list of Outlook", u"ada@example.org;"_s);
+        bad("in brackets", u"<ada@example.org>"_s);
+        bad("a link", u"mailto:ada@[10.0.0.1]"_s);
         bad("empty", u""_s);
         bad("no at", u"example.org"_s);
         bad("two ats", u"a@b@c"_s);

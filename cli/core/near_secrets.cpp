@@ -1,0 +1,81 @@
+#include "cli/core/near_secrets.h"
+
+#include "cli/core/own_permissions.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
+#include "shared/contract/routes.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Advice is not worth an error, so a failed call finds nothing.
+QJsonArray secretsForAdvice(Session &session, const client::Query &query)
+{
+    const auto page = session.tryGet(contract::pathOf(contract::routes::secrets), query);
+    return page ? page->value[u"items"].toArray() : QJsonArray();
+}
+
+/// Servers up to version 0.4.0 send no name.
+QString nameForAdvice(const QJsonValue &secret)
+{
+    return secret[u"secret_name"].toString(secret[u"secret_ref"].toString());
+}
+
+} // namespace
+
+QString nearSecretsText(Session &session, const QString &name)
+{
+    namespace query = contract::query_names;
+    constexpr qsizetype maxNamed = 5;
+    const api::NameParts parts = api::readSecretName(name).value_or(api::NameParts{.path = name});
+    const QString plain = api::readTypedPath(parts).plain;
+    if (plain.isEmpty())
+        return {};
+    QStringList names;
+    for (const QJsonValue secret : secretsForAdvice(
+             session,
+             {{query::search, plain}, {query::withKeys, u"true"_s}, {query::status, u"present"_s}}))
+        names.append(core::quoted(nameForAdvice(secret)));
+    if (names.size() > maxNamed)
+        names = names.first(maxNamed) << u"another that “sbctl secrets” finds"_s;
+    if (!names.isEmpty())
+        return harmless(u" Did you mean %1?"_s.arg(core::alternatives(names)));
+    for (const QJsonValue secret :
+         secretsForAdvice(session, {{query::status, u"present"_s}, {query::limit, u"1000"_s}}))
+        names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
+    return didYouMean(name, names);
+}
+
+QString checkedPrefix(Session &session, const QString &prefix)
+{
+    const auto covers = [&](const api::NameParts &reading) {
+        const QJsonArray found =
+            secretsForAdvice(session, {{contract::query_names::refPrefix, reading.path},
+                                       {contract::query_names::limit, u"20"_s}});
+        return std::any_of(found.begin(), found.end(), [&](const QJsonValue &secret) {
+            return !reading.mount || secret[u"provider_config"][u"kvMount"] == *reading.mount;
+        });
+    };
+    const api::NameParts typed{.path = prefix};
+    std::vector<api::NameParts> guesses = api::readTypedPath(typed).guesses;
+    std::erase_if(guesses,
+                  [&](const api::NameParts &one) { return one == typed || one.path.isEmpty(); });
+    const auto me = [&] { return session.get(contract::pathOf(contract::routes::me)).value; };
+    if (guesses.empty() || !mayList(contract::routes::secrets, me) || covers(typed))
+        return prefix;
+    if (const auto meant = std::ranges::find_if(guesses, covers); meant != guesses.end())
+        printError(harmless(u"Warning: No known path begins with %1. Did you mean %2?"_s.arg(
+            core::quoted(prefix), core::quoted(meant->path))));
+    return prefix;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,111 @@
+#include "cli/requests/typed_keys.h"
+
+#include "cli/core/near_secrets.h"
+#include "cli/requests/key_view.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/typed_input.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString typedValueAdvice =
+    u"The word was not sent anywhere, and nothing was requested. Values are never arguments. If you have typed a value, remove it from the history of your shell."_s;
+
+/// The preview is empty for a caller who may not list the secret.
+bool hidesKeys(const api::RequestPreview &preview)
+{
+    return preview.secretName.isEmpty() && preview.secretKeys.isEmpty();
+}
+
+} // namespace
+
+api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
+                                    const QStringList &wanted)
+{
+    // The command ends without these keys, so it waits longer than for a warning.
+    const QDeadlineTimer end(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3);
+    const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
+    for (;;) {
+        api::RequestPreview preview = fetchPreview(session, draft, QDeadlineTimer());
+        const QStringList &known = preview.secretKeys;
+        const bool hasAll =
+            !known.isEmpty() &&
+            std::ranges::all_of(wanted, [&](const QString &key) { return known.contains(key); });
+        if (hasAll || !preview.keyChanges.isRefreshing || !pausesForKeys(end))
+            return preview;
+    }
+}
+
+void refuseValuesInKeys(const QStringList &keys, const QStringList &known)
+{
+    for (const QString &key : keys) {
+        if (const QString fault = api::validateTypedKey(key, known); !fault.isEmpty())
+            stop(fault + u' ' + typedValueAdvice);
+    }
+}
+
+void checkTypedKeys(Session &session, const Invocation &given, const RequestTarget &target,
+                    QStringList keys)
+{
+    // The value of such a key is in its file. So this is the way to create a key with `=`.
+    const QStringList withFiles = given.options.value(u"--value-file"_s);
+    keys.removeIf([&](const QString &key) {
+        return api::validateTypedKey(key, {}).isEmpty() ||
+               std::ranges::any_of(
+                   withFiles, [&](const QString &pair) { return pair.startsWith(key + u'='); });
+    });
+    if (keys.isEmpty())
+        return;
+    const api::RequestPreview preview = previewWithKeys(session, target, keys);
+    if (!hidesKeys(preview))
+        return refuseValuesInKeys(keys, preview.secretKeys);
+    // The secret may have this key, and pipelines without secret.list rely on that.
+    printError(u"Warning: "_s + api::validateTypedKey(keys.first(), {}));
+    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(u"Use it as a name?"_s, Usual::No))
+        stop(typedValueAdvice);
+}
+
+void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words)
+{
+    const api::RequestPreview preview = previewWithKeys(session, target, words);
+    const QStringList &known = preview.secretKeys;
+    const auto unknown =
+        std::ranges::find_if(words, [&](const QString &word) { return !known.contains(word); });
+    if (unknown == words.end())
+        return;
+    const QString name = core::quoted(target.name);
+    QString cause;
+    if (target.state == api::SecretState::Missing) {
+        const QString others = nearSecretsText(session, target.name);
+        cause =
+            u"There is no secret %1."_s.arg(name) +
+            (others.isEmpty() ? u" To create it, use “sbctl change” with --key KEY."_s : others);
+    } else if (hidesKeys(preview)) {
+        cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
+    } else if (known.isEmpty() && !preview.keyChanges.knownAt) {
+        cause =
+            u"No agent has answered, so the keys of %1 are not known. Try again later, or name them with --key KEY."_s
+                .arg(name) +
+            (preview.secretId ? QString() : nearSecretsText(session, target.name));
+    } else {
+        stop(harmless(
+            u"Word %1 after the name is not a known key of %2. %3 %4 Name a new key with --key KEY."_s
+                .arg(QString::number(unknown - words.begin() + 1), name,
+                     known.isEmpty()     ? u"The secret has no keys."_s
+                     : known.size() == 1 ? u"Its only key is %1."_s.arg(known.first())
+                                         : u"Its keys are %1."_s.arg(core::enumeration(known)),
+                     typedValueAdvice)));
+    }
+    printError(harmless(cause));
+    refuseValuesInKeys(words, known);
+    stop(u"Nothing was requested."_s);
+}
+
+} // namespace sb::cli

@@ -1,0 +1,23 @@
+// Keeps a value that was typed in place of a key on this machine. Such a word is neither sent nor
+// printed.
+#pragma once
+
+#include "cli/requests/request_targets.h"
+
+namespace sb::cli {
+
+/// Returns the preview of the secret. Waits for an agent while its keys lack one of `wanted`.
+[[nodiscard]] api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
+                                                  const QStringList &wanted);
+
+/// Ends the command at `KEY=value`, unless it is one of the `known` keys.
+void refuseValuesInKeys(const QStringList &keys, const QStringList &known);
+
+/// The same with the keys of the secret. Call it before a key of a new request is sent or printed.
+void checkTypedKeys(Session &session, const Invocation &given, const RequestTarget &target,
+                    QStringList keys);
+
+/// Ends the command unless each word is a known key of the secret.
+void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words);
+
+} // namespace sb::cli

@@ -1,0 +1,74 @@
+#include "shared/api/typed_input.h"
+
+#include <QRegularExpression>
+
+namespace sb::api {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::vector<NameParts> readingsWithMount(const NameParts &typed)
+{
+    constexpr int maxMountSegments = 8;
+    std::vector<NameParts> readings;
+    qsizetype slash = typed.mount ? -1 : typed.path.indexOf(u'/', 1);
+    for (int segments = 0; slash > 0 && segments < maxMountSegments; ++segments) {
+        NameParts reading = typed;
+        reading.mount = typed.path.first(slash);
+        reading.path = typed.path.sliced(slash + 1);
+        readings.push_back(reading);
+        if (reading.path.startsWith("data/"_L1) || reading.path.startsWith("metadata/"_L1)) {
+            reading.path = reading.path.section(u'/', 1);
+            readings.push_back(reading);
+        }
+        slash = typed.path.indexOf(u'/', slash + 1);
+    }
+    return readings;
+}
+
+} // namespace
+
+PathReadings readTypedPath(const NameParts &typed)
+{
+    static const QRegularExpression slashes(uR"([/\\]+)"_s);
+    static const QRegularExpression edges(uR"(\A(?:\./)+|\*[*/]*\z)"_s);
+    PathReadings readings{.withMount = readingsWithMount(typed)};
+    NameParts plain = typed;
+    plain.path = typed.path.trimmed().replace(slashes, u"/"_s).remove(edges);
+    if (plain.path.startsWith(u'/')) {
+        readings.guesses.push_back(plain);
+        plain.path.remove(0, 1);
+    }
+    readings.plain = plain.path;
+    readings.guesses.push_back(plain);
+    for (NameParts &reading : readingsWithMount(plain))
+        readings.guesses.push_back(std::move(reading));
+    return readings;
+}
+
+QString validateTypedKey(const QString &key, const QStringList &known)
+{
+    return key.indexOf(u'=') <= 0 || known.contains(key)
+               ? QString()
+               : u"A name with “=” is not a known key. It may contain a value, and names of keys "
+                 "are not secret."_s;
+}
+
+QString validateTypedAddress(const QString &text)
+{
+    // An address literal has colons: ada@[IPv6:2001:db8::1] (RFC 5321, section 4.1.3).
+    static const QRegularExpression marks(uR"([,;<>]|:(?![^\[@]*\]\s*\z))"_s);
+    return text.contains(marks) ? u"must be one bare e-mail address such as ada@example.org, "
+                                  "without “,”, “;”, “:”, “<” or “>”"_s
+                                : QString();
+}
+
+QStringList addressesIn(const QString &list)
+{
+    static const QRegularExpression separators(uR"(\s*[,;\n]\s*)"_s);
+    const QStringList addresses = list.trimmed().split(separators, Qt::SkipEmptyParts);
+    return addresses.isEmpty() ? QStringList{list} : addresses;
+}
+
+} // namespace sb::api
