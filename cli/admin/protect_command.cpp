@@ -76,6 +76,10 @@ int protectFolder(Session &session, const Invocation &given)
     const api::Protection saved = session.orStop(session.tryCall(rules.protect, input));
     if (isJson)
         return session.showObject(saved.source, {});
+    // Requests may have come while the person read the plan.
+    if (const QString &kept = saved.effect.keptRules;
+        !kept.isEmpty() && kept != plan.effect.keptRules)
+        print(harmless(kept));
     print(harmless(
         u"%1 %2"_s.arg(saved.steps.isEmpty() ? u"Nothing to do."_s : u"Saved."_s, saved.text)));
     return exit_codes::done;
@@ -103,7 +107,8 @@ std::vector<Command> protectCommands()
          .help = u"Give a folder of secrets its own approvers\n\nThis creates a project, an "
                  u"environment, a role with its grants, a workflow and a policy, all or none. It "
                  u"shows the effect first. Write the folder like the name of a secret, such as "
-                 u"shop/prod/ or eu:shop/prod/.\n\nRun it again to replace the people and the "
+                 u"shop/prod/ or eu:shop/prod/. A folder stays in its mount, but eu: alone covers "
+                 u"every mount of that store.\n\nRun it again to replace the people and the "
                  u"number. The exit code is 6 if it needs --weaken or --anyway, or would overwrite "
                  u"something that was made by hand."_s,
          .examples =

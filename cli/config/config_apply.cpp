@@ -6,6 +6,7 @@
 #include "cli/terminal/terminal_text.h"
 
 #include <algorithm>
+#include <set>
 
 namespace sb::cli {
 
@@ -31,6 +32,20 @@ bool isSame(StepObject object, QJsonObject left, QJsonObject right)
     return left == right;
 }
 
+/// Reads the object from the server. Fails if it has changed since the plan was made.
+NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigStep &step)
+{
+    auto found = lookUp(session, routesOf(step.object), state.idOf(step.object, step.name));
+    const QJsonObject now = state.fromServer(step.object, found.object);
+    QJsonObject planned = step.before;
+    planned.remove(u"environments"_s);
+    if (!isSame(step.object, now, planned))
+        stop(u"Somebody has changed %1 in the meantime."_s.arg(
+                 harmless(titleOf(step.object, step.name))),
+             exit_codes::conflict);
+    return found;
+}
+
 class Applier
 {
 public:
@@ -49,7 +64,7 @@ public:
             return warnOf(
                 deleteObject(m_session, routesOf(step.object),
                              {.object = {{u"id"_s, m_state.idOf(step.object, step.name)}}}));
-        const auto found = asPlanned(step);
+        const auto found = asPlanned(m_session, m_state, step);
         const StepCall call = changeOf(m_state, step);
         if (call.method == "DELETE")
             warnOf(deleteObject(m_session, routesOf(step.object), found));
@@ -66,20 +81,6 @@ private:
         warnOf(made);
         for (const StepCall &completion : completionsOf(m_state, step))
             replace(completion, {});
-    }
-
-    /// Reads the object from the server. Fails if it has changed since the plan was made.
-    NamedObject asPlanned(const ConfigStep &step)
-    {
-        auto found = lookUp(m_session, routesOf(step.object), m_state.idOf(step.object, step.name));
-        const QJsonObject now = m_state.fromServer(step.object, found.object);
-        QJsonObject planned = step.before;
-        planned.remove(u"environments"_s);
-        if (!isSame(step.object, now, planned))
-            stop(u"Somebody has changed %1 in the meantime."_s.arg(
-                     harmless(titleOf(step.object, step.name))),
-                 exit_codes::conflict);
-        return found;
     }
 
     void replace(const StepCall &call, const QByteArray &entityTag)
@@ -112,7 +113,75 @@ private:
     const ApplyRules &m_rules;
 };
 
+/// Ends the command if somebody has changed an object since the plan was made.
+StepScript scriptOf(Session &session, const ConfigState &state,
+                    const std::vector<ConfigStep> &steps, const ApplyRules &rules)
+{
+    StepScript script(state);
+    // An object's later steps find what its first step has left, in the same transaction.
+    std::set<std::pair<StepObject, QString>> touched;
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+        const ConfigStep &step = steps[at];
+        if (rules.skips(at))
+            continue;
+        const bool isFirst = touched.insert({step.object, step.name}).second;
+        const bool mayBeEdited =
+            isFirst && step.kind != StepKind::Create && !isContentItsName(step.object);
+        script.add(at, step,
+                   mayBeEdited ? asPlanned(session, state, step).entityTag : QByteArray());
+    }
+    return script;
+}
+
+/// Prints why the server has not saved the script, or may not have. Returns the exit code.
+int complainOfScript(const Session &session, client::ApiError error, const StepScript &script,
+                     const std::vector<ConfigStep> &steps)
+{
+    const std::vector<core::ErrorDetail> details = std::exchange(error.error.details, {});
+    const QString pointer = details.empty() ? QString() : details.front().pointer;
+    const std::size_t call = pointer.section(u'/', 2, 2).toULongLong();
+    if (pointer.startsWith("/calls/"_L1) && call < script.steps().size()) {
+        const ConfigStep &step = steps[script.steps()[call]];
+        error.error.message =
+            u"Stopped at %1. %2"_s.arg(titleOf(step.object, step.name), error.error.message);
+    }
+    const int code = session.complain(error);
+    // An earlier attempt may have lost only its answer.
+    const bool isCertain = error.kind == client::ApiError::Kind::Refused && !error.isTransient() &&
+                           error.error.code != core::ErrorCode::InProgress;
+    printError(isCertain
+                   ? u"Nothing was changed."_s
+                   : u"The server has saved all changes or none. To see which, run sbctl diff."_s);
+    return pointer == "/fail_if_weaker"_L1 ? exit_codes::weaker : code;
+}
+
 } // namespace
+
+int applyTogether(Session &session, const ConfigState &state, const std::vector<ConfigStep> &steps,
+                  const ApplyRules &rules)
+{
+    std::optional<StepScript> script;
+    try {
+        script = scriptOf(session, state, steps, rules);
+    } catch (const Stop &stop) {
+        printError(u"Nothing was changed."_s);
+        return stop.exitCode;
+    }
+    const auto answer = session.tryPost(contract::pathOf(contract::routes::apply),
+                                        script->body({{u"fail_if_weaker"_s, rules.failIfWeaker}}),
+                                        client::makeIdempotencyKey());
+    if (!answer)
+        return complainOfScript(session, answer.error(), *script, steps);
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+        if (!rules.skips(at))
+            rules.finished(at);
+    }
+    // Somebody else can have changed a rule, or made a request, since the review.
+    auto effect = parsed<api::Effect>(answer->value["effect"_L1].toObject());
+    effect.paths.clear();
+    warnOfEffect(effect, rules.shownEffect);
+    return exit_codes::done;
+}
 
 int applySteps(Session &session, ConfigState &state, const std::vector<ConfigStep> &steps,
                const ApplyRules &rules)

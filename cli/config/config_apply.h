@@ -1,5 +1,4 @@
-// Applies the steps of a plan one by one. Never overwrites a change that another user made after
-// the plan. A second run continues with the remaining steps.
+// Applies the steps of a plan. Never overwrites a change that another user made after the plan.
 #pragma once
 
 #include "cli/config/config_state.h"
@@ -20,9 +19,16 @@ struct ApplyRules
     bool showsWarnings = false;
     /// The sentences about the effect that the review has shown.
     QStringList shownEffect = {};
+    /// Only for applyTogether.
+    bool failIfWeaker = false;
 };
 
-/// Stops at the first step that fails, and prints why. Returns the exit code.
+/// Saves all steps or none, and prints why none. Returns the exit code.
+[[nodiscard]] int applyTogether(Session &session, const ConfigState &state,
+                                const std::vector<ConfigStep> &steps, const ApplyRules &rules);
+
+/// For an older server, and for a plan that is too large for one call. Stops at the first step that
+/// fails, and prints why. A second run continues with the remaining steps. Returns the exit code.
 [[nodiscard]] int applySteps(Session &session, ConfigState &state,
                              const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 

@@ -2,6 +2,9 @@
 
 #include "shared/api/no_role.h"
 #include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
+
+#include <QJsonDocument>
 
 namespace sb::cli {
 
@@ -115,6 +118,37 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};
+}
+
+void StepScript::add(std::size_t index, const ConfigStep &step, const QByteArray &entityTag)
+{
+    if (step.kind != StepKind::Create) {
+        QJsonObject condition;
+        if (!entityTag.isEmpty())
+            condition.insert(u"if_match"_s, QString::fromLatin1(entityTag));
+        return addCall(index, changeOf(m_state, step), condition);
+    }
+    const QString id = core::toText(QUuid::createUuid());
+    addCall(index, creationOf(m_state, step), {{u"new_id"_s, id}});
+    m_state.remember(step.object, step.name, id);
+    for (const StepCall &completion : completionsOf(m_state, step))
+        addCall(index, completion);
+}
+
+QByteArray StepScript::body(QJsonObject members) const
+{
+    members.insert(u"calls"_s, m_calls);
+    return QJsonDocument(members).toJson(QJsonDocument::Compact);
+}
+
+void StepScript::addCall(std::size_t index, const StepCall &call, QJsonObject members)
+{
+    members.insert(u"method"_s, QString::fromLatin1(call.method));
+    members.insert(u"path"_s, call.path);
+    members.insert(u"body"_s, call.body);
+    m_bytes += QJsonDocument(members).toJson(QJsonDocument::Compact).size();
+    m_calls.append(members);
+    m_steps.push_back(index);
 }
 
 } // namespace sb::cli

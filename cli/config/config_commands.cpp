@@ -149,7 +149,7 @@ void showWeakening(const Proposal &proposal)
         proposal.review.effect
             ? u"These changes weaken rules."_s
             : u"The server cannot tell whether these changes weaken rules. For that, it needs "
-              u"version 0.5.0, and you need the permissions for all changes."_s);
+              u"version 0.5.0, and you need the permissions for all changes. The changes must also fit into one call."_s);
 }
 
 /// Prints everything but the steps, on standard error.
@@ -280,21 +280,40 @@ bool isConfirmed()
     return isYes;
 }
 
-int carryOut(Session &session, Proposal &proposal)
+/// Returns why the server cannot save the plan in one call. Empty: it can.
+QString whyStepByStep(const Session &session, const Proposal &proposal)
+{
+    if (!session.hasFeature(QString::fromLatin1(contract::routes::apply)))
+        return u"This server is older than version 0.6.0."_s;
+    return proposal.review.checkedSteps < proposal.steps.size()
+               ? u"The plan is too large for one call."_s
+               : QString();
+}
+
+int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfWeaker)
 {
     const bool isJson = session.form() == OutputForm::Json;
+    // Scripts read the saved steps from a pipe. A person has just read the plan, and needs the
+    // steps only to see how far they get.
+    const bool listsSteps = !isJson && !(isTogether && terminalWidth());
+    if (listsSteps)
+        print({});
     std::set<std::size_t> applied;
-    const int code =
-        applySteps(session, proposal.state, proposal.steps,
-                   {.skips = [&](std::size_t at) { return proposal.isDenied(at); },
-                    .finished =
-                        [&](std::size_t at) {
-                            applied.insert(at);
-                            if (!isJson)
-                                print(harmless(linesOf(proposal.steps[at]).first()));
-                        },
-                    .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
-                    .shownEffect = proposal.review.effect.value_or(api::Effect()).lines});
+    const ApplyRules rules{.skips = [&](std::size_t at) { return proposal.isDenied(at); },
+                           .finished =
+                               [&](std::size_t at) {
+                                   applied.insert(at);
+                                   if (listsSteps)
+                                       print(harmless(linesOf(proposal.steps[at]).first()));
+                               },
+                           .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
+                           .shownEffect = proposal.review.effect.value_or(api::Effect()).lines,
+                           .failIfWeaker = failIfWeaker};
+    const int code = isTogether ? applyTogether(session, proposal.state, proposal.steps, rules)
+                                : applySteps(session, proposal.state, proposal.steps, rules);
+    if (!isJson && !listsSteps && code == exit_codes::done)
+        print(applied.size() == 1 ? u"Saved 1 change."_s
+                                  : u"Saved %1 changes."_s.arg(applied.size()));
     if (isJson)
         showJson(proposal, &applied);
     if (code != exit_codes::done || proposal.exitCode() == exit_codes::done)
@@ -326,11 +345,13 @@ int apply(Session &session, const Invocation &given)
         showReview(proposal);
     else
         show(session, proposal);
+    const QString obstacle = whyStepByStep(session, proposal);
+    if (!obstacle.isEmpty())
+        printLine(u"Warning: %1 So sbctl makes the changes one by one. Requests in between can get "
+                  "weaker rules, and a step that fails leaves the earlier ones."_s.arg(obstacle));
     if (!given.has(yesOption) && !isConfirmed())
         return exit_codes::refused;
-    if (!isJson)
-        print({});
-    return carryOut(session, proposal);
+    return carryOut(session, proposal, obstacle.isEmpty(), given.has(failIfWeakerOption));
 }
 
 std::vector<Option> planOptions()
@@ -367,8 +388,9 @@ std::vector<Command> configCommands()
          .run = diff},
         {.words = {u"apply"_s},
          .options = std::move(applyOptions),
-         .help = u"Apply configuration files to the server\n\nsbctl checks the files first, "
-                 "shows the changes and asks before it makes them."_s,
+         .help =
+             u"Apply configuration files to the server\n\nsbctl checks the files first, "
+             "shows the changes and asks before it makes them. The server saves all of them or none."_s,
          .examples = {u"sbctl apply -f broker.yaml"_s, u"sbctl apply --yes -f configuration/"_s},
          .run = apply},
     };

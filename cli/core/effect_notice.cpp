@@ -83,7 +83,8 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
     }
     for (const QString &line : effect.lines) {
         const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::text);
-        if (std::ranges::find(effect.gains, line, &api::GrantGain::text) != effect.gains.end())
+        if (line == effect.keptRules ||
+            std::ranges::find(effect.gains, line, &api::GrantGain::text) != effect.gains.end())
             say({}, line);
         else if (row == effect.rows.end() ? effect.isWeaker : row->isWeaker)
             say(u"Warning: "_s, line);

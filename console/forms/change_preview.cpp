@@ -93,6 +93,8 @@ Outlook outlookOf(const api::Effect &effect)
             outlook.mistake = path;
     }
     outlook.lines = firstPreviewLines(paths) + firstPreviewLines(effect.lines);
+    if (!effect.keptRules.isEmpty() && !outlook.lines.contains(oneLine(effect.keptRules)))
+        outlook.lines.append(oneLine(effect.keptRules));
     if (effect.isWeaker && effect.lines.isEmpty())
         outlook.lines.append(tr("Some rules get weaker."));
     if (isDoubtful)

@@ -24,6 +24,8 @@ Outlook protectionOutlook(const api::Protection &protection)
     }
     for (const QString &line : protection.effect.lines.mid(0, 2) + protection.notes)
         outlook.lines.append(oneLine(line));
+    if (!protection.effect.keptRules.isEmpty())
+        outlook.lines.append(oneLine(protection.effect.keptRules));
     outlook.lines.removeDuplicates();
     return outlook;
 }

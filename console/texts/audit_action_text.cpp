@@ -70,6 +70,7 @@ constexpr NamedAction namedActions[] = {
     {"policy.update", "Edit policy"},
     {"project.create", "Create project"},
     {"project.update", "Edit project"},
+    {"protection.apply", "Apply configuration"},
     {"protection.set", "Protect folder"},
     {"protection.weaken", "Weaken rules"},
     {"report.access", "Export access report"},

@@ -1,6 +1,7 @@
 #include "server/app/route_table.h"
 
 #include "server/agents/routes.h"
+#include "server/app/apply_routes.h"
 #include "server/app/dry_run_routes.h"
 #include "server/audit/routes.h"
 #include "server/events/routes.h"
@@ -129,6 +130,11 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
                             .pipeline = [&set](http::Request &request) {
                                 return set.pipeline.handleInner(request);
                             }});
+    addApplyRoute(routes, {.unitOfWork = set.unitOfWork,
+                           .check = &middleware::Admission::checkActor,
+                           .perform = [&set](http::Request &request) {
+                               return set.pipeline.performInner(request);
+                           }});
     addJobRoutes(routes, set.jobAdmin);
     addAgentEnrollmentRoutes(routes, set.enrollment);
     addAgentRoutes(routes, set.agents);

@@ -89,6 +89,13 @@ Response Pipeline::handleInner(http::Request &request) const
     return answered ? std::move(*answered) : http::problem(answered.error(), request);
 }
 
+Result<Response> Pipeline::performInner(http::Request &request) const
+{
+    if (const auto admitted = m_parts.admission.admit(request); !admitted)
+        return failure(admitted);
+    return answerOf(request);
+}
+
 std::optional<Response> Pipeline::refuseInner(const http::Request &request)
 {
     const auto may = Admission::checkActor(request);

@@ -34,6 +34,8 @@ public:
     /// Handles a call that is a part of another one. The outer call counts for the rate limit and
     /// audits. Throws the exceptions of handlers.
     [[nodiscard]] http::Response handleInner(http::Request &request) const;
+    /// The same for a call that will be saved, which may also need a fresh login.
+    [[nodiscard]] core::Result<http::Response> performInner(http::Request &request) const;
     /// Returns the response of `handleInner` if the caller of the outer call may not use the route.
     [[nodiscard]] static std::optional<http::Response> refuseInner(const http::Request &request);
     /// Performs the checks that need no body. Returns the caller's name in the audit trail.

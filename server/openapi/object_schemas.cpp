@@ -64,6 +64,7 @@ QJsonObject objectSchemas()
         {u"AgentInput"_s, creationSchema<api::Agent>()},
         {u"ApiToken"_s, answerSchema<api::ApiToken>()},
         {u"ApiTokenInput"_s, creationSchema<api::NewApiToken>()},
+        {u"ApplyInput"_s, creationSchema<api::ApplyInput>()},
         {u"Approval"_s, answerSchema<api::Approval>()},
         {u"ApproverGroup"_s, answerSchema<api::ApproverGroup>()},
         {u"ArgocdApplication"_s, answerSchema<api::ArgocdApplication>()},

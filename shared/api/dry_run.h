@@ -1,4 +1,5 @@
-// A series of changes that the server makes and undoes, to show what they would do.
+// A series of changes. A dry run makes and undoes them, to show what they would do. Applying saves
+// all of them or none.
 #pragma once
 
 #include "shared/api/policy.h"
@@ -26,13 +27,16 @@ struct DryRunCall
     /// Stands for the new object in later calls, because the client cannot know its id. If the
     /// object is not created, those calls get the answer for an unknown id.
     std::optional<QUuid> newId = {};
+    /// The value of the call's header If-Match. Empty: the call has none.
+    QString ifMatch = {};
 
     static constexpr auto fields()
     {
         return FieldList{field("method", &DryRunCall::method).requiredToCreate(),
                          field("path", &DryRunCall::path).requiredToCreate(),
                          field("body", &DryRunCall::body).creatable(),
-                         field("new_id", &DryRunCall::newId).creatable()};
+                         field("new_id", &DryRunCall::newId).creatable(),
+                         field("if_match", &DryRunCall::ifMatch).creatable()};
     }
 };
 
@@ -43,6 +47,18 @@ struct DryRunInput
     static constexpr auto fields()
     {
         return FieldList{field("calls", &DryRunInput::calls).requiredToCreate()};
+    }
+};
+
+struct ApplyInput
+{
+    std::vector<DryRunCall> calls = {};
+    bool failIfWeaker = false;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("calls", &ApplyInput::calls).requiredToCreate(),
+                         field("fail_if_weaker", &ApplyInput::failIfWeaker).creatable()};
     }
 };
 

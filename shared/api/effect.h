@@ -66,6 +66,8 @@ struct Effect
     std::vector<GrantGain> gains = {};
     /// Sentences about the first rows and gains. Empty if nothing changes.
     QStringList lines = {};
+    /// The last of the lines, if open requests or running accesses escape a stricter rule.
+    QString keptRules = {};
     /// For the policies, targets and grants that the change has written, mistakes first.
     std::vector<PathCheck> paths = {};
     /// The caller may not list all secrets.
@@ -82,6 +84,7 @@ struct Effect
                          field("rows", &Effect::rows).readable(),
                          field("gains", &Effect::gains).readable(),
                          field("lines", &Effect::lines).readable(),
+                         field("kept_rules", &Effect::keptRules).readableIfSet(),
                          field("paths", &Effect::paths).readable(),
                          field("is_partial", &Effect::isPartial).readable()};
     }

@@ -63,7 +63,7 @@ struct Objection
     Word<ObjectionCode> code = ObjectionCode::Weaker;
     /// The member of ProtectionInput that accepts it: `weaken` or `anyway`.
     QString needs = {};
-    /// The call has set that member.
+    /// The call has set that member, or the objection is only a warning.
     bool isAccepted = false;
     QString text = {};
 

@@ -182,6 +182,7 @@ inline constexpr char requestsReport[] = "/api/v1/reports/requests";
 inline constexpr char knownValuesReport[] = "/api/v1/reports/known-values";
 inline constexpr char events[] = "/api/v1/events";
 inline constexpr char dryRun[] = "/api/v1/dry-run";
+inline constexpr char apply[] = "/api/v1/apply";
 inline constexpr char openApi[] = "/api/v1/openapi.json";
 
 } // namespace routes

@@ -123,11 +123,14 @@ public:
     }
 
     /// Runs `work() -> Result<T>`, whose units of work all commit together or not at all. Retries
-    /// and audits rejections like `write`.
+    /// and audits rejections like `write`, and leaves both to the owner of an enclosing
+    /// transaction.
     template <typename Work>
     std::invoke_result_t<const Work &> writeSeries(const domain::CallContext &call,
                                                    const Work &work) const
     {
+        if (m_database.isEnclosed())
+            return work();
         for (int attempt = 1;; ++attempt) {
             try {
                 auto outcome = writeSeriesOnce(work);

@@ -5,6 +5,7 @@
 #include "server/projects/environment_repository.h"
 #include "server/projects/project_repository.h"
 #include "server/projects/secret_name_repository.h"
+#include "shared/api/word_list.h"
 
 namespace sb::storage {
 
@@ -88,6 +89,37 @@ std::vector<domain::SecretArea> coverage::listSecrets(Transaction &tx)
         domain::sortPaths(areas.back().paths);
     }
     return areas;
+}
+
+std::vector<domain::OpenRequest> coverage::listOpenRequests(Transaction &tx)
+{
+    // A further reveal is a request of its own, but counts as a part of its access.
+    static const QString listOpen = uR"(
+        SELECT id, type = 'read' AS is_read, status NOT IN ('pending', 'approved') AS is_access, store_id, target_provider_type, cluster_name,
+               kv_mount, effective_ref, project_id, environment, environment_type, is_owned
+        FROM access_requests
+        WHERE (status IN ('pending', 'approved') AND access_request_id IS NULL) OR id = ANY (ARRAY(SELECT request_id FROM running_accesses))
+        ORDER BY created_at, id)"_s;
+
+    std::vector<domain::OpenRequest> requests;
+    for (const Row &row : tx.query(listOpen)) {
+        domain::OpenRequest &request = requests.emplace_back();
+        request.id = row.uuid("id"_L1);
+        request.type = row.flag("is_read"_L1) ? api::RequestType::Read : api::RequestType::Patch;
+        request.isRunningAccess = row.flag("is_access"_L1);
+        request.place = {.projectId = row.optionalUuid("project_id"_L1),
+                         .environment = row.optionalText("environment"_L1),
+                         .location = {.providerType = row.text("target_provider_type"_L1),
+                                      .clusterName = row.optionalText("cluster_name"_L1),
+                                      .kvMount = row.optionalText("kv_mount"_L1),
+                                      .effectiveRef = row.text("effective_ref"_L1)},
+                         .isOwned = row.flag("is_owned"_L1),
+                         .storeId = row.optionalUuid("store_id"_L1)};
+        if (const auto type = api::fromWord<api::EnvironmentType>(
+                row.optionalText("environment_type"_L1).value_or(QString())))
+            request.place.environmentType = *type;
+    }
+    return requests;
 }
 
 bool coverage::mayHaveLeadingMount(Transaction &tx)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/platform/database/transaction.h"
-#include "server/policies/coverage/rule_set.h"
+#include "server/policies/coverage/kept_rules.h"
 
 namespace sb::storage {
 
@@ -11,6 +11,8 @@ namespace coverage {
 [[nodiscard]] domain::RuleSet readRules(Transaction &tx);
 /// A secret whose mount is not known counts for the default mount, where its requests go.
 [[nodiscard]] std::vector<domain::SecretArea> listSecrets(Transaction &tx);
+/// Oldest first.
+[[nodiscard]] std::vector<domain::OpenRequest> listOpenRequests(Transaction &tx);
 
 /// Returns false if no rule's path begins like a known mount. Then the lint need not read all
 /// secrets.

@@ -21,9 +21,6 @@ using api::RequestType;
 
 namespace {
 
-/// Stands for each mount that no rule names. No real one has a control character.
-const QString anyOtherMount = u"\n"_s;
-
 /// What happens to the requests of one type.
 struct WayShift
 {
@@ -127,6 +124,8 @@ struct RowDraft
     EffectRow row = {};
     QString verdict = {};
     QString words = {};
+    /// Also holds for a weaker row whose requests gain another requirement.
+    bool isStricter = false;
 
     [[nodiscard]] bool saysTheSame(const RowDraft &other) const
     {
@@ -176,6 +175,9 @@ public:
         constexpr std::size_t maxRows = 1000;
         for (RowDraft &draft : m_drafts) {
             EffectRow &row = draft.row;
+            if (draft.isStricter && row.secrets > 0)
+                m_effect.keptRules =
+                    u"Open requests and running accesses keep their former rules."_s;
             if (row.secrets == 0 && !row.isWeaker)
                 continue;
             const QString subject = row.secrets == 0   ? u"A folder without known secrets gets"_s
@@ -245,12 +247,13 @@ private:
         draft.row.before = m_before.rulesOf(then, *change.before, *read.before);
         draft.row.after = m_after.rulesOf(now, *change.after, *read.after);
         draft.row.isWeaker = !change.losses.isEmpty() || !read.losses.isEmpty();
+        draft.isStricter = change.isStricter || read.isStricter;
         draft.words = rowWords(draft.row, change, read);
         draft.verdict = u"another environment"_s;
         if (draft.row.isWeaker)
             draft.verdict = u"WEAKER"_s;
         else if (change.isChanged || read.isChanged)
-            draft.verdict = change.isStricter || read.isStricter ? u"stricter"_s : u"other rules"_s;
+            draft.verdict = draft.isStricter ? u"stricter"_s : u"other rules"_s;
         m_effect.isWeaker = m_effect.isWeaker || draft.row.isWeaker;
         if (moves && then.place.isOwned && now.place.isOwned)
             m_effect.takesFromEnvironment = true;

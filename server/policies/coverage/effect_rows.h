@@ -6,6 +6,7 @@
 namespace sb::domain {
 
 /// `secrets` are those that the caller may list, in the stores of `before`. Leaves `paths` empty.
+/// `keptRules` names no requests, and is not yet among the lines.
 [[nodiscard]] api::Effect effectOf(const RuleSet &before, const RuleSet &after,
                                    const std::vector<SecretArea> &secrets, const Caller &caller);
 

@@ -3,6 +3,7 @@
 #include "server/policies/coverage/coverage_repository.h"
 #include "server/policies/coverage/coverage_rows.h"
 #include "server/policies/coverage/effect_rows.h"
+#include "server/policies/coverage/kept_rules.h"
 #include "server/policies/coverage/path_checks.h"
 #include "server/policies/policy_rule_repository.h"
 #include "shared/model/permission.h"
@@ -53,13 +54,18 @@ void addEffectTo(std::vector<AuditEvent> &events, const api::Effect &effect)
     events.push_back(std::move(weakening));
 }
 
-api::Effect effectFor(const domain::Caller &caller, const RuleSet &before, const RuleSet &after,
-                      const std::vector<SecretArea> &secrets)
+api::Effect effectFor(Transaction &tx, const domain::Caller &caller, const RuleSet &before,
+                      const RuleSet &after, const std::vector<SecretArea> &secrets)
 {
     // By the rules before: a target in a dry run must not open secrets to a grant for its project.
     const std::vector<SecretArea> listed = domain::secretsListedBy(caller, before, secrets);
     api::Effect effect = domain::effectOf(before, after, listed, caller);
     effect.paths = domain::pathsWritten(before, after, listed, effect.isPartial);
+    if (caller.holdsGlobally(model::permissions::requestReadAll))
+        effect.keptRules =
+            domain::keptRulesSentence(before, after, storage::coverage::listOpenRequests(tx));
+    if (!effect.keptRules.isEmpty())
+        effect.lines.append(effect.keptRules);
     return effect;
 }
 
@@ -74,18 +80,47 @@ RuleChange::RuleChange(Transaction &tx)
 
 api::Effect RuleChange::effect(Transaction &tx, const domain::Caller &caller) const
 {
-    return effectFor(caller, m_before, storage::coverage::readRules(tx), m_secrets);
+    return effectFor(tx, caller, m_before, storage::coverage::readRules(tx), m_secrets);
 }
 
 api::Effect RuleChange::finish(Transaction &tx, const domain::Caller &caller,
                                std::vector<AuditEvent> &events) const
 {
     const RuleSet after = storage::coverage::readRules(tx);
-    api::Effect shown = effectFor(caller, m_before, after, m_secrets);
+    api::Effect shown = effectFor(tx, caller, m_before, after, m_secrets);
     addEffectTo(events, shown.isPartial
                             ? domain::effectOf(m_before, after, m_secrets, readerOfAll())
                             : shown);
     return shown;
+}
+
+core::Result<api::Effect> saveSeries(const UnitOfWork &unitOfWork, const domain::CallContext &call,
+                                     bool failIfWeaker,
+                                     const std::function<core::Result<void>()> &changes)
+{
+    const QString action = u"protection.apply"_s;
+    return unitOfWork.writeSeries(call, [&]() -> core::Result<api::Effect> {
+        const RuleChange change = unitOfWork.read([](Transaction &tx) { return RuleChange(tx); });
+        if (const auto made = changes(); !made)
+            return core::failure(made);
+        return unitOfWork.write(call, [&](Transaction &tx) -> core::Result<Audited<api::Effect>> {
+            // Each change has checked the permissions of its moment. The series may have changed
+            // the caller's own.
+            if (const auto actor = currentActor(tx, call); !actor)
+                return core::failure(actor);
+            std::vector<AuditEvent> events{{.action = action,
+                                            .resource = call.actor.actor(),
+                                            .metadata = {{u"fail_if_weaker"_s, failIfWeaker}}}};
+            api::Effect effect = change.finish(tx, call.actor, events);
+            const QString refusal = u"These changes weaken rules."_s;
+            if (failIfWeaker && effect.isWeaker)
+                return core::failure(core::Error{.code = core::ErrorCode::Conflict,
+                                                 .message = refusal,
+                                                 .details = {{u"/fail_if_weaker"_s, refusal}},
+                                                 .auditAction = action});
+            return Audited<api::Effect>(std::move(effect), std::move(events));
+        });
+    });
 }
 
 EndRuleChange beginRuleChange(Transaction &tx)

@@ -5,7 +5,7 @@
 // before the commit, in a unit of work that writes the events.
 #pragma once
 
-#include "server/platform/transactions/rule_effect.h"
+#include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/coverage/rule_set.h"
 
 namespace sb::services {
@@ -28,6 +28,12 @@ private:
     domain::RuleSet m_before;
     std::vector<domain::SecretArea> m_secrets;
 };
+
+/// Saves all that `changes` writes, or nothing, and audits the effect of the whole. `changes` may
+/// run again after a deadlock. Returns its error, or Conflict for a weakening that is not wanted.
+[[nodiscard]] core::Result<api::Effect>
+saveSeries(const UnitOfWork &unitOfWork, const domain::CallContext &call, bool failIfWeaker,
+           const std::function<core::Result<void>()> &changes);
 
 /// For UnitOfWork.
 [[nodiscard]] EndRuleChange beginRuleChange(storage::Transaction &tx);

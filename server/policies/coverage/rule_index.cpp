@@ -237,6 +237,14 @@ ScopeTarget RuleIndex::withOwner(ScopeTarget bare) const
     return claimedPlace(std::move(bare), claims);
 }
 
+PolicyChoice RuleIndex::choiceAt(const ScopeTarget &place, RequestType type) const
+{
+    std::vector<const Policy *> ranked;
+    for (const std::size_t at : m_policies.itemsFor(place.location.effectiveRef))
+        ranked.push_back(m_ranked[at].policy);
+    return choosePolicy(ranked, m_rules.workflows, place, type);
+}
+
 RequestWay RuleIndex::wayAt(const RuleStore &store, const ScopeTarget &place,
                             const std::vector<const Policy *> &ranked, RequestType type) const
 {

@@ -11,6 +11,9 @@
 
 namespace sb::domain {
 
+/// Stands for each mount that no rule names. No real one has a control character.
+inline const QString anyOtherMount = QStringLiteral("\n");
+
 /// A project or environment that a requester can name for a secret which no target claims.
 struct NamedOwner
 {
@@ -71,6 +74,8 @@ public:
     [[nodiscard]] QStringList mountsIn(const RuleStore &store) const;
     /// Adds the environment that claims the place.
     [[nodiscard]] ScopeTarget withOwner(ScopeTarget bare) const;
+    /// For a place that has its owner.
+    [[nodiscard]] PolicyChoice choiceAt(const ScopeTarget &place, api::RequestType type) const;
     [[nodiscard]] PlaceWays waysAt(const RuleStore &store, const ScopeTarget &bare) const;
 
     /// `change` and `read` are among the ways.

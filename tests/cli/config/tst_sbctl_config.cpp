@@ -67,7 +67,8 @@ private Q_SLOTS:
                      "DELETE FROM user_roles WHERE jsonb_exists(scope, 'environment_type');"
                      "DELETE FROM policy_rules WHERE NOT is_system;"
                      "DELETE FROM workflow_definitions WHERE NOT is_system;"
-                     "DELETE FROM projects; DELETE FROM roles WHERE NOT is_system;"
+                     "DELETE FROM stores WHERE name = 'disk'; DELETE FROM projects; DELETE FROM "
+                     "roles WHERE NOT is_system;"
                      "DELETE FROM users WHERE email LIKE '%@example.org'");
     }
 
@@ -83,6 +84,9 @@ private Q_SLOTS:
     void aServiceAccountDoesIt();
     void asksFirst();
     void overwritesNobody();
+    void savesAllOrNothing();
+    void aMovingTargetIsNeverWeaker();
+    void namesTheRequestsThatKeepTheirRules();
     void findsWhatTheServerWouldRefuse();
     void tellsMissingRights();
     void tellsWhatIsSuspicious();
@@ -111,6 +115,13 @@ private:
     {
         const SbctlRun found = with(file, QStringList{u"diff"_s} + more, person);
         return QByteArray::number(found.exitCode) + ' ' + found.error;
+    }
+
+    /// The server works out effects only for the stores that it has.
+    void connectStore()
+    {
+        test::runSql(test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()),
+                     "INSERT INTO stores (provider_type, name) VALUES ('file', 'disk')");
     }
 
     /// Runs commands that must succeed.
@@ -409,6 +420,81 @@ void TestSbctlConfig::overwritesNobody()
     // The next plan shows the other change. No answer is a no.
     QCOMPARE(applied("\n"), 1);
     QVERIFY(exported().contains("min_approvers: 5"));
+}
+
+/// Each time, somebody changes the rules while the plan waits for the answer.
+void TestSbctlConfig::savesAllOrNothing()
+{
+    QTemporaryDir folder;
+    QFile file(folder.filePath(u"w.yaml"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write("{roles: [{name: first}], workflows: [{name: second, min_approvers: 2}], policies: "
+               "[{name: third, workflow: second, selector: {provider_type: file}}]}");
+    file.close();
+    connectStore();
+    const auto applied = [&](const std::vector<QStringList> &meanwhile) {
+        test::Terminal terminal(test::programPath(u"sbctl"_s),
+                                {u"apply"_s, u"--fail-if-weaker"_s, u"-f"_s, file.fileName()},
+                                m_fixture->environmentOf(u"admin"_s));
+        if (terminal.has("[y/N]"))
+            prepare(meanwhile);
+        terminal.type("y\n");
+        const QByteArray code = QByteArray::number(terminal.exitCode());
+        return QByteArray(code + ' ' + terminal.shown());
+    };
+    QByteArray shown = applied({{u"workflow"_s, u"create"_s, u"second"_s}});
+    QVERIFY2(shown.startsWith("6 ") && shown.contains("Stopped at workflow second.") &&
+                 shown.contains("Nothing was changed."),
+             shown.constData());
+    QVERIFY(!exported().contains("first"));
+
+    shown = applied({{u"workflow"_s, u"create"_s, u"strict"_s, u"--min-approvers"_s, u"3"_s},
+                     {u"policy"_s, u"create"_s, u"strict"_s, u"--workflow"_s, u"strict"_s,
+                      u"--priority"_s, u"50"_s}});
+    QVERIFY2(shown.startsWith("8 ") && shown.contains("These changes weaken rules."),
+             shown.constData());
+    QVERIFY(!exported().contains("first"));
+
+    prepare({{u"policy"_s, u"delete"_s, u"strict"_s}});
+    shown = applied({});
+    QVERIFY2(shown.startsWith("0 ") && shown.count("+ role first") == 1 &&
+                 shown.contains("Saved 3 changes."),
+             shown.constData());
+}
+
+void TestSbctlConfig::aMovingTargetIsNeverWeaker()
+{
+    const auto fileWith = [](const QByteArray &owner, const QByteArray &other) -> QByteArray {
+        return "workflows: [{name: two, min_approvers: 2}]\n"
+               "policies: [{name: production, workflow: two, selector: {environment_type: prod}}]\n"
+               "projects: [{name: shop, environments: [{name: " +
+               other + ", type: prod}, {name: " + owner +
+               ", type: prod, targets: [{provider_type: file, secret_ref_prefix: shop/}]}]}]\n";
+    };
+    const auto weakenings = [&] {
+        return m_fixture->runLine(u"admin"_s, u"audit export --action protection.weaken"_s).out;
+    };
+    connectStore();
+    QCOMPARE(apply(fileWith("old", "new")).exitCode, 0);
+    const QByteArray before = weakenings();
+    const SbctlRun moved = apply(fileWith("new", "old"), {u"--fail-if-weaker"_s});
+    QVERIFY2(moved.exitCode == 0 && !moved.error.contains("WEAKER"), moved.error.constData());
+    QCOMPARE(weakenings(), before);
+    QCOMPARE(with(fileWith("new", "old"), {u"diff"_s}).exitCode, 0);
+}
+
+void TestSbctlConfig::namesTheRequestsThatKeepTheirRules()
+{
+    const QString id =
+        m_fixture->runLine(u"developer"_s, u"request read file prod/db --reason x -o json"_s)
+            .json()[u"id"]
+            .toString();
+    QVERIFY(!id.isEmpty());
+    const SbctlRun applied = apply(shopFile);
+    QVERIFY2(applied.error.count("1 open request keeps its former rules: " +
+                                 id.first(8).toLatin1()) == 1,
+             applied.error.constData());
+    prepare({{u"reject"_s, id, u"--reason"_s, u"x"_s}});
 }
 
 /// Errors appear in the diff of a merge request, so that no configuration is applied partly.

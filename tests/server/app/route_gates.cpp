@@ -161,6 +161,7 @@ const std::map<QByteArray, QString> &gates()
         {"PUT /api/v1/environments/{id}/targets", u"project.edit"_s},
         {"PUT /api/v1/environments/{id}/type", u"project.edit"_s},
         {"PUT /api/v1/environments/{id}/watch", u"project.edit"_s},
+        {"POST /api/v1/apply", u"bearer"_s},
         {"POST /api/v1/dry-run", u"bearer"_s},
         {"POST /api/v1/jobs", u"job.create"_s},
         {"GET /api/v1/jobs", u"agent.list"_s},

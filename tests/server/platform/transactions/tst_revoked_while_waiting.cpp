@@ -193,6 +193,10 @@ void TestRevokedWhileWaiting::addRules()
     const QString policy =
         made(u"/api/v1/policies"_s, {{u"name"_s, u"old"_s}, {u"workflow_id"_s, workflow}});
     add("POST", "/api/v1/protections");
+    const QJsonObject addProject{{u"method"_s, u"POST"_s},
+                                 {u"path"_s, u"/api/v1/projects"_s},
+                                 {u"body"_s, QJsonObject{{u"name"_s, u"applied"_s}}}};
+    add("POST", "/api/v1/apply", {}, {{u"calls"_s, QJsonArray{addProject}}});
     add("POST", "/api/v1/workflows");
     add("PUT", "/api/v1/workflows/{id}", {workflow});
     add("DELETE", "/api/v1/workflows/{id}",

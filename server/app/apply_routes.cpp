@@ -1,0 +1,82 @@
+#include "server/app/apply_routes.h"
+
+#include "server/app/inner_calls.h"
+#include "server/platform/common/concurrency_limit.h"
+#include "server/policies/coverage/rule_change.h"
+#include "shared/core/wording.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Keeps the code of the error, and what the audit trail needs.
+core::Error errorOfCall(core::Error error, std::size_t at)
+{
+    error.message = core::textOf(error);
+    error.details = {{InnerCalls::pointerTo(at), error.message}};
+    return error;
+}
+
+/// Ends the outer call unless its caller may use each route.
+void checkMayMake(const ApplyParts &parts, const InnerCalls &calls)
+{
+    for (std::size_t at = 0; at < calls.size(); ++at) {
+        if (const auto may = parts.check(calls.requestAt(at)); !may)
+            throw http::Refusal(errorOfCall(may.error(), at));
+    }
+}
+
+core::Result<void> performAll(const ApplyParts &parts, InnerCalls calls)
+{
+    const auto end = std::chrono::steady_clock::now() + parts.timeout;
+    for (std::size_t at = 0; at < calls.size(); ++at) {
+        if (std::chrono::steady_clock::now() >= end)
+            return core::failure(core::ErrorCode::Unavailable,
+                                 u"The changes take too long, so the server has saved none. Try "
+                                 "again, or apply fewer changes at once."_s);
+        Request inner = calls.requestAt(at);
+        const auto response = parts.perform(inner);
+        if (!response)
+            return core::failure(errorOfCall(response.error(), at));
+        calls.noteResponse(at, *response);
+    }
+    return {};
+}
+
+} // namespace
+
+void addApplyRoute(Routes &routes, const ApplyParts &parts)
+{
+    const auto checkReplay = [parts, &table = routes.table](const Request &request) {
+        const auto input = seriesFrom<api::ApplyInput>(request);
+        checkMayMake(parts, InnerCalls(http::Router(table), request, input.calls));
+        return Response::noContent();
+    };
+    // Edits by others wait for a series. So few run at the same time, and one for each caller.
+    const services::ConcurrencyLimit places(2, 1);
+    // Each call is checked like a call of its own, so the route needs no permission.
+    routes.post(paths::apply, {.idempotency = Idempotency::Replay, .replayCheck = checkReplay},
+                [parts, places, &table = routes.table](const Request &request) {
+                    const http::Router router(table);
+                    const auto input = seriesFrom<api::ApplyInput>(request);
+                    const InnerCalls calls(router, request, input.calls);
+                    // Before the lock, for which other changes would wait.
+                    checkMayMake(parts, calls);
+                    if (input.calls.empty())
+                        return respondWith(api::EffectAnswer{.effect = api::Effect()});
+                    const services::Slot place = places.take(request.call.actor.id);
+                    if (!place)
+                        throw http::Refusal(
+                            {.code = core::ErrorCode::Unavailable,
+                             .message = u"The server is applying other changes. Try again."_s,
+                             .retryAfterSeconds = 1});
+                    return respondWith(
+                        api::EffectAnswer{.effect = orRefuse(services::saveSeries(
+                                              parts.unitOfWork, request.call, input.failIfWeaker,
+                                              [&] { return performAll(parts, calls); }))});
+                });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,136 @@
+#include "server/app/inner_calls.h"
+
+#include "shared/core/json_pointer.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using api::DryRunCall;
+
+namespace {
+
+/// These routes have no effect outside the database.
+bool allowsSeries(const http::Route &route)
+{
+    static const std::vector<QByteArray> allowed{
+        paths::roles,
+        paths::role,
+        paths::rolePermissions,
+        paths::userRoles,
+        paths::userRole,
+        paths::groupRoles,
+        paths::groupRole,
+        paths::workflows,
+        paths::workflow,
+        paths::policies,
+        paths::policy,
+        paths::projects,
+        paths::projectStatus,
+        paths::environments,
+        paths::environment,
+        paths::environmentTargets,
+        paths::environmentType,
+        paths::environmentWatch,
+        paths::storeDiscovery,
+        paths::storeDefaultMount,
+        paths::storeName,
+        paths::gitopsAppMappings,
+        paths::gitopsAppMapping,
+    };
+    return std::find(allowed.begin(), allowed.end(), route.path) != allowed.end();
+}
+
+http::Method methodOf(api::DryRunMethod method)
+{
+    switch (method) {
+    case api::DryRunMethod::Post:
+        return http::Method::Post;
+    case api::DryRunMethod::Put:
+        return http::Method::Put;
+    case api::DryRunMethod::Delete:
+        break;
+    }
+    return http::Method::Delete;
+}
+
+QJsonValue withRealIds(const QJsonValue &value, const NewIds &ids)
+{
+    if (value.isString())
+        return ids.value(value.toString(), value.toString());
+    if (value.isArray()) {
+        QJsonArray array;
+        for (const QJsonValue &element : value.toArray())
+            array.append(withRealIds(element, ids));
+        return array;
+    }
+    if (!value.isObject())
+        return value;
+    QJsonObject object = value.toObject();
+    for (QJsonValueRef member : object)
+        member = withRealIds(QJsonValue(member), ids);
+    return object;
+}
+
+DryRunCall withRealIds(DryRunCall call, const NewIds &ids)
+{
+    QStringList segments = call.path.split(u'/');
+    for (QString &segment : segments)
+        segment = ids.value(segment, segment);
+    call.path = segments.join(u'/');
+    call.body = withRealIds(QJsonValue(call.body), ids).toObject();
+    return call;
+}
+
+} // namespace
+
+Request InnerCalls::requestAt(std::size_t at) const
+{
+    const DryRunCall call = withRealIds(m_calls.at(at), m_newIds);
+    const auto target = http::parseTarget(call.path.toUtf8());
+    http::Match match;
+    if (target && !target->hadControls && call.path.startsWith(u'/') && call.method.isKnown())
+        match = m_router.find(methodOf(call.method), *target);
+    if (!match.route || !allowsSeries(*match.route))
+        http::refuse(
+            core::ErrorCode::InvalidValue,
+            u"The call “%1 %2” cannot be a part of a series."_s.arg(call.method.text(), call.path),
+            core::jsonPointer(pointerTo(at), u"path"_s));
+    Request inner{.method = match.route->method,
+                  .path = target->path,
+                  .route = match.route,
+                  .pathArguments = std::move(match.arguments),
+                  .query = target->query,
+                  .headers = {{"prefer", "return=representation"}},
+                  .call = m_outer.call};
+    inner.call.isPartOfSeries = true;
+    // The credential, with all that the server checks about a cookie.
+    static const QByteArrayList kept{"authorization", "cookie",         "host",
+                                     "origin",        "sec-fetch-site", "x-secret-broker"};
+    for (const auto &header : m_outer.headers) {
+        if (kept.contains(header.first))
+            inner.headers.push_back(header);
+    }
+    if (!call.ifMatch.isEmpty())
+        inner.headers.emplace_back("if-match", call.ifMatch.toUtf8());
+    if (inner.method != http::Method::Delete)
+        inner.body = QJsonDocument(call.body).toJson(QJsonDocument::Compact);
+    return inner;
+}
+
+void InnerCalls::noteResponse(std::size_t at, const Response &response)
+{
+    if (const auto &madeUp = m_calls.at(at).newId; madeUp && !response.resourceId.isEmpty())
+        m_newIds.insert(core::toText(*madeUp), response.resourceId);
+}
+
+QString InnerCalls::pointerTo(std::size_t at)
+{
+    return u"/calls/"_s + QString::number(at);
+}
+
+} // namespace sb::handlers

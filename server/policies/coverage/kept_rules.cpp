@@ -1,0 +1,80 @@
+#include "server/policies/coverage/kept_rules.h"
+
+#include "server/platform/common/sentence_text.h"
+#include "server/policies/coverage/rule_index.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the place that the request would have if it were submitted under these rules.
+ScopeTarget placeUnder(const RuleSet &rules, const RuleIndex &index, const ScopeTarget &submitted)
+{
+    const auto store =
+        std::ranges::find(rules.stores, submitted.storeId.value_or(QUuid()), &RuleStore::id);
+    ScopeTarget place = store == rules.stores.end() ? ScopeTarget{.location = submitted.location}
+                                                    : placeIn(*store, submitted.location);
+    if (!submitted.isOwned) {
+        place.projectId = submitted.projectId;
+        place.environment = submitted.environment;
+        for (const api::Environment &named : rules.environments) {
+            if (named.projectId == place.projectId && named.name == place.environment)
+                place.environmentType = named.type;
+        }
+    }
+    return index.withOwner(std::move(place));
+}
+
+/// An access reveals nothing more once its secret has another environment.
+bool endsAccess(const ScopeTarget &submitted, const ScopeTarget &now)
+{
+    return submitted.projectId != now.projectId || submitted.environment != now.environment ||
+           submitted.environmentType != now.environmentType || submitted.isOwned != now.isOwned;
+}
+
+} // namespace
+
+QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
+                          const std::vector<OpenRequest> &requests)
+{
+    constexpr qsizetype maxNamed = 5;
+    constexpr qsizetype idLength = 8;
+    if (requests.empty())
+        return {};
+    const RuleIndex was(before, after, Caller());
+    const RuleIndex is(after, before, Caller());
+    QStringList ids;
+    qsizetype accesses = 0;
+    for (const OpenRequest &request : requests) {
+        const ScopeTarget now = placeUnder(after, is, request.place);
+        const RequestWay then{
+            .choice = was.choiceAt(placeUnder(before, was, request.place), request.type)};
+        if (lossesOf({.choice = is.choiceAt(now, request.type)}, then, request.type).isEmpty() ||
+            (request.isRunningAccess && endsAccess(request.place, now)))
+            continue;
+        ids.append(core::toText(request.id).first(idLength));
+        accesses += request.isRunningAccess ? 1 : 0;
+    }
+    if (ids.isEmpty())
+        return {};
+    QStringList counts;
+    if (ids.size() > accesses)
+        counts.append(countText(ids.size() - accesses, u"open request"_s));
+    if (accesses > 0)
+        counts.append(accesses == 1 ? u"1 running access"_s
+                                    : u"%1 running accesses"_s.arg(accesses));
+    QStringList named = ids.mid(0, maxNamed);
+    if (ids.size() > maxNamed)
+        named.append(u"%1 more"_s.arg(ids.size() - maxNamed));
+    return u"%1 %2 former rules: %3."_s.arg(core::enumeration(counts),
+                                            ids.size() == 1 ? u"keeps its"_s : u"keep their"_s,
+                                            core::enumeration(named));
+}
+
+} // namespace sb::domain
