@@ -12,6 +12,7 @@
 #include "server/platform/common/location.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/visible_text.h"
+#include "server/policies/policy_rule_repository.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -42,13 +43,20 @@ QString nameInWords(const api::Store &store)
 /// Such a rule would protect nothing any more, and nobody would notice.
 Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QStringList &names)
 {
-    const QStringList kinds = storage::store_links::kindsOfRules(tx, store.providerType, names);
-    if (kinds.isEmpty())
+    constexpr qsizetype maxNamed = 5;
+    const QStringList rules = storage::policies::rulesNamingStore(tx, store.providerType, names);
+    if (rules.isEmpty())
         return {};
-    return failure(ErrorCode::Conflict,
-                   u"A %1 still names the store so. Change or remove that first. If the store has "
-                   "only got another name, use “sbctl store rename”, which keeps its rules."_s.arg(
-                       kinds.join(u" and a "_s)));
+    QStringList named = rules.mid(0, maxNamed);
+    if (rules.size() > maxNamed)
+        named.append(u"%1 more"_s.arg(rules.size() - maxNamed));
+    return failure(
+        ErrorCode::Conflict,
+        u"The store's name is still in %1. Change or remove that first. %2"_s.arg(
+            core::enumeration(named),
+            names.contains(store.name)
+                ? u"If the store has only got another name, use “sbctl store rename”, which keeps its rules."_s
+                : u"For a protected folder, run “sbctl protect” again."_s));
 }
 
 /// An order names its store as the lock file does.

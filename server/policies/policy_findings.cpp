@@ -1,5 +1,6 @@
 #include "server/policies/policy_findings.h"
 
+#include "server/platform/common/prefix_lint.h"
 #include "server/policies/coverage/coverage_repository.h"
 #include "server/policies/coverage/coverage_rows.h"
 #include "server/policies/coverage/path_checks.h"
@@ -41,8 +42,8 @@ std::vector<LintFinding> aboutPaths(Transaction &tx, const IsWanted &isWanted)
 {
     const domain::RuleSet rules = storage::coverage::readRules(tx);
     std::vector<LintFinding> findings;
-    for (const api::PathCheck &path :
-         domain::pathsCoveringNothing(rules, storage::coverage::listSecrets(tx))) {
+    for (const api::PathCheck &path : domain::withoutRepeats(
+             domain::pathsCoveringNothing(rules, storage::coverage::listSecrets(tx)))) {
         if (!isWanted(path))
             continue;
         LintFinding finding{.code = api::LintCode::NeverMatches, .detail = path.text};
@@ -115,6 +116,13 @@ std::vector<LintFinding> PolicyFindings::notes(Transaction &tx, const domain::Ca
                 {.code = api::LintCode::ChannelNotServed,
                  .detail = u"%1 tells nobody of new requests. Give this workflow a channel."_s.arg(
                      core::quoted(workflow.name))});
+    }
+    // As findings, these would fail the pipelines of setups that earlier versions accepted.
+    for (const api::Grant &grant : storage::policies::grantsForProjects(tx)) {
+        for (const LintFinding &finding : domain::lintGrant(grant)) {
+            if (std::ranges::count(notes, finding) == 0)
+                notes.push_back(finding);
+        }
     }
     if (domain::listsAllSecrets(caller)) {
         const auto empty = aboutPaths(tx, [](const api::PathCheck &path) {

@@ -1,8 +1,10 @@
 #include "server/policies/policy_rule_repository.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/platform/database/json_text.h"
 #include "server/platform/database/object_rows.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 
 namespace sb::storage {
 
@@ -159,6 +161,44 @@ std::vector<domain::GrantedPrefix> policies::grantedPrefixes(Transaction &tx)
                             .prefix = {.providerType = row.text("provider_type"_L1),
                                        .text = row.text("prefix"_L1)}});
     return prefixes;
+}
+
+std::vector<api::Grant> policies::grantsForProjects(Transaction &tx)
+{
+    static const QString listGrants = uR"(
+        SELECT DISTINCT r.name, r.permissions, g.scope
+        FROM (SELECT role_id, scope FROM held_roles UNION SELECT role_id, scope FROM group_roles) AS g JOIN roles r ON r.id = g.role_id
+        WHERE jsonb_exists(g.scope, 'project_id') AND NOT jsonb_exists(g.scope, 'secret_ref_prefix')
+        ORDER BY 1, 3)"_s;
+
+    std::vector<api::Grant> grants;
+    for (const Row &row : tx.query(listGrants))
+        grants.push_back({.roleName = row.text("name"_L1),
+                          .permissions = row.textList("permissions"_L1),
+                          .scope = domain::scopeFromStored(row.jsonObject("scope"_L1))});
+    return grants;
+}
+
+QStringList policies::rulesNamingStore(Transaction &tx, const QString &providerType,
+                                       const QStringList &names)
+{
+    static const QString listRules = uR"(
+        SELECT DISTINCT kind, name FROM (
+            SELECT 'the policy', name, selector FROM policy_rules
+            UNION ALL
+            SELECT 'a target of the environment', p.name || '/' || e.name, to_jsonb(t)
+            FROM environment_targets t JOIN environments e ON e.id = t.environment_id JOIN projects p ON p.id = e.project_id
+            UNION ALL
+            SELECT 'a grant of the role', r.name, g.scope
+            FROM (SELECT role_id, scope FROM user_roles UNION ALL SELECT role_id, scope FROM group_roles) AS g JOIN roles r ON r.id = g.role_id
+        ) AS rules (kind, name, place)
+        WHERE (place ->> 'provider_type' = ?) IS NOT FALSE AND jsonb_exists(?::jsonb, place ->> 'cluster_name')
+        ORDER BY 1 DESC, 2)"_s;
+
+    QStringList rules;
+    for (const Row &row : tx.query(listRules, {providerType, jsonText(names)}))
+        rules.append(row.text("kind"_L1) + u' ' + core::quoted(row.text("name"_L1)));
+    return rules;
 }
 
 QStringList policies::vaultStores(Transaction &tx, bool withDefault)

@@ -43,6 +43,11 @@ void remove(Transaction &tx, const QUuid &id);
 /// Lists each prefix once for a role, from the scopes of users and groups that name a provider
 /// type.
 [[nodiscard]] std::vector<domain::GrantedPrefix> grantedPrefixes(Transaction &tx);
+/// Lists each role once for each scope with a project and without a prefix, of users and groups.
+[[nodiscard]] std::vector<api::Grant> grantsForProjects(Transaction &tx);
+/// Lists the rules that use one of the names for a store, such as `the policy “prod”`.
+[[nodiscard]] QStringList rulesNamingStore(Transaction &tx, const QString &providerType,
+                                           const QStringList &names);
 /// Lists the names of the Vault stores whose default mount is known, or of the others.
 [[nodiscard]] QStringList vaultStores(Transaction &tx, bool withDefault);
 /// Lists the names that are an alias of any store, once for each store that they mean.

@@ -61,7 +61,6 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
                               .scope = *scope,
                               .createdBy = call.actor.actor()};
     using Written = MaybeAudited<api::WrittenGroupRole>;
-    const auto warnings = domain::lintPrefix(made.scope);
     const auto added = [&](Transaction &tx) -> Result<Written> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
@@ -70,6 +69,8 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
         const auto role = grantedRole(tx, *actor, made.roleId, made.scope);
         if (!role)
             return failure(role);
+        const auto warnings = domain::lintGrant(
+            {.roleName = role->name, .permissions = role->permissions, .scope = made.scope});
         if (!storage::group_roles::insert(tx, made))
             return Written{.value = api::WrittenGroupRole{
                                storage::group_roles::findSame(tx, made).value(), warnings}};

@@ -114,7 +114,6 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
                        u"/never_ends"_s);
     using Written = MaybeAudited<api::WrittenUserRole>;
-    const auto warnings = domain::lintPrefix(grant.scope);
     const auto added = [&](Transaction &tx) -> Result<Written> {
         // The lock keeps the role from gaining permissions between this check and the grant.
         storage::user_roles::lockChanges(tx);
@@ -127,6 +126,8 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
         if (!role)
             return failure(role);
+        const auto warnings = domain::lintGrant(
+            {.roleName = role->name, .permissions = role->permissions, .scope = grant.scope});
         // In this order, a grant that ends between the two statements is seen by both. In the
         // other, neither would see it.
         const Same same = storage::user_roles::findSame(tx, grant);

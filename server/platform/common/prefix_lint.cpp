@@ -1,7 +1,9 @@
 #include "server/platform/common/prefix_lint.h"
 
+#include "server/platform/common/selector_keys.h"
 #include "shared/api/name_prefix.h"
 #include "shared/core/wording.h"
+#include "shared/model/permission.h"
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +32,23 @@ std::vector<api::LintFinding> lintPrefix(const api::Scope &scope)
 {
     std::vector<api::LintFinding> findings;
     lint(api::namePrefixOf(scope), findings);
+    return findings;
+}
+
+std::vector<api::LintFinding> lintGrant(const Grant &grant)
+{
+    const api::Scope &scope = grant.scope;
+    std::vector<api::LintFinding> findings = lintPrefix(scope);
+    // An environment with targets accepts no other secrets. A project alone accepts any.
+    if (grant.permissions.contains(model::permissions::secretRequest) &&
+        scope.contains(projectKey) && !scope.contains(environmentKey) &&
+        !scope.contains(environmentTypeKey) && !scope.contains(refPrefixKey))
+        findings.push_back(
+            {.code = api::LintCode::LaxByEnvironment,
+             .detail =
+                 u"A grant of %1 names a project, but no prefix. Requesters can name that project "
+                 "for any secret outside all environments, also for those of other teams. Add "
+                 "secret_ref_prefix to the scope."_s.arg(core::quoted(grant.roleName))});
     return findings;
 }
 

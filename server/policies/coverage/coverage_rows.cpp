@@ -67,6 +67,13 @@ QString choiceText(const api::Requirement &needed)
         needed.namedEnvironment.isEmpty() ? u"none"_s : core::quoted(needed.namedEnvironment));
 }
 
+QString mountText(const RequestWay &way)
+{
+    const QString mount =
+        way.choice.policy ? ruleIn(way.choice.policy->selector, mountKey) : QString();
+    return mount.isEmpty() ? mount : u"Only in the mount %1."_s.arg(core::quoted(mount));
+}
+
 /// Returns the row without its folder.
 CoverageRow coverageRowOf(const RuleIndex &index, const PlaceWays &ways)
 {
@@ -74,8 +81,9 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceWays &ways)
     const RequestWay &read = weakestOf(ways.read, RequestType::Read);
     CoverageRow row;
     row.rules = index.rulesOf(ways, change, read);
-    QStringList notes{obstacleText(change.obstacle), obstacleText(read.obstacle),
-                      choiceText(row.rules.change), choiceText(row.rules.read)};
+    QStringList notes{
+        obstacleText(change.obstacle), obstacleText(read.obstacle), choiceText(row.rules.change),
+        choiceText(row.rules.read),    mountText(change),           mountText(read)};
     if (index.isArchived(ways.place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
     notes.removeAll(QString());
@@ -137,10 +145,32 @@ void addCoverageRows(const RuleIndex &index, const RuleStore &store, const Secre
     }
 }
 
-QStringList gapsOf(const RuleSet &rules)
+/// A policy for the whole default mount looks like one for the store, because discoveries list no
+/// other mount by themselves. Empty if the other mounts have no weaker rules.
+QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleStore &store)
+{
+    if (!store.defaultMount)
+        return {};
+    const RequestWay inside = index.waysAt(store, barePlaceOf(store, std::nullopt)).read.front();
+    const RequestWay outside = index.waysAt(store, barePlaceOf(store, anyOtherMount)).read.front();
+    if (mountText(inside).isEmpty() || lossesOf(inside, outside, RequestType::Read).isEmpty())
+        return {};
+    const QString name = core::quoted(
+        rules.names.longNameOf({.providerType = store.providerType, .clusterName = store.name}));
+    return u"Other mounts have weaker rules: the policy %1 covers only the mount %2. To cover "
+           u"every "
+           "mount, %3protect %4."_s.arg(
+               core::quoted(inside.choice.policy->name), core::quoted(*store.defaultMount),
+               store.name.isEmpty() ? u"give the store a name and "_s : QString(),
+               store.name.isEmpty() ? u"it"_s : name);
+}
+
+QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
 {
     QStringList gaps;
     for (const RuleStore &store : rules.stores) {
+        if (const QString gap = otherMountsGap(rules, index, store); !gap.isEmpty())
+            gaps.append(gap);
         if (store.isListed && store.discoveryNote.isEmpty())
             continue;
         gaps.append(u"%1: the %2 store %3. %4"_s.arg(
@@ -200,6 +230,26 @@ std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rul
     return secrets;
 }
 
+std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &checks)
+{
+    std::vector<api::PathCheck> told;
+    for (const api::PathCheck &check : checks) {
+        const auto same = std::ranges::find_if(told, [&](const api::PathCheck &other) {
+            return other.place == check.place && other.state == check.state &&
+                   other.correction == check.correction;
+        });
+        // A finding of the lint belongs to one policy.
+        if (same == told.end() || check.kind == api::RuleKind::Policy)
+            told.push_back(check);
+        else
+            same->text +=
+                (check.kind == api::RuleKind::Target ? u" The environment %1 has the same path."_s
+                                                     : u" A grant of %1 has the same path."_s)
+                    .arg(core::quoted(check.rule));
+    }
+    return told;
+}
+
 api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,
                          const Caller &caller)
 {
@@ -215,11 +265,12 @@ api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &se
         coverage.gaps.append(u"Secrets that you may not list are left out."_s);
         return coverage;
     }
-    coverage.gaps = gapsOf(rules);
+    coverage.gaps = gapsOf(rules, index);
     coverage.paths = pathsCoveringNothing(rules, secrets);
     if (!maySeeGrants(caller) && !caller.holdsGlobally(model::permissions::policyEdit))
         std::erase_if(coverage.paths,
                       [](const api::PathCheck &path) { return path.kind == api::RuleKind::Grant; });
+    coverage.paths = withoutRepeats(coverage.paths);
     return coverage;
 }
 

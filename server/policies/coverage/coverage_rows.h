@@ -13,6 +13,10 @@ namespace sb::domain {
 [[nodiscard]] std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rules,
                                                       std::vector<SecretArea> secrets);
 
+/// One wrong path is often in a policy, a target and a grant. The first check then names the
+/// others.
+[[nodiscard]] std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &checks);
+
 /// `secrets` are those that the caller may list.
 [[nodiscard]] api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,
                                        const Caller &caller);

@@ -8,6 +8,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/coverage_repository.h"
 #include "server/policies/coverage/rule_change.h"
+#include "server/policies/coverage/rule_index.h"
 #include "server/policies/policy_rule_repository.h"
 #include "server/policies/policy_voters.h"
 #include "server/policies/protection/protection_plan.h"
@@ -95,6 +96,13 @@ struct FolderGrant
         return userId.isNull() ? u"the group %1"_s.arg(core::quoted(holder)) : holder;
     }
 
+    [[nodiscard]] bool hasHolderAmong(const std::vector<FolderGrant> &grants) const
+    {
+        return std::ranges::any_of(grants, [this](const FolderGrant &other) {
+            return other.holder == holder && other.userId == userId;
+        });
+    }
+
     [[nodiscard]] bool isAmong(const std::vector<FolderGrant> &grants) const
     {
         return std::ranges::any_of(grants, [this](const FolderGrant &other) {
@@ -124,13 +132,19 @@ public:
             });
         if (!begun)
             return failure(begun);
+        const auto known = m_parts.policies.lint(m_call);
+        if (!known)
+            return failure(known);
         // Grants come last. The other services refuse a caller who has just lost one.
-        for (const auto step : {&FolderProtection::putEnvironment, &FolderProtection::putRole,
-                                &FolderProtection::putWorkflow, &FolderProtection::putPolicy,
-                                &FolderProtection::revokeGrants, &FolderProtection::addGrants}) {
+        for (const auto step : {&FolderProtection::correctTarget, &FolderProtection::putEnvironment,
+                                &FolderProtection::putRole, &FolderProtection::putWorkflow,
+                                &FolderProtection::putPolicy, &FolderProtection::revokeGrants,
+                                &FolderProtection::addGrants}) {
             if (const auto done = (this->*step)(); !done)
                 return failure(done);
         }
+        if (const auto noted = noteFindings(*known); !noted)
+            return failure(noted);
         return m_parts.unitOfWork.write(m_call, [this](Transaction &tx) { return conclude(tx); });
     }
 
@@ -153,32 +167,28 @@ private:
         if (!folder)
             return failure(folder);
         m_folder = std::move(*folder);
-        if (const auto known = findWantedGrants(tx); !known)
+        if (const auto known = findHolders(tx); !known)
             return known;
         for (const storage::MadeObjects &made : storage::protections::list(tx)) {
             const auto policy =
                 std::ranges::find(m_before.policies, made.policyId, &api::Policy::id);
             if (policy != m_before.policies.end() &&
-                domain::isSelectorOf(m_folder, policy->selector)) {
+                (domain::isSelectorOf(m_folder, policy->selector) ||
+                 (m_made.policyId.isNull() && domain::isForOneMountOf(m_folder, *policy))))
                 m_made = made;
-                // If its environment lacks the target now, somebody has removed that.
-                m_extendable.clear();
-                return findOwnObjects(tx);
-            }
             m_extendable.append(made.environmentId);
         }
-        return {};
+        if (m_made.policyId.isNull())
+            return {};
+        // If its environment lacks the target now, somebody has removed that.
+        m_extendable.clear();
+        return findOwnObjects(tx);
     }
 
-    Result<void> findWantedGrants(Transaction &tx)
+    Result<void> findHolders(Transaction &tx)
     {
-        const auto want = [this](const QString &holder, const QUuid &userId) {
-            const FolderGrant grant{.holder = holder, .userId = userId, .scope = m_folder.scope};
-            if (!grant.isAmong(m_wanted))
-                m_wanted.push_back(grant);
-        };
         for (const QString &group : m_input.approverGroups)
-            want(group, {});
+            m_holders.push_back({.holder = group});
         const auto accountOf = [&](const QString &typed) {
             const auto email = domain::checkExistingEmail(typed, {});
             return email ? storage::users::findByEmail(tx, *email) : std::nullopt;
@@ -199,7 +209,7 @@ private:
                                     : u"%1 has no account. Invite that person first."_s)
                                    .arg(core::quoted(*email)),
                                u"/approvers"_s);
-            want(found->user.email, found->user.id);
+            m_holders.push_back({.holder = found->user.email, .userId = found->user.id});
         }
         return {};
     }
@@ -253,9 +263,35 @@ private:
         return {};
     }
 
+    /// The target of an earlier call may have a former name of the store, or only one mount.
+    Result<void> correctTarget()
+    {
+        const auto own =
+            std::ranges::find(m_before.environments, m_made.environmentId, &api::Environment::id);
+        if (own == m_before.environments.end() ||
+            std::ranges::count(own->targets, m_folder.target) > 0)
+            return {};
+        std::vector<api::EnvironmentTarget> targets = own->targets;
+        const auto former =
+            std::ranges::find_if(targets, [this](const api::EnvironmentTarget &target) {
+                const api::Scope place = domain::placeScopeOf(target);
+                return domain::isSelectorOf(m_folder, place) ||
+                       domain::isForOneMountOf(m_folder,
+                                               {.name = m_policy.value().name, .selector = place});
+            });
+        if (former == targets.end())
+            return {};
+        *former = m_folder.target;
+        if (const auto set = m_parts.environments.setTargets(m_call, own->id, targets, {}); !set)
+            return refusalOfStep(set, u"/folder"_s);
+        m_answer.steps.append(
+            u"Edit the folder's target in the environment %1"_s.arg(core::quoted(own->name)));
+        return {};
+    }
+
     Result<void> putEnvironment()
     {
-        auto owner = domain::ownerFor(m_folder, m_before, m_input.production, m_extendable);
+        auto owner = domain::ownerFor(m_folder, rulesNow(), m_input.production, m_extendable);
         if (!owner)
             return failure(owner);
         m_answer.environment = owner->name();
@@ -282,6 +318,13 @@ private:
             m_answer.steps.append(u"Add the folder to the environment %1"_s.arg(name));
         }
         m_placed = rulesNow();
+        for (const api::Scope &scope : domain::grantScopesFor(m_folder, m_placed)) {
+            for (FolderGrant grant : m_holders) {
+                grant.scope = scope;
+                if (!grant.isAmong(m_wanted))
+                    m_wanted.push_back(grant);
+            }
+        }
         return {};
     }
 
@@ -350,6 +393,15 @@ private:
         return {};
     }
 
+    /// A holder can have several grants, but gets one step.
+    void noteGrant(const FolderGrant &grant, const QString &step)
+    {
+        const bool stays = grant.hasHolderAmong(m_held) && grant.hasHolderAmong(m_wanted);
+        const QString text = (stays ? u"Edit the grants of %1"_s : step).arg(grant.text());
+        if (!m_answer.steps.contains(text))
+            m_answer.steps.append(text);
+    }
+
     Result<void> revokeGrants()
     {
         for (const FolderGrant &grant : m_held) {
@@ -363,7 +415,7 @@ private:
                                                        : m_parts.grants.remove(m_call, grant.id);
             if (!removed)
                 return refusalOfStep(removed, u"/approvers"_s);
-            m_answer.steps.append(u"Revoke the role from %1"_s.arg(grant.text()));
+            noteGrant(grant, u"Revoke the role from %1"_s);
         }
         return {};
     }
@@ -389,7 +441,25 @@ private:
                     : keep(m_parts.grants.add(m_call, toUser), u"/approvers"_s);
             if (!added)
                 return added;
-            m_answer.steps.append(u"Grant the role to %1"_s.arg(grant.text()));
+            noteGrant(grant, u"Grant the role to %1"_s);
+        }
+        return {};
+    }
+
+    /// Adds what the lint says from now on. Too few approvers have an objection of their own.
+    Result<void> noteFindings(const std::vector<api::LintFinding> &known)
+    {
+        const auto findings = m_parts.policies.lint(m_call);
+        if (!findings)
+            return failure(findings);
+        for (const api::LintFinding &finding : *findings) {
+            if (finding.code == api::LintCode::QuorumTooLarge ||
+                std::ranges::count(known, finding) > 0)
+                continue;
+            m_answer.notes.append(finding.policyName.isEmpty()
+                                      ? finding.detail
+                                      : u"New warning about the policy %1: %2"_s.arg(
+                                            core::quoted(finding.policyName), finding.detail));
         }
         return {};
     }
@@ -406,8 +476,13 @@ private:
         m_answer.secrets = m_folder.check.secrets;
         m_answer.text = domain::needsSentence(m_folder, rules);
         m_answer.objections = domain::objectionsTo(m_input, m_folder, m_answer.effect, approvers);
+        if (const auto objection =
+                domain::objectionToOutranking(m_folder, m_before, rules, m_made.policyId))
+            m_answer.objections.push_back(*objection);
         m_answer.isSaved = !m_input.dryRun;
         QStringList &notes = m_answer.notes;
+        if (m_input.production)
+            notes += domain::partsOutsideProduction(m_folder, rules);
         if (m_workflow.allowSelfApproval)
             notes.append(u"The workflow lets approvers approve their own requests."_s);
         else if (approvers == m_input.approvals)
@@ -461,6 +536,8 @@ private:
     /// As an earlier call has left it. Unset in the first call for a folder.
     std::optional<api::Policy> m_policy;
     api::Workflow m_workflow;
+    /// The approvers of this call, without scopes.
+    std::vector<FolderGrant> m_holders;
     std::vector<FolderGrant> m_held;
     std::vector<FolderGrant> m_wanted;
     api::Protection m_answer;

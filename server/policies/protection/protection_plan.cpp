@@ -11,6 +11,7 @@
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/typed_input.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -47,14 +48,50 @@ ProtectedFolder folderInStore(const RuleStore &store, const api::NameParts &part
                      .clusterName = folder.place.location.clusterName,
                      .kvMount = folder.place.location.kvMount,
                      .secretRefPrefix = path};
+    // Without a name, rules for all mounts would be rules for all stores of the type.
+    folder.hasAllMounts =
+        path.isEmpty() && !parts.mount && storeTakesMount(store) && !store.name.isEmpty();
+    if (folder.hasAllMounts)
+        folder.target.kvMount.reset();
     folder.scope = placeScopeOf(folder.target);
     return folder;
+}
+
+/// Returns a place that only rules for the whole folder cover.
+ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
+{
+    return folder.hasAllMounts ? barePlaceOf(folder.store, anyOtherMount) : folder.place;
+}
+
+/// Without a path, the name must tell a whole store from its default mount.
+QString nameOfFolder(const ProtectedFolder &folder, const RuleSet &rules)
+{
+    Location location = folder.place.location;
+    location.kvMount = folder.target.kvMount;
+    return location.effectiveRef.isEmpty() ? rules.names.longNameOf(location)
+                                           : rules.names.nameOf(location);
+}
+
+/// A folder has got a slash that the name of a secret lacks.
+void tellOfSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
+{
+    const QString &prefix = folder.target.secretRefPrefix;
+    const auto hasIt = [&](const SecretArea &area) {
+        return area.storeId == folder.store.id && area.mount == folder.target.kvMount &&
+               std::ranges::count(area.paths, prefix.chopped(1)) > 0;
+    };
+    if (folder.check.secrets == 0 && prefix.endsWith(u'/') && std::ranges::any_of(secrets, hasIt))
+        folder.check.text =
+            u"%1 is a single secret, and only a folder can be protected. The rules for "
+            "%2 would not cover that secret. Protect its folder, or create a policy for "
+            "its path."_s.arg(core::quoted(folder.label), core::quoted(folder.name));
 }
 
 bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
 {
     return std::ranges::any_of(secrets, [&](const SecretArea &area) {
-        return area.storeId == folder.store.id && area.mount == folder.target.kvMount &&
+        return area.storeId == folder.store.id &&
+               (folder.hasAllMounts || area.mount == folder.target.kvMount) &&
                !pathsBelow(area.paths, folder.target.secretRefPrefix).empty();
     });
 }
@@ -115,7 +152,7 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
     }
     QStringList names;
     for (const ProtectedFolder &folder : folders)
-        names.append(core::quoted(rules.names.nameOf(folder.place.location)));
+        names.append(core::quoted(nameOfFolder(folder, rules)));
     return unfitFolder(
         u"It is not certain which store you mean. Write %1."_s.arg(core::alternatives(names)),
         ErrorCode::ClusterAmbiguous);
@@ -125,7 +162,7 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
 QString validateFolderLimits(const ProtectedFolder &folder, const RuleSet &rules)
 {
     const RuleStore &store = folder.store;
-    if (storeTakesMount(store) && !folder.target.kvMount)
+    if (storeTakesMount(store) && !folder.target.kvMount && !folder.hasAllMounts)
         return u"The default mount of this store is not known yet. Write MOUNT//PATH."_s;
     const bool hasSiblings =
         std::ranges::count(rules.stores, store.providerType, &RuleStore::providerType) > 1;
@@ -174,7 +211,7 @@ FolderOwner withExistingObjects(FolderOwner owner, const RuleSet &rules)
 std::optional<FolderOwner> claimantOf(const ProtectedFolder &folder, const RuleSet &rules,
                                       bool isProduction)
 {
-    const EnvironmentClaim *claim = winningClaim(rules.claims, folder.place.location);
+    const EnvironmentClaim *claim = winningClaim(rules.claims, widestPlaceOf(folder).location);
     if (!claim || (isProduction && claim->environmentType != api::EnvironmentType::Prod &&
                    claim->target.secretRefPrefix.size() < folder.target.secretRefPrefix.size()))
         return std::nullopt;
@@ -200,16 +237,26 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
 {
     const RuleIndex index(rules, rules, Caller());
     const QString &path = folder.target.secretRefPrefix;
-    QStringList prefixes = QStringList{path} + index.prefixesIn(folder.place);
-    prefixes.removeDuplicates();
+    std::vector<std::optional<QString>> mounts{widestPlaceOf(folder).location.kvMount};
+    for (const QString &named :
+         folder.hasAllMounts ? index.mountsIn(folder.store) : QStringList()) {
+        if (std::ranges::count(mounts, named) == 0)
+            mounts.emplace_back(named);
+    }
     std::vector<FolderDecider> deciders;
-    for (const QString &prefix : std::as_const(prefixes)) {
-        if (!prefix.startsWith(path))
-            continue;
-        const PlaceWays ways =
-            index.waysAt(folder.store, barePlaceOf(folder.store, folder.target.kvMount, prefix));
-        deciders.push_back({ways.change.front().choice, RequestType::Patch, prefix == path});
-        deciders.push_back({ways.read.front().choice, RequestType::Read, prefix == path});
+    for (const std::optional<QString> &mount : mounts) {
+        QStringList prefixes =
+            QStringList{path} + index.prefixesIn(barePlaceOf(folder.store, mount));
+        prefixes.removeDuplicates();
+        for (const QString &prefix : std::as_const(prefixes)) {
+            if (!prefix.startsWith(path))
+                continue;
+            const PlaceWays ways =
+                index.waysAt(folder.store, barePlaceOf(folder.store, mount, prefix));
+            const bool isWhole = prefix == path && mount == mounts.front();
+            deciders.push_back({ways.change.front().choice, RequestType::Patch, isWhole});
+            deciders.push_back({ways.read.front().choice, RequestType::Read, isWhole});
+        }
     }
     return deciders;
 }
@@ -267,9 +314,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
         return folder;
     if (const QString fault = validateFolderLimits(*folder, rules); !fault.isEmpty())
         return unfitFolder(fault);
-    folder->name = rules.names.nameOf(folder->place.location);
-    if (folder->name.isEmpty())
-        folder->name = rules.names.longNameOf(folder->place.location);
+    folder->name = nameOfFolder(*folder, rules);
     folder->label =
         folder->target.secretRefPrefix.endsWith(u'/') ? folder->name.chopped(1) : folder->name;
     const RuleSet alone{.policies = {api::Policy{.name = folder->label, .selector = folder->scope}},
@@ -278,6 +323,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
     folder->check = pathsWritten(RuleSet(), alone, listed, !listsAllSecrets(caller)).at(0);
     if (const QString fault = validateFolderPath(*folder); !fault.isEmpty())
         return unfitFolder(fault);
+    tellOfSingleSecret(*folder, listed);
     return folder;
 }
 
@@ -289,6 +335,49 @@ bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector)
     selector.erase(clusterKey);
     return selector == wanted &&
            (store.isEmpty() ? folder.wasNameless : folder.store.names.contains(store));
+}
+
+bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy)
+{
+    api::Selector selector = policy.selector;
+    const QString mount = ruleIn(selector, mountKey);
+    selector.erase(mountKey);
+    // The store may have got another default mount since.
+    return folder.hasAllMounts && isSelectorOf(folder, selector) &&
+           (mount == folder.store.defaultMount || policy.name == folder.label);
+}
+
+std::vector<Scope> grantScopesFor(const ProtectedFolder &folder, const RuleSet &placed)
+{
+    std::vector<Scope> scopes{folder.scope};
+    if (!folder.hasAllMounts)
+        return scopes;
+    // A grant without a mount reaches beyond the default mount only through an environment.
+    for (const EnvironmentClaim &claim : claimsForStore(folder.place, placed.claims, {})) {
+        const api::EnvironmentTarget &target = claim.target;
+        if (target.providerType != folder.store.providerType ||
+            (target.kvMount && target.kvMount == folder.store.defaultMount))
+            continue;
+        Scope scope = folder.scope;
+        scope.insert(
+            {{projectKey, core::toText(claim.projectId)}, {environmentKey, claim.environment}});
+        scopes.push_back(std::move(scope));
+    }
+    return scopes;
+}
+
+QStringList partsOutsideProduction(const ProtectedFolder &folder, const RuleSet &rules)
+{
+    QStringList notes;
+    for (const EnvironmentClaim &claim : claimsForStore(folder.place, rules.claims, {})) {
+        if (folder.hasAllMounts && claim.target.providerType == folder.store.providerType &&
+            claim.environmentType != api::EnvironmentType::Prod)
+            notes.append(
+                u"The environment %1 keeps its part of the store, and is not production."_s.arg(
+                    core::quoted(claim.environment)));
+    }
+    notes.removeDuplicates();
+    return notes;
 }
 
 Result<FolderOwner> ownerFor(const ProtectedFolder &folder, const RuleSet &rules, bool isProduction,
@@ -377,6 +466,37 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
     return rank;
 }
 
+std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folder, RuleSet before,
+                                                    const RuleSet &after, const QUuid &ownPolicyId)
+{
+    const auto isOwn = [&](const api::Policy &policy) { return policy.id == ownPolicyId; };
+    RuleSet unprotected = after;
+    std::erase_if(unprotected.policies, isOwn);
+    std::erase_if(before.policies, isOwn);
+    const auto former = decidersIn(folder, before);
+    const auto outranked = decidersIn(folder, unprotected);
+    const auto deciding = decidersIn(folder, after);
+    for (std::size_t at = 0; at < 2; ++at) {
+        const auto &[policy, workflow] = outranked.at(at).choice;
+        const api::Policy *was = former.at(at).choice.policy;
+        const FolderDecider &own = deciding.at(at);
+        if (!policy || !own.choice.workflow || (was && was->id == policy->id))
+            continue;
+        const QStringList losses = lossesOf(*workflow, *own.choice.workflow, own.type);
+        // Version 0.5.0 saved this without `weaken`, and scripts rely on that.
+        if (!losses.isEmpty())
+            return api::Objection{
+                .code = api::ObjectionCode::Weaker,
+                .needs = u"weaken"_s,
+                .isAccepted = true,
+                .text =
+                    u"The folder's own policy outranks the policy %1, which holds for its new "
+                    "environment. Compared with that policy, the folder gets WEAKER: it %2."_s.arg(
+                        core::quoted(policy->name), core::enumeration(losses))};
+    }
+    return std::nullopt;
+}
+
 QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
 {
     const auto deciders = decidersIn(folder, rules);
@@ -384,9 +504,15 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
         const api::Workflow *workflow = deciders.at(at).choice.workflow;
         return workflow ? approvalsText(*workflow) : u"a workflow"_s;
     };
-    if (needs(0) == needs(1))
-        return u"Changes and reads in %1 need %2."_s.arg(folder.name, needs(0));
-    return u"Changes in %1 need %2, and reads need %3."_s.arg(folder.name, needs(0), needs(1));
+    QString text =
+        needs(0) == needs(1)
+            ? u"Changes and reads in %1 need %2."_s.arg(folder.name, needs(0))
+            : u"Changes in %1 need %2, and reads need %3."_s.arg(folder.name, needs(0), needs(1));
+    if (folder.hasAllMounts)
+        text += u" This holds in every mount."_s;
+    else if (folder.target.kvMount)
+        text += u" This holds only in the mount %1."_s.arg(core::quoted(*folder.target.kvMount));
+    return text;
 }
 
 std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
@@ -397,9 +523,12 @@ std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
     std::vector<api::Objection> objections;
     const auto add = [&](ObjectionCode code, const QString &text) {
         const bool weakens = code == ObjectionCode::Weaker || code == ObjectionCode::TakesSecrets;
+        // The server knows the members of a group only once they log in.
+        const bool isWarning =
+            code == ObjectionCode::TooFewApprovers && !input.approverGroups.isEmpty();
         objections.push_back({.code = code,
                               .needs = weakens ? u"weaken"_s : u"anyway"_s,
-                              .isAccepted = weakens ? input.weaken : input.anyway,
+                              .isAccepted = isWarning || (weakens ? input.weaken : input.anyway),
                               .text = text});
     };
     if (effect.isWeaker)

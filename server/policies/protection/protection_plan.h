@@ -16,11 +16,13 @@ struct ProtectedFolder
     /// Without an owner.
     ScopeTarget place = {};
     api::EnvironmentTarget target = {};
-    /// The selector of its policy, and the scope of its grants.
+    /// The selector of its policy.
     Scope scope = {};
     api::PathCheck check = {};
     /// Rules without a store's name were written for this store.
     bool wasNameless = false;
+    /// It is a whole store that has mounts. `place` is then in the default mount.
+    bool hasAllMounts = false;
 };
 
 /// Returns the folder that a typed name means. `secrets` are all known ones, but the result depends
@@ -31,6 +33,20 @@ struct ProtectedFolder
 
 /// Whether the selector is the folder's, under any name that its store has had.
 [[nodiscard]] bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector);
+
+/// Whether the policy has the default mount of a store that shall now be protected as a whole.
+/// Version 0.5.0 saved such a policy for the same name.
+[[nodiscard]] bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy);
+
+/// Returns the scopes that an approver needs for all secrets of the folder, once it has its
+/// environment.
+[[nodiscard]] std::vector<Scope> grantScopesFor(const ProtectedFolder &folder,
+                                                const RuleSet &placed);
+
+/// Returns a sentence for each environment that keeps a part of a whole store from being
+/// production.
+[[nodiscard]] QStringList partsOutsideProduction(const ProtectedFolder &folder,
+                                                 const RuleSet &rules);
 
 /// The environment that a folder shall belong to.
 struct FolderOwner
@@ -68,7 +84,14 @@ struct PolicyRank
                                                const api::Workflow &workflow,
                                                const std::optional<api::Policy> &own);
 
-/// Says what requests in the folder need.
+/// Warns if the folder's new environment has a policy that the folder's own policy outranks and
+/// falls short of. The effect does not show that, because that policy has never decided there.
+[[nodiscard]] std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folder,
+                                                                  RuleSet before,
+                                                                  const RuleSet &after,
+                                                                  const QUuid &ownPolicyId);
+
+/// Says what requests in the folder need, and in which mounts.
 [[nodiscard]] QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules);
 
 /// `approvers` is the number of people who have the folder's role.

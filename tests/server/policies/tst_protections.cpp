@@ -100,12 +100,14 @@ public:
     }
 
     /// Returns the name of the workflow that a real request gets.
-    QString workflowOf(const QString &ref)
+    QString workflowOf(const QString &ref, const QJsonObject &more = {})
     {
         return value("SELECT w.name FROM access_requests r JOIN workflow_definitions w ON w.id = "
                      "r.workflow_id WHERE r.id = '" +
-                     ask(ref).toLatin1() + "'");
+                     ask(ref, more).toLatin1() + "'");
     }
+
+    QStringList notes() { return test::eachOf(read(u"/policies/lint?notes=true"_s), u"detail"_s); }
 
     [[nodiscard]] QString objects() const
     {
@@ -142,8 +144,11 @@ private Q_SLOTS:
         Shop shop;
         const Reply saved = shop.protect(R"("production":true)", u"shop/prod"_s);
         VERIFY_STATUS(saved, 200);
-        QCOMPARE(saved.json()[u"text"].toString(),
-                 u"Changes and reads in shop/prod/ need 2 of shop/prod approvers."_s);
+        QCOMPARE(
+            saved.json()[u"text"].toString(),
+            u"Changes and reads in shop/prod/ need 2 of shop/prod approvers. This holds only in the mount “kv”."_s);
+        QCOMPARE(shop.read(u"/coverage"_s)[u"rows"][0][u"note"].toString(),
+                 u"Only in the mount “kv”."_s);
         QCOMPARE(saved.json()[u"secrets"].toInt(), 2);
         QCOMPARE(saved.json()[u"effect"][u"changed_secrets"].toInt(), 2);
         const QString change =
@@ -216,6 +221,196 @@ private Q_SLOTS:
                                     R"("approvals":0)", R"("approvers":["robot@example.org"])"})
             QVERIFY2(shop.protect(members).error() == u"invalid_value", members);
         VERIFY_STATUS(shop.protect(R"("anyway":true,"approvals":3)", u"crm/prod/"_s), 200);
+    }
+
+    void aSingleSecretIsNoFolder()
+    {
+        Shop shop;
+        const Reply refused = shop.protect({}, u"shop/prod/db"_s);
+        QVERIFY2(refused.status == 409 &&
+                     refused.body.contains("“shop/prod/db” is a single secret") &&
+                     !refused.body.contains("Did you mean"),
+                 refused.body.constData());
+    }
+
+    void aGroupWithoutKnownMembersIsOnlyAWarning()
+    {
+        Shop shop;
+        const QByteArray group = R"("approvers":[],"approver_groups":["leads"])";
+        VERIFY_STATUS(shop.protect(group, u"shop/prd/"_s), 409);
+        const Reply saved = shop.protect(group);
+        VERIFY_STATUS(saved, 200);
+        QCOMPARE(test::eachOf(saved.json()[u"objections"], u"code"_s),
+                 QStringList{u"too_few_approvers"_s});
+    }
+
+    void oneWrongPathIsOneWarning()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(R"("anyway":true)", u"shop/prd/"_s), 200);
+        const QStringList texts = test::eachOf(shop.read(u"/coverage"_s)[u"paths"], u"text"_s);
+        QCOMPARE(texts.size(), 1);
+        QVERIFY2(texts[0].endsWith(u"The environment “shop/prd” has the same path. A grant of "
+                                   u"“shop/prd approvers” has the same path."),
+                 qPrintable(texts[0]));
+        QCOMPARE(shop.notes().filter(u"“shop/prd/”"_s), texts);
+    }
+
+    void aWholeStoreHasEveryMount()
+    {
+        Shop shop;
+        shop.addEnvironment(u"crm"_s, u"crm/"_s);
+        const Reply saved = shop.protect(R"("production":true)", u"eu:"_s);
+        VERIFY_STATUS(saved, 200);
+        QCOMPARE(saved.json()[u"text"].toString(),
+                 u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount."_s);
+        QVERIFY(saved.body.contains("“crm” keeps its part of the store, and is not production."));
+        for (const QString &mount : {u"kv"_s, u"team"_s}) {
+            for (const QString &ref : {u"shop/pay"_s, u"crm/db"_s}) {
+                const QString id = shop.ask(ref, Shop::inMount(mount));
+                QVERIFY(!shop.approves(u"approver"_s, id));
+                QVERIFY(shop.approves(u"ben"_s, id) && shop.approves(u"eva"_s, id));
+                QCOMPARE(shop.statusOf(id), u"approved"_s);
+            }
+        }
+        QCOMPARE(shop.protect({}, u"eu:"_s).json()[u"steps"], QJsonValue(QJsonArray()));
+        QCOMPARE(shop.read(u"/coverage"_s)[u"gaps"], QJsonValue(QJsonArray()));
+        QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
+    }
+
+    void aStricterRuleForOneMountStays()
+    {
+        Shop shop;
+        shop.addRule(u"team"_s, R"("min_approvers":3)", R"("kv_mount":"team")", 100);
+        VERIFY_STATUS(shop.protect({}, u"eu:"_s), 200);
+        QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"team"_s);
+        QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"other"_s)), u"eu:"_s);
+    }
+
+    /// Version 0.5.0 saved the same objects for `eu:`.
+    void aStoreWithOneProtectedMountIsWidened()
+    {
+        Shop shop;
+        QCOMPARE(shop.protect(R"("production":true)", u"eu:kv//"_s).json()[u"folder"].toString(),
+                 u"eu:kv//"_s);
+        QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"standard"_s);
+        QCOMPARE(
+            test::textsOf(shop.read(u"/coverage"_s)[u"gaps"]),
+            QStringList{
+                u"Other mounts have weaker rules: the policy “eu:kv//” covers only the mount “kv”. To cover every mount, protect “eu:”."_s});
+        const Reply widened = shop.protect({}, u"eu:"_s);
+        VERIFY_STATUS(widened, 200);
+        QCOMPARE(test::textsOf(widened.json()[u"steps"]).filter(u"Edit"_s),
+                 test::textsOf(widened.json()[u"steps"]));
+        for (const char *table : {"protections", "environments", "environment_targets"})
+            QCOMPARE(shop.count(table), 1);
+        const QString id = shop.ask(u"db"_s, Shop::inMount(u"team"_s));
+        QVERIFY(!shop.approves(u"approver"_s, id) && shop.approves(u"ben"_s, id));
+        QCOMPARE(shop.read(u"/coverage"_s)[u"gaps"], QJsonValue(QJsonArray()));
+    }
+
+    void runningItAgainFreesAFormerNameOfTheStore()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        const QString store = u"/stores/"_s + shop.value("SELECT id FROM stores");
+        QCOMPARE(shop.send("PUT", store + u"/name"_s, {{u"name"_s, u"west"_s}}).status / 100, 2);
+        shop.eu.serve(test::servedVault(u"west"_s, u"kv"_s));
+        const auto drop = [&] {
+            return shop.send("POST", store + u"/drop-alias"_s, {{u"alias"_s, u"eu"_s}});
+        };
+        const Reply refused = drop();
+        QVERIFY2(refused.body.contains("the policy “shop/prod”, a target of the environment "
+                                       "“shop/prod” and a grant of the role “shop/prod approvers”"),
+                 refused.body.constData());
+        VERIFY_STATUS(shop.protect(), 200);
+        VERIFY_STATUS(drop(), 200);
+        QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"shop/prod"_s);
+    }
+
+    void warnsBeforeItOutranksThePolicyForProduction()
+    {
+        Shop shop;
+        shop.addRule(u"production"_s, R"("min_approvers":3)", R"("environment_type":"prod")", 200);
+        const QByteArray production = R"("production":true)";
+        const Reply first = shop.protect(production + R"(,"dry_run":true)");
+        QCOMPARE(shop.objections(), QStringList());
+        VERIFY_STATUS(shop.protect(), 200);
+        // Scripts for version 0.5.0 do not set `weaken` here.
+        for (const Reply &reply : {first, shop.protect(production)}) {
+            VERIFY_STATUS(reply, 200);
+            const QJsonValue objection = reply.json()[u"objections"][0];
+            QCOMPARE(objection[u"code"].toString(), u"weaker"_s);
+            QVERIFY2(objection[u"text"].toString().endsWith(
+                         u"it needs 2 of shop/prod approvers instead of 3 of anybody."),
+                     reply.body.constData());
+            QVERIFY2(reply.body.contains("New warning about the policy “production”"),
+                     reply.body.constData());
+        }
+        QCOMPARE(shop.objections(production), QStringList());
+    }
+
+    void namesTheRequestsThatKeepTheirRules()
+    {
+        Shop shop;
+        shop.addEnvironment(u"prod"_s, u"shop/prod/"_s);
+        shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const auto kept = [&](const QByteArray &more, const QString &who = u"admin"_s) {
+            const QJsonValue effect =
+                shop.protect(R"("dry_run":true)" + more, prod, who).json()[u"effect"];
+            const QString text = effect[u"kept_rules"].toString();
+            return text.isEmpty() || text == test::textsOf(effect[u"lines"]).last()
+                       ? text
+                       : u"not in the lines"_s;
+        };
+        shop.ask(u"shop/dev/db"_s);
+        QCOMPARE(kept({}), QString());
+        const QString access = shop.ask(u"shop/prod/db"_s, {{u"access_seconds"_s, 3600}});
+        QCOMPARE(kept({}), u"1 open request keeps its former rules: %1."_s.arg(access.first(8)));
+        shop.sql("UPDATE access_requests SET status = 'executed', finished_at = now() WHERE "
+                 "access_seconds > 0");
+        QCOMPARE(kept({}), QString());
+        shop.sql("INSERT INTO request_accesses (request_id, started_at, ends_at) VALUES ('" +
+                 access.toLatin1() + "', now(), now() + interval '1 hour')");
+        const QString open = shop.ask(u"shop/prod/pay/key"_s);
+        QCOMPARE(kept({}),
+                 u"1 open request and 1 running access keep their former rules: %1 and %2."_s.arg(
+                     access.first(8), open.first(8)));
+        // The access ends with the type of its environment.
+        QCOMPARE(kept(R"(,"production":true)"),
+                 u"1 open request keeps its former rules: %1."_s.arg(open.first(8)));
+
+        shop.sql("INSERT INTO roles (name, permissions) SELECT 'editor', permissions - "
+                 "'request.read_all' FROM roles WHERE name = 'admin'");
+        shop.addUser(u"editor"_s, {u"editor"_s});
+        QCOMPARE(kept({}, u"editor"_s),
+                 u"Open requests and running accesses keep their former rules."_s);
+    }
+
+    void warnsOfAGrantToRequestWithinAProject()
+    {
+        Shop shop;
+        const QString project = shop.make(u"/projects"_s, {{u"name"_s, u"shop"_s}});
+        const auto warns = [&](const QString &path, const QByteArray &role, QJsonObject scope) {
+            scope.insert(u"project_id"_s, project);
+            QJsonObject grant{
+                {u"role_id"_s, shop.value("SELECT id FROM roles WHERE name = '" + role + "'")},
+                {u"scope"_s, scope}};
+            if (path == u"/user-roles"_s)
+                grant.insert(u"user_id"_s, core::toText(shop.idOf(u"kim"_s)));
+            else
+                grant.insert(u"group_name"_s, u"team"_s);
+            return !test::eachOf(shop.create(path, grant).value("warnings"_L1), u"detail"_s)
+                        .filter(u"no prefix"_s)
+                        .isEmpty();
+        };
+        QVERIFY(!warns(u"/user-roles"_s, "approver", {}));
+        QVERIFY(!warns(u"/user-roles"_s, "developer", {{u"secret_ref_prefix"_s, u"shop/"_s}}));
+        QCOMPARE(shop.notes().filter(u"no prefix"_s).size(), 0);
+        QVERIFY(warns(u"/user-roles"_s, "developer", {}));
+        QVERIFY(warns(u"/group-roles"_s, "developer", {}));
+        QCOMPARE(shop.notes().filter(u"no prefix"_s).size(), 1);
+        QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
     }
 
     void theStoreIsNeverGuessed()
