@@ -46,10 +46,9 @@ export function withSets(waiting) {
   });
 }
 
-/** @param {AccessRequest[]} members Returns words such as “rotate 10 secrets”. */
+/** @param {AccessRequest[]} members Returns words such as “change 10 secrets”. */
 export function actionOfSet(members) {
-  const verb = members.every(({summary}) => summary.action.startsWith('rotate ')) ? 'rotate' : 'change';
-  return `${verb} ${counted(new Set(members.map(({summary}) => summary.place)).size, 'secret')}`;
+  return `change ${counted(new Set(members.map(({summary}) => summary.place)).size, 'secret')}`;
 }
 
 /** @param {AccessRequest} request Is routine, and has its keys beside its name. */

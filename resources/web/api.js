@@ -46,7 +46,7 @@ const fieldNames = {
   '/cluster_name': 'The store',
   '/due_at': 'The due date',
   '/environment': 'The environment',
-  '/justification': 'The justification',
+  '/justification': 'The reason',
   '/new_password': 'The new password',
   '/password': 'The password',
   '/reason': 'The reason',

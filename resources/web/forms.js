@@ -36,6 +36,11 @@ export function choices(name, labels, first) {
     element: h('div', {'class': 'choices', 'role': 'radiogroup', 'aria-label': name},
       ...inputs.map((input) => h('label', {class: 'choice'}, input, labels[input.value]))),
     read: () => inputs.find((input) => input.checked)?.value ?? '',
+    /** @param {string} value */
+    choose(value) {
+      for (const input of inputs) input.checked = input.value === value;
+      inputs[0].dispatchEvent(new Event('input', {bubbles: true}));
+    },
   };
 }
 

@@ -232,7 +232,7 @@ export function onwardLink() {
     .filter((members) => location.href !== addressOf(pathOf(members)));
   const next = others[view() === 'waiting' ? position : 0] ?? others[0];
   return h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? pathOf(next) : '?view=waiting')},
-    next ? 'Next request' : 'All requests');
+    next ? 'Next request' : 'Back to inbox');
 }
 
 /** @param {HTMLAnchorElement} link Keeps the focus, so that the arrow keys go on. */

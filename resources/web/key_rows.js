@@ -11,7 +11,7 @@ export const maxKeys = 100;
 /** The field of a key offers all of them. */
 const maxKeyButtons = 12;
 
-const kinds = {type: 'Type', random: 'Random', ask: 'Ask', remove: 'Remove'};
+const kinds = {type: 'Enter', random: 'Random', ask: 'Ask', remove: 'Remove'};
 
 /** @param {DraftKey} draft */
 function kindOf({random, ask: asked, isRemoved}) {
@@ -41,7 +41,7 @@ function keyRow(first, known, drop) {
     type: h('div', {}, value.element, value.tools),
     random: h('div', {}, field('Length', length), h('p', {class: 'hint beside'}, `characters of ${alphabetText(first.alphabet)}, which nobody sees`)),
     ask: h('div', {}, field('Colleague', email),
-      field('Note', note, 'Without an address, you get a link that works without an account. That person does not see the justification.')),
+      field('Note', note, 'Without an address, you get a link that works without an account. That person does not see the reason.')),
     remove: h('div', {}, h('p', {class: 'hint beside'}, 'An agent removes this key and its value from the secret.')),
   };
   const followKind = () => Object.entries(parts).forEach(([name, element]) => element.hidden = name !== kind.value);

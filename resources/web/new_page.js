@@ -180,7 +180,7 @@ export function newPage() {
     keys.element,
     wholeField,
     valueKeyNote,
-    field('Justification', justification, h('span', {}, demand, 'Approvers and the audit trail see it. Do not put a value here.')),
+    field('Reason', justification, h('span', {}, demand, 'Approvers and the audit trail see it. Do not put a value here.')),
     h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, 'Time and due date'),
       h('div', {class: 'fields'}, later.element, due.element)),
     access.element,

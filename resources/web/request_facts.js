@@ -84,7 +84,7 @@ export function change(request) {
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Due date of the secret', request.due_at && exact(request.due_at)),
     // Some people can give themselves the name of a colleague, so the address is never behind “Details”.
-    fact(`Justification of ${personText(request.requester_name, request.requester_email)}`, request.justification ? prose(request.justification) : 'None'),
+    fact(`Reason of ${personText(request.requester_name, request.requester_email)}`, request.justification ? prose(request.justification) : 'None'),
     fact('Ticket', visible(request.ticket ?? '')),
     fact('Pipeline', visible(request.pipeline_text ?? '')),
   ];

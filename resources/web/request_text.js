@@ -56,8 +56,11 @@ export function productionTag(request) {
   return isProduction(request) && tag('Production', 'production');
 }
 
-/** @type {Record<string, Tone | undefined>} Red is only for what is probably a mistake. */
+/** @type {Record<string, Tone | undefined>} A red tag is only for what is probably a mistake. */
 const levels = {warning: 'accent', danger: 'bad'};
+
+/** @type {Record<string, Tone | undefined>} */
+const remarkLevels = {warning: 'warning', danger: 'bad'};
 
 /** @param {Tag} told */
 export const levelTag = ({text, level}) => tag(text, text === 'Production' ? 'production' : levels[level] ?? 'plain');
@@ -113,7 +116,7 @@ export function warningText(request, code) {
  * @param {string[]} [codes] Some of its warnings.
  */
 export function warningRemarks(request, codes = request.warnings) {
-  const toneOfCode = (/** @type {string} */ code) => levels[request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger'] ?? 'plain';
+  const toneOfCode = (/** @type {string} */ code) => remarkLevels[request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger'] ?? 'plain';
   return codes.map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
 }
 

@@ -35,7 +35,7 @@ export async function findSecret(id, asksAgent = false) {
  */
 function remarks({state, changed_outside_at: outside, is_locked: isLocked, may_edit: mayEdit}, acknowledge) {
   return [isLocked && h('p', {class: 'remark accent'}, lockedSecretText),
-    state === 'missing' && h('p', {class: 'remark accent'}, 'An agent has looked for this secret, and has not found it.'),
+    state === 'missing' && h('p', {class: 'remark warning'}, 'An agent has looked for this secret, and has not found it.'),
     state === 'unknown' && h('p', {class: 'remark accent'}, 'Only a request has named this secret. No agent has found it yet.'),
     outside && h('p', {class: 'remark bad'}, `A change outside Secret Broker was noticed on ${exact(outside)}. `,
       mayEdit ? button('That was in order', acknowledge, {class: 'quiet'}) : 'A change of every key ends this mark.')];

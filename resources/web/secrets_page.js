@@ -62,7 +62,7 @@ async function storeWarnings() {
   /** @type {{provider_type: string, name: string, health?: string, health_text?: string}[]} */
   const stores = holds('agent.list') ? await get('stores', {limit: '1000'}) : [];
   return stores.filter(({health}) => health === 'failing' || health === 'unchecked').map((store) =>
-    h('p', {class: 'remark accent'}, `Secrets of the store “${visible(store.name || store.provider_type)}” may be missing. ${store.health_text}`));
+    h('p', {class: 'remark warning'}, `Secrets of the store “${visible(store.name || store.provider_type)}” may be missing. ${store.health_text}`));
 }
 
 /** @returns {Page} */
@@ -77,7 +77,13 @@ export function secretsPage() {
   const filter = choices('Show', {all: 'All', due: 'Due', outside: 'Changed outside'}, first.get('show'));
   const controls = h('div', {class: 'search', role: 'search'}, field('Search by name or key', search), filter.element);
   const count = h('p', {class: 'hint', role: 'status'});
-  const alarms = h('p', {class: 'note plain', role: 'status'});
+  const alarmsText = h('p', {role: 'status'});
+  const showAlarm = (/** @type {string} */ label, /** @type {string} */ value) => button(label, () => {
+    search.value = '';
+    filter.choose(value);
+  }, {class: 'quiet', hidden: true});
+  const [showDue, showOutside] = [showAlarm('Show overdue', 'due'), showAlarm('Show changed outside', 'outside')];
+  const alarms = h('div', {class: 'note warning alarms unseen'}, alarmsText, showDue, showOutside);
   const gaps = h('div', {class: 'remarks'});
   const list = h('div', {class: 'groups'});
   const actions = h('div', {class: 'buttons'});
@@ -105,12 +111,15 @@ export function secretsPage() {
     const query = {limit: String(limit), sort: isDue ? 'due' : 'project', ...words && {search: words, with_keys: 'true'},
       ...isDue && {due_before: new Date(Date.now() + dueSoonSeconds * 1000).toISOString()},
       ...filter.read() === 'outside' && {changed_outside: 'true'}};
-    /** @type {[{items: KnownSecret[], total: number, note?: string}, {text: string}, HTMLElement[]]} */
+    /** @type {[{items: KnownSecret[], total: number, note?: string}, {text: string, overdue: number, changed_outside: number}, HTMLElement[]]} */
     const [{items, total, note}, summary, warnings] = await Promise.all([get('secrets', query), get('secrets-summary'), storeWarnings()]);
     if (load !== lastLoad) return;
     const none = words || filter.read() !== 'all' ? 'No secret matches.'
       : 'Agents have found no secret that you may see. You can still create a request with its path.';
-    say(alarms, summary.text);
+    say(alarmsText, summary.text);
+    alarms.classList.toggle('unseen', !summary.text);
+    showDue.hidden = summary.overdue === 0;
+    showOutside.hidden = summary.changed_outside === 0;
     say(count, (total > items.length ? `${items.length} of ` : '') + counted(total, 'secret') + (note ? `. ${note}` : ''));
     update(gaps, ...warnings);
     update(list, ...isDue ? [] : groups(items));

@@ -150,7 +150,7 @@ export function severalPage() {
   const demands = h('strong');
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'});
   const shared = h('div', {class: 'remarks'},
-    field('Justification', justification, h('span', {}, demands, 'Each request gets it. Approvers and the audit trail see it. Do not put a value here.')),
+    field('Reason', justification, h('span', {}, demands, 'Each request gets it. Approvers and the audit trail see it. Do not put a value here.')),
     h('p', {class: 'hint'}, 'Choose “Random” only for a value that no other system has issued. An agent writes it to the store, and nowhere else.'));
   const element = form({submit: 'Create requests', action: submit, fields: [shared, leftOut, list]});
   const send = /** @type {HTMLElement} */ (element.querySelector('.buttons button'));

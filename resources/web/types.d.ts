@@ -1,7 +1,7 @@
 // The types that the modules share. Objects of the API have only the members that the pages use.
 
 type Child = Node | string | false | null | undefined;
-type Tone = 'plain' | 'accent' | 'good' | 'bad' | 'muted';
+type Tone = 'plain' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
 type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 
 /** TypeScript 4.8 does not know this function yet. */

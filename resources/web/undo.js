@@ -34,7 +34,7 @@ async function askForUndo(request, isAgain) {
     h('p', {class: 'note plain'}, undoEffect(isAgain ? request.undone?.version_before : request.version_before),
       ' This needs the same approvals as any change of this secret.'),
     ...warnings.map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
-    field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'), later.element];
+    field('Reason', justification, 'Approvers and the audit trail see it. Do not put a value here.'), later.element];
   await ask({title: corrects ? 'Correct request' : 'Undo this change?', submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
     try {
       const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(),

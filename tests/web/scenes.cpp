@@ -45,7 +45,7 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
                  .toLongLong(),
              QDateTime(QDate::currentDate().addDays(1), {22, 0}).toSecsSinceEpoch());
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
-    person.see(u"An agent writes 1 value to “prod” on "_s);
+    person.see(u"An agent writes 1 value to “shop/prod” on "_s);
     person.expect(
         u"/“prod” on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
     person.look(u"later"_s);
@@ -119,7 +119,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.see(u"An agent has removed 1 key."_s);
     person.press(u"Undo…"_s);
     person.see(u"Somebody has changed the secret since."_s);
-    person.type(u"Justification"_s, u"still in use"_s);
+    person.type(u"Reason"_s, u"still in use"_s);
     person.look(u"undo-dialog"_s);
     person.browser.evaluate(uR"(
         const real = fetch;
@@ -255,10 +255,10 @@ static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const V
     QVERIFY(!QTest::currentTestFailed());
     broker.approve(person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
     person.see(u"An agent has written 1 value."_s);
-    person.see(u"The justification contains one of the new values"_s);
+    person.see(u"The reason contains one of the new values"_s);
     person.look(u"value-in-justification"_s);
     person.press(u"Close the notice about shop/staging/db"_s);
-    person.miss(u"The justification contains"_s);
+    person.miss(u"The reason contains"_s);
 
     const QString held =
         fixture.submit(u"developer"_s, u"shop/staging/held"_s, QJsonObject{{u"K"_s, u"v"_s}});
@@ -362,7 +362,7 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
     QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     person.see(u"shop/staging/legacy Failed:"_s);
     person.look(u"failure-in-sight"_s);
-    person.press(u"All requests"_s);
+    person.press(u"Back to inbox"_s);
     person.see(u"No request waits for your decision."_s);
     person.press(u"Close the notice about shop/staging/legacy"_s);
     person.miss(u"Failed:"_s);
@@ -481,7 +481,7 @@ static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QSt
 {
     const QString choice = u"Replace the whole secret with the value of the key “value”"_s;
     person.open(url + u"/new?ref=shop/key&provider=vault"_s);
-    person.see(u"Justification"_s);
+    person.see(u"Reason"_s);
     person.expect(u"!front.querySelector('[name=whole]').checkVisibility()"_s);
     person.open(url + u"/new?ref=shop/key&provider=aws-sm&key=value&justification=j"_s);
     person.select(u"Source of the value"_s, u"Random"_s);

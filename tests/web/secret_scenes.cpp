@@ -88,7 +88,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.look(u"secret-rotate"_s);
     person.press(u"Continue"_s);
     person.see(u"3 other keys stay."_s);
-    person.type(u"Justification"_s, u"Quarterly rotation"_s);
+    person.type(u"Reason"_s, u"Quarterly rotation"_s);
     person.press(u"Create request"_s);
     expectKeyStates(person, keyWithMarkup + u" replaced, DB_PASSWORD replaced"_s);
     person.see(u"random, 32 characters"_s);
@@ -103,7 +103,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.see(u"Approved by Marta Lindqvist."_s);
 
     person.press(u"Undo…"_s);
-    person.type(u"Justification"_s, u"The database has the old one"_s);
+    person.type(u"Reason"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
     person.see(u"asks to undo a change of"_s);
     QVERIFY(!QTest::currentTestFailed());
@@ -124,7 +124,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
 
     person.press(u"Change DB_PASSWORD"_s);
     person.select(u"Source of the value"_s, u"Random"_s);
-    person.type(u"Justification"_s, u"Once more"_s);
+    person.type(u"Reason"_s, u"Once more"_s);
     person.press(u"Create request"_s);
     person.see(u"within the last hour · random, 32 characters"_s);
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(newestRequest(broker)), u"developer"_s)
@@ -162,7 +162,7 @@ void typeNamesIntoTheForm(Visitor &person, WebFixture &fixture)
     const auto request = [&](const QString &name) {
         person.open(fixture.directUrl + u"/new?action=read&key=K&justification=look"_s);
         person.type(u"Secret"_s, name);
-        person.type(u"Justification"_s, name);
+        person.type(u"Reason"_s, name);
         // Ctrl+Enter, because `press` would wait for keys that no agent reports here.
         person.pressKey(u"\uE009\uE007"_s);
     };
@@ -242,7 +242,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.see(u"like “DB_PASSWORD”, except for case"_s);
     person.look(u"new-keys"_s);
     person.type(u"Value"_s, u"new"_s);
-    person.type(u"Justification"_s, u"move"_s);
+    person.type(u"Reason"_s, u"move"_s);
     person.press(u"Time and due date"_s);
     enterDueDate(person, QDate::currentDate().addDays(-1));
     person.press(u"Create request"_s);
@@ -314,7 +314,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
     person.press(u"Read"_s);
     person.press(u"Add DB_USER"_s);
-    person.type(u"Justification"_s, u"INC-7: logins fail"_s);
+    person.type(u"Reason"_s, u"INC-7: logins fail"_s);
     person.select(u"Access"_s, u"1 hour from the first reveal"_s);
     person.press(u"Create request"_s);
     expectKeyStates(person, u"DB_USER present"_s);

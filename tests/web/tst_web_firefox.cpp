@@ -101,7 +101,7 @@ private Q_SLOTS:
         press(u"Add keys"_s);
         waitFor(
             u"getComputedStyle(front.querySelector('.key-rows textarea')).webkitTextSecurity === 'disc'"_s);
-        type(u"Justification"_s, u"OPS-822"_s);
+        type(u"Reason"_s, u"OPS-822"_s);
         press(u"Create request"_s);
         see(u"1 approval is needed."_s);
         signOut();

@@ -442,7 +442,7 @@ private Q_SLOTS:
             person.see(u"the key “value” is the whole content"_s);
             person.select(u"Source of the value"_s, u"Random"_s);
             person.press(u"Create request"_s);
-            person.see(u"asks to rotate 1 key of %1:db-password"_s.arg(provider));
+            person.see(u"asks to change 1 key of %1:db-password"_s.arg(provider));
             QCOMPARE(broker().count("access_requests WHERE target_provider_type = '" +
                                     provider.toLatin1() + "'"),
                      1);
@@ -592,7 +592,7 @@ private Q_SLOTS:
         person.see(u"Yes, it accepts both until Friday."_s);
         person.look(u"company"_s);
         person.press(u"Waiting"_s);
-        person.see(u"rotate 10 secrets"_s);
+        person.see(u"change 10 secrets"_s);
         person.look(u"company-list"_s);
 
         test::overfillInbox(*m_fixture);

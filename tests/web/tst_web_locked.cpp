@@ -149,7 +149,7 @@ private Q_SLOTS:
         person.see(u"Enter no value here."_s);
         person.expect(offersNone(u"Add key"_s));
         person.look(u"locked-form"_s);
-        person.type(u"Justification"_s, u"Rotation"_s);
+        person.type(u"Reason"_s, u"Rotation"_s);
         person.press(u"Create request"_s);
         person.expect(u"document.querySelector('[aria-invalid=true]') !== null"_s);
         QCOMPARE(

@@ -423,7 +423,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.expect(
         u"front.querySelector('[name=key]').value === 'CERTIFICATE' && !front.querySelector('[name=value]').value"_s);
     person.type(u"Value"_s, u"first\n<second>"_s);
-    person.type(u"Justification"_s, u"tpyo"_s);
+    person.type(u"Reason"_s, u"tpyo"_s);
     person.type(u"Secret"_s, u"somewhere/else"_s);
     person.see(u"No known secret matches."_s);
     person.type(u"Secret"_s, u"asia:shop/prod/db"_s);
@@ -450,7 +450,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.look(u"own-request"_s);
 
     person.press(u"Correct…"_s);
-    person.type(u"Justification"_s, u"typo"_s);
+    person.type(u"Reason"_s, u"typo"_s);
     person.look(u"correction"_s);
     person.press(u"Correct request"_s);
     person.see(u"Show the request that this corrects"_s);
@@ -669,7 +669,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
     QVERIFY(!QTest::currentTestFailed());
     const QString recoveryCode = person.browser.textOf(u".codes li"_s);
     person.press(u"Continue"_s);
-    person.see(u"Justification"_s);
+    person.see(u"Reason"_s);
 
     const QJsonValue keyPage = person.browser.evaluate(uR"(
         return import('/web/api.js').then(({call}) => call('auth/second-factor/security-keys',

@@ -118,6 +118,13 @@ private Q_SLOTS:
             u"all('.row').length === 60 && all('.row').every((row) => row.children.length <= 4)"_s);
         person.expect(
             haveTexts(u".tag.bad"_s, u"innerText"_s, u"changed outside,changed outside"_s));
+        person.expect(u"all('.tag.warning').length === 7 && all('.note.warning').length === 1"_s);
+        person.press(u"Show changed outside"_s);
+        person.expect(u"all('.row').length === 2"_s);
+        person.press(u"Show overdue"_s);
+        person.expect(u"all('.work .tag.warning').length === 7"_s);
+        person.press(u"All"_s);
+        person.see(u"60 secrets"_s);
         person.look(u"work-secrets"_s);
         person.type(u"Search by name or key"_s, u"API_KEY"_s);
         person.see(u"1 secret. The keys of 59 secrets are not known."_s);
@@ -140,7 +147,7 @@ private Q_SLOTS:
         person.expect(
             u"all('[name=key]').filter((key) => key.value === 'PASSWORD').length === 6"_s);
         person.expect(u"all('[name=kind]').every((kind) => kind.value === 'type')"_s);
-        person.type(u"Justification"_s, u"OPS-900: overdue"_s);
+        person.type(u"Reason"_s, u"OPS-900: overdue"_s);
         person.expect(typeOwnValues);
         person.look(u"work-form"_s);
         person.press(u"Create 6 requests"_s);
@@ -169,7 +176,7 @@ private Q_SLOTS:
                                       QUuid::createUuid().toString(QUuid::WithoutBraces)));
         person.see(u"A secret of this link does not exist"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PIN"_s));
-        person.type(u"Justification"_s, u"OPS-901"_s);
+        person.type(u"Reason"_s, u"OPS-901"_s);
         person.expect(typeOwnValues);
         person.select(u"Source of the value"_s, u"Ask"_s);
         person.type(u"Colleague"_s, u"unknown@example.org"_s);
@@ -177,7 +184,7 @@ private Q_SLOTS:
         person.see(
             u"You have created 1 request. Correct or leave out eu-1:shop/staging/service-11."_s);
         person.look(u"work-form-refused"_s);
-        person.select(u"Source of the value"_s, u"Type"_s);
+        person.select(u"Source of the value"_s, u"Enter"_s);
         person.press(u"Create 1 request"_s);
         person.see(u"You have created 2 requests."_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-901'"), 2);
@@ -190,7 +197,7 @@ private Q_SLOTS:
             link += u"&secret=%1&key=PASSWORD"_s.arg(
                 m_vault->idOf(u"shop/staging/service-%1"_s.arg(number)));
         test::Visitor &person = visit(u"developer"_s, link);
-        person.type(u"Justification"_s, u"OPS-902"_s);
+        person.type(u"Reason"_s, u"OPS-902"_s);
         person.expect(u"all('[name=value]').length === 4 && "_s + typeOwnValues);
         // The server takes every request, but its answers about the secret `lost` do not arrive.
         person.browser.evaluate(uR"(
@@ -224,7 +231,7 @@ private Q_SLOTS:
             visit(u"developer"_s, u"/new?secret=%1&key=PASSWORD&secret=%2&key=PASSWORD"_s.arg(
                                       m_vault->idOf(u"shop/staging/service-16"_s),
                                       m_vault->idOf(u"shop/staging/service-17"_s)));
-        person.type(u"Justification"_s, u"OPS-903"_s);
+        person.type(u"Reason"_s, u"OPS-903"_s);
         person.expect(u"all('[name=value]').length === 2 && "_s + typeOwnValues);
         // The first request waits until the person has left.
         person.browser.evaluate(uR"(
