@@ -92,7 +92,7 @@ void showInvitations(Session &session, const std::vector<NewInvitation> &made)
     const auto &until = made.front().invitation.expiresAt;
     printNote(until ? u"The server sends no mails. Give each link only to its person. It is not "
                       "shown again, and works once, until %1."_s.arg(localTime(*until))
-                    : u"The server sends no mails. Tell your colleagues to sign in there."_s);
+                    : u"The server sends no mails. Tell these people to sign in there."_s);
 }
 
 int exitCodeOfMails(const std::vector<NewInvitation> &made)
@@ -160,8 +160,8 @@ std::vector<Command> invitationCommands()
          .positionals = {inviteeArgument},
          .repeatsLast = true,
          .options = {{inviteesRoleOption, u"ROLE"_s,
-                      u"Role that the colleagues get, without a scope (default: none)"_s}},
-         .help = u"Invite colleagues by mail\n\nEach colleague gets an account and a link, at "
+                      u"Role that the people get, without a scope (default: none)"_s}},
+         .help = u"Invite people by mail\n\nEach person gets an account and a link, at "
                  u"which they set a password. It works once, for 3 days. Without a mail server, "
                  u"this command shows the links. Inviting somebody again replaces an unused "
                  u"link.\n\nWith an identity provider, the mail only says where to sign in, and "

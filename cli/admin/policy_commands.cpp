@@ -4,7 +4,6 @@
 #include "cli/core/object_commands.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
-#include "cli/terminal/text_width.h"
 #include "shared/api/policy.h"
 #include "shared/contract/routes.h"
 
@@ -91,14 +90,10 @@ QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &g
     return object;
 }
 
-/// At a terminal, a note says that it is no finding, and does not break inside a word.
-void printWrappedNote(const QString &text)
+/// At a terminal, a note says that it is no finding.
+void printLintNote(const QString &text)
 {
-    const auto width = terminalWidth();
-    if (!width)
-        return printNote(text);
-    const QString indent(u"sbctl: "_s.size(), u' ');
-    printNote(wrapped(u"Note: "_s + text, *width - cellsOf(indent)).join(u'\n' + indent));
+    printNote(terminalWidth() ? u"Note: "_s + text : text);
 }
 
 /// Names the policies without a finding that only one person can approve. That is no mistake, so it
@@ -124,7 +119,7 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
             continue;
         const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
         if (people.size() == 1)
-            printWrappedNote(harmless(
+            printLintNote(harmless(
                 u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
                     .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
@@ -139,7 +134,7 @@ void printLintNotes(Session &session)
     if (!answer && answer.error().status == 400)
         return;
     for (const QJsonValue &note : session.orStop(std::move(answer)).value.toArray())
-        printWrappedNote(harmless(note[u"detail"].toString()));
+        printLintNote(harmless(note[u"detail"].toString()));
 }
 
 int lint(Session &session, const Invocation &)

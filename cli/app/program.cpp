@@ -66,6 +66,8 @@ Result<SessionSettings> settingsFrom(const Invocation &given,
     if (!server)
         return failure(server);
     settings.server = *server;
+    settings.isDefaultServer =
+        given.value(u"--server"_s).isEmpty() && !environment.contains(u"SB_SERVER"_s);
     QString caFile = given.value(u"--ca-file"_s);
     if (caFile.isEmpty()) {
         const auto setting = settingOf(u"SB_CA_FILE"_s, environment);
@@ -187,11 +189,12 @@ int run(const QStringList &words, const QProcessEnvironment &environment)
     if (command->runAlone)
         return command->runAlone(given);
     if (hasPersonAtTerminal()) {
-        const bool isScriptLogin =
-            command->words == QStringList{u"login"_s} && given.has(passwordFromStdin);
-        if (const QString server = addRememberedServer(given, environment, isScriptLogin);
-            !server.isEmpty())
-            printError(u"Server: "_s + harmless(server));
+        const bool isLogin = command->words == QStringList{u"login"_s};
+        const QString server =
+            addRememberedServer(given, environment, isLogin && given.has(passwordFromStdin));
+        // The person must know who gets the password.
+        if (isLogin && !server.isEmpty())
+            printError(u"You log in to %1."_s.arg(harmless(server)));
     }
     Session session(orStop(settingsFrom(given, environment)));
     return command->run(session, given);

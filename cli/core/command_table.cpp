@@ -95,7 +95,7 @@ const std::vector<CommandSection> &commandSections()
           {u"approve"_s},
           {u"reject"_s}}},
         {u"Requests"_s,
-         {{u"request"_s, u"Request access, decide on requests and follow them"_s,
+         {{u"request"_s, u"Request changes and reads, decide on requests and follow them"_s,
            u"“sbctl request” alone asks at the terminal for everything that a request needs."_s},
           {u"reveal"_s},
           {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},

@@ -37,8 +37,7 @@ core::Result<QString> readRememberedServer()
 
 bool hasPersonAtTerminal()
 {
-    constexpr int messagesDescriptor = 2;
-    return process::isTerminal(messagesDescriptor);
+    return process::isTerminal(process::errorOutput);
 }
 
 QString rememberedServer()

@@ -25,6 +25,13 @@ constexpr int maxAttempts = 4;
 /// If the server requests a longer pause, sbctl fails and the user retries.
 constexpr int maxRetryAfterSeconds = 10;
 
+void sayIfServerIsDefault(const SessionSettings &settings)
+{
+    if (settings.isDefaultServer)
+        printError(
+            u"This is the default address. For another server, set SB_SERVER or add --server."_s);
+}
+
 /// Returns the text of the error. A message about a query parameter begins with the name of the
 /// parameter, which users know as an option.
 QString textFor(const core::Error &error)
@@ -104,6 +111,7 @@ bool Session::hasLogin()
     if (held->isEmpty()) {
         printError(u"You are not logged in to %1. Log in: %2"_s.arg(
             m_settings.server.toDisplayString(), loginCommand()));
+        sayIfServerIsDefault(m_settings);
         return false;
     }
     m_api.setToken(std::move(*held));
@@ -206,6 +214,8 @@ int Session::complain(const client::ApiError &error) const
     // The code is for scripts and for docs/errors.md.
     const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
     printError(harmless(textFor(error.error) + code));
+    if (error.kind == client::ApiError::Kind::Unreachable)
+        sayIfServerIsDefault(m_settings);
     if (error.status >= 500)
         printError(harmless(u"Correlation ID for the server's log: "_s + error.correlationId));
     if (error.error.code == core::ErrorCode::PasswordChangeRequired)

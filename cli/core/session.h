@@ -21,6 +21,8 @@ enum class OutputForm { Table, Json };
 struct SessionSettings
 {
     QUrl server = {};
+    /// No option, variable or earlier login names the server.
+    bool isDefaultServer = false;
     client::TransportSettings transport = {};
     OutputForm form = OutputForm::Table;
     QString runtimeDirectory = {};

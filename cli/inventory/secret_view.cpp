@@ -5,6 +5,7 @@
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/order_view.h"
+#include "cli/requests/inbox_view.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/local_time.h"
@@ -116,18 +117,18 @@ void sayOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
 {
     QJsonArray rows;
     for (const QJsonValue &row : open) {
-        const auto request = parsed<api::AccessRequest>(row.toObject());
-        if ((request.status == api::RequestStatus::Executed) == isRunning)
-            rows.append(terminalWidth() ? requestForPeople(request) : request.source);
+        if ((parsed<api::AccessRequest>(row.toObject()).status == api::RequestStatus::Executed) ==
+            isRunning)
+            rows.append(row);
     }
     if (rows.isEmpty())
         return;
+    print(isRunning ? u"\nRunning accesses"_s : u"\nOpen requests"_s);
+    if (terminalWidth())
+        return sayRequests(rows);
     std::vector<Column> columns = requestListColumns();
     // They would repeat the place of the secret.
-    std::erase_if(columns, [](const Column &column) {
-        return column.member.contains(u'/') || column.member == "production_text"_L1;
-    });
-    print(isRunning ? u"\nRunning accesses"_s : u"\nOpen requests"_s);
+    std::erase_if(columns, [](const Column &column) { return column.member.contains(u'/'); });
     (void)session.showList(rows, columns);
 }
 

@@ -173,6 +173,23 @@ int changePassword(Session &session, const Invocation &given)
                         u"changed"_s, u"the password is changed; log in again"_s);
 }
 
+int showOwnAccount(Session &session, const Invocation &)
+{
+    session.requireLogin();
+    QJsonObject me = session.get(contract::pathOf(routes::me)).value.toObject();
+    if (session.form() == OutputForm::Table)
+        me.insert(u"server"_s, session.server().toDisplayString());
+    return session.showObject(me, {{u"server"_s, u"server"_s, Shown::AtTerminal},
+                                   {u"id"_s, u"id"_s},
+                                   {u"e-mail"_s, u"email"_s},
+                                   {u"name"_s, u"display_name"_s},
+                                   {u"kind"_s, u"kind"_s},
+                                   {u"permissions"_s, u"permissions"_s},
+                                   {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
+                                   {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
+                                   {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}});
+}
+
 std::vector<Option> loginOptions()
 {
     std::vector<Option> options = browserLoginOptions();
@@ -201,15 +218,10 @@ std::vector<Command> sessionCommands()
          .help = u"Log out"_s,
          .examples = {u"sbctl logout"_s},
          .run = logout},
-        showing({u"whoami"_s}, routes::me, u"Show your account and its permissions"_s,
-                {{u"id"_s, u"id"_s},
-                 {u"e-mail"_s, u"email"_s},
-                 {u"name"_s, u"display_name"_s},
-                 {u"kind"_s, u"kind"_s},
-                 {u"permissions"_s, u"permissions"_s},
-                 {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
-                 {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
-                 {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}}),
+        {.words = {u"whoami"_s},
+         .help = u"Show your account and its permissions"_s,
+         .examples = {u"sbctl whoami"_s},
+         .run = showOwnAccount},
         {.words = {u"passwd"_s},
          .options = {{passwordFromStdin,
                       {},

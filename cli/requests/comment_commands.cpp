@@ -89,7 +89,7 @@ int redact(Session &session, const Invocation &given)
     return reportChange(session,
                         u"Removed the %1. People may have read it, and backups keep it."_s.arg(
                             isComment        ? u"comment"_s
-                            : part.isEmpty() ? u"justification"_s
+                            : part.isEmpty() ? u"reason"_s
                                              : u"text"_s),
                         id, u"redacted"_s);
 }
@@ -137,7 +137,7 @@ std::vector<Command> commentCommands()
                       .help = u"Remove this text instead"_s,
                       .words = {u"notes"_s, u"rejection"_s, u"emergency"_s, u"review"_s}}},
          .help =
-             u"Remove the justification of a request, such as one that contains a secret\n\nIt cannot be restored. On your own request, you can only remove your own texts. With -o json, “sbctl request comments” has the IDs of comments, and “sbctl request show” those of votes."_s,
+             u"Remove the reason of a request, such as one that contains a secret\n\nIt cannot be restored. On your own request, you can only remove your own texts. With -o json, “sbctl request comments” has the IDs of comments, and “sbctl request show” those of votes."_s,
          .examples = {u"sbctl request redact d68d11b5"_s,
                       u"sbctl request redact d68d11b5 --comment 7c9e6679"_s},
          .run = redact}};

@@ -11,8 +11,14 @@
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
+#include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
+#include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
 
@@ -94,33 +100,30 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
     const AccessRequest &first = requests.front();
     const QString project =
         ObjectNames(session).nameOf(u"project"_s, core::toText(first.projectId.value_or(QUuid())));
-    QStringList lines{harmless(
-        u"Requests of %1 for %2/%3:"_s.arg(requestForPeople(first)[u"requester_text"].toString(),
-                                           project, first.environment.value_or(QString())))};
+    QStringList lines{harmless(u"Requests of %1 for %2/%3:"_s.arg(
+        core::personText(first.requesterName, first.requesterEmail), project,
+        first.environment.value_or(QString())))};
+    const core::Timestamp now = core::SystemClock().now();
     for (const AccessRequest &request : requests) {
-        const QJsonObject told = requestForPeople(request);
         const auto add = [&](const QString &title, const QString &text) {
             if (!text.isEmpty())
                 lines.append(u"  %1 %2"_s.arg(title + u':', -14).arg(harmless(text)));
         };
         lines << QString() << requestTitle(request);
-        QStringList store{request.targetProviderType, request.clusterName.value_or(QString()),
-                          request.kvMount.value_or(QString())};
-        store.removeAll(QString());
-        add(u"store"_s, store.join(u", "_s));
+        add(u"store"_s, storeText(request));
         for (const QString &line : keyChangeLines(request.keyChanges))
             add(u"keys"_s, line);
-        add(u"access"_s, told[u"access_text"].toString());
-        add(u"not before"_s, told[u"not_before_text"].toString());
+        add(u"access"_s, api::accessText(request, now));
+        add(u"not before"_s, api::notBeforeText(request, now));
         add(u"new due date"_s, request.dueAt ? localTime(*request.dueAt) : QString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());
-        add(u"effect"_s, told[u"undo_text"].toString());
-        add(u"random values"_s, told[u"generated_text"].toString());
+        add(u"effect"_s, api::undoText(request));
+        add(u"random values"_s, api::generatedText(request.generatedValues));
         for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
             add(u"value"_s, line);
         add(u"reason"_s, request.justification);
-        add(u"history"_s, told[u"history_text"].toString());
+        add(u"history"_s, historyText(request));
         if (isApproval && !request.approvalEffect.isEmpty())
             add(u"your vote"_s, api::withLocalTimes(request.approvalEffect));
         else

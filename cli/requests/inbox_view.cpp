@@ -3,10 +3,12 @@
 #include "cli/core/listing.h"
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
+#include "shared/api/later_text.h"
 #include "shared/contract/routes.h"
 #include "shared/core/clock.h"
 #include "shared/core/person_text.h"
@@ -26,7 +28,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns `[Production] [! similar key]`. The mark is for what is probably a mistake.
-QString bracketedTags(const api::AccessRequest &request)
+QStringList bracketedTags(const api::AccessRequest &request)
 {
     QStringList tags;
     if (!request.summary) {
@@ -34,41 +36,62 @@ QString bracketedTags(const api::AccessRequest &request)
             tags.append(u"[Production]"_s);
         if (request.isToReview())
             tags.append(u"[! emergency to review]"_s);
-        return tags.join(u' ');
+        return tags;
     }
     for (const api::RequestTag &tag : request.summary->tags)
         tags.append((tag.level == "danger"_L1 ? u"[! %1]"_s : u"[%1]"_s).arg(harmless(tag.text)));
-    return tags.join(u' ');
+    return tags;
 }
 
-/// Only the reason is cut. Names that are too long for the window go on in a further row.
-QStringList inboxRows(const api::AccessRequest &request, int width)
+/// Returns `Waits for “security” (Ana, Ben).`, or nothing.
+QString openGroupsText(const api::AccessRequest &request)
 {
+    if (!request.isPending() || !request.quorum || request.quorum->waitsFor.isEmpty())
+        return {};
+    QStringList people;
+    bool hasMore = false;
+    for (const api::GroupVotes &group : request.quorum->groups) {
+        people += group.approvers;
+        hasMore = hasMore || group.hasMoreApprovers;
+    }
+    people.removeDuplicates();
+    if (hasMore)
+        people.append(u"…"_s);
+    return u"Waits for %1%2."_s.arg(request.quorum->waitsFor,
+                                    people.isEmpty() ? QString()
+                                                     : u" (%1)"_s.arg(people.join(u", "_s)));
+}
+
+/// Only the reason is cut. Names that are too long for the window go on in a further row. The
+/// requester's address stays, because a name can be that of somebody else.
+void sayRequestRows(const api::AccessRequest &request, const QStringList &tagList)
+{
+    const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
     const QString indent = u"  "_s;
+    const int room = width - cellsOf(indent);
     QString what = requestTitle(request);
     if (request.summary)
         what = harmless(u"%1: %2 of %3"_s.arg(shortenedId(core::toText(request.id)),
                                               request.summary->action, request.summary->place));
-    QString who = harmless(core::personText(request.requesterName, request.requesterEmail)) +
-                  u", "_s + relativeTime(request.createdAt, core::SystemClock().now());
-    if (const QString tags = bracketedTags(request); cellsOf(what) + 1 + cellsOf(tags) <= width)
+    const QString who = harmless(core::personText(request.requesterName, request.requesterEmail)) +
+                        u", "_s + relativeTime(request.createdAt, core::SystemClock().now());
+    QStringList details;
+    if (const QString tags = tagList.join(u' '); cellsOf(what) + 1 + cellsOf(tags) <= width)
         what = QString(what + u' ' + tags).trimmed();
     else if (!tags.isEmpty())
-        who.prepend(tags + u' ');
-    const int room = width - cellsOf(indent);
-    const QString open = requestForPeople(request).value("open_text"_L1).toString();
-    QString why = request.justification.isEmpty()
-                      ? QString()
-                      : u": “%1”"_s.arg(request.justification.simplified());
-    if (!open.isEmpty())
-        why += u" Waits for %1."_s.arg(open);
-    constexpr int fewestCellsOfReason = 8;
-    if (const int left = room - cellsOf(who); left >= fewestCellsOfReason)
-        who += cutAtEnd(harmless(why), left);
-    QStringList rows = markedRows(what, width);
-    for (const QString &row : markedRows(who, room))
-        rows.append(indent + row);
-    return rows;
+        details = markedRows(tags, room);
+    details += markedRows(who, room);
+    if (!request.justification.isEmpty()) {
+        const QString why = u"“%1”"_s.arg(harmless(request.justification.simplified()));
+        if (const QString both = details.last() + u": "_s + why; cellsOf(both) <= room)
+            details.last() = both;
+        else
+            details.append(cutAtEnd(why, room));
+    }
+    if (const QString open = openGroupsText(request); !open.isEmpty())
+        details += markedRows(harmless(open), room);
+    print(markedRows(what, width).join(u'\n'));
+    sayIndented(details);
 }
 
 QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
@@ -85,16 +108,31 @@ QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
 
 void saySummary(const api::AccessRequest &request)
 {
-    if (!request.summary)
-        return;
     const auto width = terminalWidth();
-    const QString sentence = harmless(request.summary->sentence);
-    const QString tags = bracketedTags(request);
+    const QString sentence =
+        request.summary ? harmless(request.summary->sentence) : requestTitle(request);
+    const QString tags = bracketedTags(request).join(u' ');
     QStringList rows = markedRows(QString(sentence + u' ' + tags).trimmed(), width);
     // A break inside a tag would part it from its mark.
     if (rows.size() > 1 && !tags.isEmpty())
         rows = markedRows(sentence, width) + markedRows(tags, width);
     print(rows.join(u'\n') + u'\n');
+}
+
+void sayRequests(const QJsonArray &rows)
+{
+    for (const QJsonValue row : rows) {
+        const auto request = parsed<api::AccessRequest>(row.toObject());
+        QStringList tags{u"[%1]"_s.arg(harmless(statusText(request)))};
+        tags += bracketedTags(request);
+        const auto start = api::waitsUntil(request, core::SystemClock().now());
+        if (start && (request.isPending() || request.status == api::RequestStatus::Approved)) {
+            tags.removeOne(u"[later]"_s);
+            tags.append(u"[not before %1]"_s.arg(api::laterText(*start)));
+        }
+        tags.removeDuplicates();
+        sayRequestRows(request, tags);
+    }
 }
 
 int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered)
@@ -108,9 +146,8 @@ int showInbox(Session &session, const client::JsonResponse &page, bool isFiltere
                              [](const api::AccessRequest &request) {
                                  return request.summary ? request.summary->urgency : 0;
                              });
-    const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
     for (const api::AccessRequest &request : requests)
-        print(inboxRows(request, width).join(u'\n'));
+        sayRequestRows(request, bracketedTags(request));
     if (!requests.empty())
         print({});
     print(inboxCountText(requests.size(), !page.nextCursor.isEmpty(), isFiltered));

@@ -5,12 +5,20 @@
 #include "cli/core/session.h"
 #include "shared/api/access_request.h"
 
+#include <QJsonArray>
+
 namespace sb::cli {
 
-/// Prints the sentence of the request and its tags. Servers up to version 0.3.0 send neither.
+/// Prints the sentence of the request and its tags. Servers up to version 0.3.0 send neither, so
+/// their requests get a title.
 void saySummary(const api::AccessRequest &request);
 
-/// Prints two lines for each request of the page, the most urgent first. Returns the exit code.
+/// Prints the rows of the inbox with each request's status, in the given order. The row of a
+/// request without a summary names its keys.
+void sayRequests(const QJsonArray &rows);
+
+/// Prints a few lines for each request of the page, the most urgent first. Returns the exit
+/// code.
 [[nodiscard]] int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered);
 
 } // namespace sb::cli

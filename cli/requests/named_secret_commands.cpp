@@ -109,7 +109,7 @@ Command changeCommand()
         .repeatsLast = true,
         .options = std::move(options),
         .help =
-            u"Request new values for a secret, by its name\n\nsbctl asks for the reason and the values. An agent writes them after the approval. Keys as arguments must be known keys of the secret. Name others with --key. Values are never arguments."_s,
+            u"Request new values for a secret, by its name\n\nsbctl asks for the values and the reason. An agent writes the values after the approval. Keys as arguments must be known keys of the secret. Name others with --key. Values are never arguments."_s,
         .examples = {u"sbctl change shop/db PASSWORD"_s,
                      u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s},
         .run = changeByName};

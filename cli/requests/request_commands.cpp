@@ -89,11 +89,11 @@ int listRequests(Session &session, const Invocation &given)
     client::Query query = pageQuery(given, filters);
     if (isInbox)
         query.emplace_back(names::withReviews, u"true"_s);
-    const bool isInboxOfPerson = isInbox && !isForPrograms(session);
-    if (isInboxOfPerson)
+    const bool isForPerson = !isForPrograms(session);
+    if (isForPerson)
         query.emplace_back(names::withSummary, u"true"_s);
     auto page = session.tryGet(path, query);
-    if (isInboxOfPerson && !page && client::lacksSummaries(page.error())) {
+    if (isForPerson && !page && client::lacksSummaries(page.error())) {
         query.pop_back();
         page = session.tryGet(path, query);
     }
@@ -102,12 +102,14 @@ int listRequests(Session &session, const Invocation &given)
         page = session.tryGet(path, pageQuery(given, filters));
     if (page && given.has(u"--search"_s))
         page = searchOn(session, given, query, std::move(*page));
-    if (isInboxOfPerson)
-        return showInbox(session, session.orStop(std::move(page)),
-                         filters.size() > 1 || given.has(u"--cursor"_s));
-    return showPage(
-        session, session.orStop(std::move(page)), requestListColumns(),
-        [](const QJsonObject &row) { return requestForPeople(parsed<api::AccessRequest>(row)); });
+    const client::JsonResponse found = session.orStop(std::move(page));
+    if (!isForPerson || (!isInbox && found.value.toArray().isEmpty()))
+        return showPage(session, found, requestListColumns());
+    if (isInbox)
+        return showInbox(session, found, filters.size() > 1 || given.has(u"--cursor"_s));
+    sayRequests(found.value.toArray());
+    printHowToContinue(found);
+    return exit_codes::done;
 }
 
 /// The server looks for enough approvers only when it explains a request.
@@ -282,31 +284,30 @@ int watch(Session &session, const Invocation &given)
 
 Command requestListCommand()
 {
-    return {
-        .words = {requestWord, u"list"_s},
-        .options = withPaging(
-            {{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
-             {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
-             {u"--decided"_s,
-              {},
-              u"Only requests on which you have voted, the latest vote first"_s},
-             {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
-             {u"--search"_s, u"WORDS"_s,
-              u"Only requests with these words in their secret, keys, justification or requester"_s},
-             {u"--running"_s, {}, u"Only requests whose access runs now"_s},
-             {.name = u"--status"_s,
-              .valueName = u"STATUS"_s,
-              .help = u"Only requests with this status"_s,
-              .words = api::allWords<api::RequestStatus>()},
-             {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
-             {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
-             {u"--since"_s, u"TIME"_s,
-              u"Only requests since this time, such as 7d or 2026-03-31"_s},
-             {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
-        .help = u"List requests that you may see, newest first"_s,
-        .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
-                     u"sbctl request list --secret shop/db --type read --since 7d"_s},
-        .run = listRequests};
+    return {.words = {requestWord, u"list"_s},
+            .options = withPaging(
+                {{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
+                 {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
+                 {u"--decided"_s,
+                  {},
+                  u"Only requests on which you have voted, the latest vote first"_s},
+                 {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
+                 {u"--search"_s, u"WORDS"_s,
+                  u"Only requests with these words in their secret, keys, reason or requester"_s},
+                 {u"--running"_s, {}, u"Only requests whose access runs now"_s},
+                 {.name = u"--status"_s,
+                  .valueName = u"STATUS"_s,
+                  .help = u"Only requests with this status"_s,
+                  .words = api::allWords<api::RequestStatus>()},
+                 {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
+                 {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
+                 {u"--since"_s, u"TIME"_s,
+                  u"Only requests since this time, such as 7d or 2026-03-31"_s},
+                 {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
+            .help = u"List requests that you may see, newest first"_s,
+            .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
+                         u"sbctl request list --secret shop/db --type read --since 7d"_s},
+            .run = listRequests};
 }
 
 } // namespace

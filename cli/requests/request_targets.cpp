@@ -100,7 +100,8 @@ void stopAtRefusedPath(const api::RequestPreview &preview)
 }
 
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
-                    api::RequestType type, const QStringList &keys)
+                    api::RequestType type, const QStringList &keys,
+                    const std::function<void()> &enterValues)
 {
     checkTypedKeys(session, given, targets.front(), keys);
     const bool isPatch = type == api::RequestType::Patch;
@@ -134,6 +135,8 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         needsReason = needsReason || preview.requireJustification;
     }
     showWarnings(lines, asks);
+    if (enterValues)
+        enterValues();
     if (!asksForReason(given, targets.front(), needsReason))
         return;
     const QString reason = typedReason(hint);

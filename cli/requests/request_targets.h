@@ -34,9 +34,12 @@ using RequestTargets = std::vector<RequestTarget>;
 void stopAtRefusedPath(const api::RequestPreview &preview);
 
 /// Warns of a secret that a change creates or that was changed outside, and of keys that look
-/// misspelt. At a terminal, ends the command unless the person goes on. Then asks for the reason.
+/// misspelt. At a terminal, ends the command unless the person goes on. Then calls `enterValues`,
+/// and asks for the reason. That question comes last: it shows what is typed, and people paste
+/// their value at the first question.
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
-                    api::RequestType type, const QStringList &keys);
+                    api::RequestType type, const QStringList &keys,
+                    const std::function<void()> &enterValues = {});
 
 [[nodiscard]] bool isAboutReason(const client::ApiError &error);
 

@@ -1,5 +1,6 @@
 #include "cli/requests/request_view.h"
 
+#include "cli/core/object_names.h"
 #include "cli/core/parsed_object.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/order_view.h"
@@ -56,6 +57,11 @@ void saySentences(const QString &title, const QStringList &sentences)
     }
 }
 
+void sayWarnings(const AccessRequest &request)
+{
+    saySentences(u"warning"_s, api::warningLines(request));
+}
+
 /// Prints what follows the fields or the state of a request.
 void sayDetails(const AccessRequest &request)
 {
@@ -66,7 +72,6 @@ void sayDetails(const AccessRequest &request)
     // The link is not wrapped, so that a terminal can open it.
     if (!request.url.isEmpty())
         sayLines(u"link"_s, {request.url});
-    saySentences(u"warning"_s, api::warningLines(request));
 }
 
 void sayAccess(const AccessRequest &request)
@@ -106,95 +111,98 @@ QString ofText(const QJsonValue &object, QStringView part, QStringView whole)
     return u"%1 of %2"_s.arg(object[part].toInt()).arg(object[whole].toInt());
 }
 
-std::vector<Column> requestColumns()
+std::vector<Column> requestFieldsForPrograms()
 {
     return {{u"id"_s, u"id"_s},
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
-            {u"next"_s, u"next_text"_s, Shown::AtTerminal},
-            {u"undone"_s, u"undone_text"_s, Shown::AtTerminal},
-            {u"emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
-            {u"review"_s, u"review_text"_s, Shown::AtTerminal},
-            {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
-            {u"access"_s, u"access_text"_s, Shown::AtTerminal},
-            {u"first request"_s, u"access_request_id"_s, Shown::AtTerminal},
-            {u"corrects"_s, u"corrects_id"_s, Shown::AtTerminal},
-            {u"corrected by"_s, u"corrected_by_id"_s, Shown::AtTerminal},
-            {u"requester"_s, u"requester_name"_s, Shown::InPipes},
-            {u"requester"_s, u"requester_text"_s, Shown::AtTerminal},
-            {u"pipeline"_s, u"pipeline_text"_s, Shown::AtTerminal},
+            {u"requester"_s, u"requester_name"_s},
             {u"provider"_s, u"location/provider_type"_s},
             {u"cluster"_s, u"location/cluster_name"_s},
             {u"mount"_s, u"location/kv_mount"_s},
-            {u"secret"_s, u"location/effective_ref"_s, Shown::InPipes},
-            {u"secret"_s, u"secret_name|location/effective_ref"_s, Shown::AtTerminal},
-            {u"keys"_s, u"target_keys"_s, Shown::InPipes},
-            {u"keys"_s, u"keys_text"_s, Shown::AtTerminal},
-            {u"undoes"_s, u"undoes_id"_s, Shown::AtTerminal},
-            {u"effect"_s, u"undo_text"_s, Shown::AtTerminal},
-            {u"new due date"_s, u"due_at"_s, Shown::AtTerminal},
-            {u"project"_s, u"target_scope/project_id"_s, Shown::AtTerminal},
-            {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
-            {u"history"_s, u"history_text"_s, Shown::AtTerminal},
-            {u"about the secret"_s, u"secret_command"_s, Shown::AtTerminal},
-            {u"justification"_s, u"justification"_s, Shown::InPipes},
-            {u"reason"_s, u"justification"_s, Shown::AtTerminal},
-            {u"approvals"_s, u"approve_count"_s, Shown::InPipes},
-            {u"needed"_s, u"required_approvals"_s, Shown::InPipes},
-            {u"approvals"_s, u"approvals_text"_s, Shown::AtTerminal},
-            {u"you may decide"_s, u"may_decide"_s, Shown::InPipes},
-            {u"you can"_s, u"actions_text"_s, Shown::AtTerminal},
-            {u"if you approve"_s, u"approval_effect"_s, Shown::AtTerminal},
+            {u"secret"_s, u"location/effective_ref"_s},
+            {u"keys"_s, u"target_keys"_s},
+            {u"justification"_s, u"justification"_s},
+            {u"approvals"_s, u"approve_count"_s},
+            {u"needed"_s, u"required_approvals"_s},
+            {u"you may decide"_s, u"may_decide"_s},
             {u"rejected"_s, u"reject_reason"_s},
             {u"failed"_s, u"failure_reason"_s},
-            {u"outcome"_s, u"outcome"_s, Shown::InPipes},
+            {u"outcome"_s, u"outcome"_s},
             {u"check"_s, u"what_to_check"_s},
-            {u"random values"_s, u"generated_text"_s, Shown::AtTerminal},
             {u"version before"_s, u"version_before"_s},
             {u"version after"_s, u"version_after"_s},
-            {u"version read"_s, u"version_read"_s, Shown::AtTerminal},
-            {u"note"_s, u"note"_s, Shown::AtTerminal},
-            {u"reveal until"_s, u"values_expire_at"_s, Shown::AtTerminal},
-            {u"warnings"_s, u"warnings"_s, Shown::InPipes},
+            {u"warnings"_s, u"warnings"_s},
             {u"created"_s, u"created_at"_s},
             {u"expires"_s, u"expires_at"_s},
-            {u"requester e-mail"_s, u"requester_email"_s, Shown::InPipes},
-            {u"note"_s, u"note"_s, Shown::InPipes},
-            {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes},
-            {u"link"_s, u"url"_s, Shown::InPipes},
-            {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes},
-            {u"removes"_s, u"removed_keys"_s, Shown::InPipes},
-            {u"undoes"_s, u"undoes_id"_s, Shown::InPipes},
-            {u"not before"_s, u"not_before"_s, Shown::InPipes},
-            {u"corrects"_s, u"corrects_id"_s, Shown::InPipes},
-            {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes},
-            {u"access"_s, u"access_seconds"_s, Shown::InPipes},
-            {u"access until"_s, u"access_ends_at"_s, Shown::InPipes},
-            {u"first request"_s, u"access_request_id"_s, Shown::InPipes},
-            {u"emergency by"_s, u"emergency/user_email"_s, Shown::InPipes},
-            {u"reviewed by"_s, u"emergency/reviewer_email"_s, Shown::InPipes},
-            {u"whole value"_s, u"target_provider_config/wholeValue"_s, Shown::InPipes},
-            {u"secret id"_s, u"secret_id"_s, Shown::InPipes},
-            {u"new due date"_s, u"due_at"_s, Shown::InPipes},
-            {u"undone"_s, u"undo/at"_s, Shown::InPipes},
-            {u"undone by"_s, u"undo/request_id"_s, Shown::InPipes},
-            {u"pipeline"_s, u"pipeline_text"_s, Shown::InPipes}};
+            {u"requester e-mail"_s, u"requester_email"_s},
+            {u"note"_s, u"note"_s},
+            {u"reveal until"_s, u"values_expire_at"_s},
+            {u"link"_s, u"url"_s},
+            {u"waits for"_s, u"quorum/waits_for"_s},
+            {u"removes"_s, u"removed_keys"_s},
+            {u"undoes"_s, u"undoes_id"_s},
+            {u"not before"_s, u"not_before"_s},
+            {u"corrects"_s, u"corrects_id"_s},
+            {u"corrected by"_s, u"corrected_by_id"_s},
+            {u"access"_s, u"access_seconds"_s},
+            {u"access until"_s, u"access_ends_at"_s},
+            {u"first request"_s, u"access_request_id"_s},
+            {u"emergency by"_s, u"emergency/user_email"_s},
+            {u"reviewed by"_s, u"emergency/reviewer_email"_s},
+            {u"whole value"_s, u"target_provider_config/wholeValue"_s},
+            {u"secret id"_s, u"secret_id"_s},
+            {u"new due date"_s, u"due_at"_s},
+            {u"undone"_s, u"undo/at"_s},
+            {u"undone by"_s, u"undo/request_id"_s},
+            {u"pipeline"_s, u"pipeline_text"_s}};
 }
 
-/// Returns `“security” (Ana, Ben)`, or nothing.
-QString openText(const api::Quorum &quorum)
+/// The sentence above these fields says what is asked for, and names the secret.
+std::vector<Column> requestFieldsForPeople()
 {
-    QStringList people;
-    bool hasMore = false;
-    for (const api::GroupVotes &group : quorum.groups) {
-        people += group.approvers;
-        hasMore = hasMore || group.hasMoreApprovers;
-    }
-    people.removeDuplicates();
-    if (hasMore)
-        people.append(u"…"_s);
-    return people.isEmpty() ? quorum.waitsFor
-                            : u"%1 (%2)"_s.arg(quorum.waitsFor, people.join(u", "_s));
+    return {{u"id"_s, u"id"_s},
+            {u"status"_s, u"status_text"_s},
+            {u"next"_s, u"next_text"_s},
+            {u"undone"_s, u"undone_text"_s},
+            {u"emergency"_s, u"emergency_text"_s},
+            {u"review"_s, u"review_text"_s},
+            {u"reason"_s, u"justification"_s},
+            {u"requester"_s, u"asked_text"_s},
+            {u"pipeline"_s, u"pipeline_text"_s},
+            {u"not before"_s, u"not_before_text"_s},
+            {u"access"_s, u"access_text"_s},
+            {u"first request"_s, u"access_request_id"_s},
+            {u"corrects"_s, u"corrects_id"_s},
+            {u"corrected by"_s, u"corrected_by_id"_s},
+            {u"store"_s, u"store_text"_s},
+            {u"environment"_s, u"environment_text"_s},
+            {u"keys"_s, u"keys_text"_s},
+            {u"random values"_s, u"generated_text"_s},
+            {u"undoes"_s, u"undoes_id"_s},
+            {u"effect"_s, u"undo_text"_s},
+            {u"new due date"_s, u"due_at"_s},
+            {u"history"_s, u"history_text"_s},
+            {u"you can"_s, u"actions_text"_s},
+            {u"if you approve"_s, u"approval_effect"_s},
+            {u"rejected"_s, u"reject_reason"_s},
+            {u"failed"_s, u"failure_reason"_s},
+            {u"check"_s, u"what_to_check"_s},
+            {u"version before"_s, u"version_before"_s},
+            {u"version after"_s, u"version_after"_s},
+            {u"version read"_s, u"version_read"_s},
+            {u"note"_s, u"note"_s},
+            {u"reveal until"_s, u"values_expire_at"_s},
+            {u"expires"_s, u"expires_at"_s}};
+}
+
+/// Returns `shop/prod`, or only `prod` if the reader may not see the name of the project.
+QString fullEnvironmentName(Session &session, const QJsonValue &scope)
+{
+    const QString name = scope[u"environment"].toString();
+    const QString id = scope[u"project_id"].toString();
+    const QString project = id.isEmpty() ? id : ObjectNames(session).nameOf(u"project"_s, id);
+    return project.isEmpty() || name.isEmpty() ? project + name : project + u'/' + name;
 }
 
 /// Returns the commands that the reader can run on the request.
@@ -252,62 +260,41 @@ QString titleWithin(const AccessRequest &told, int cells)
                                     cutAtStart(harmless(lock::titleNameOf(request)), cells));
 }
 
-} // namespace
-
-bool isForPrograms(const Session &session)
-{
-    return session.form() == OutputForm::Json || !terminalWidth();
-}
-
-QJsonObject requestForPeople(const AccessRequest &request)
+QJsonObject requestForPeople(Session &session, const AccessRequest &request)
 {
     const core::Timestamp now = core::SystemClock().now();
     QJsonObject told = request.source;
-    told[u"history_text"] =
-        api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
-    told[u"keys_text"] = QString((request.undoesId ? u"undo: "_s : QString()) +
-                                 api::markedKeys(request).join(u", "_s));
+    told[u"status_text"] = statusText(request);
+    if (request.requiredApprovals > 0)
+        told[u"status_text"] = u"%1, approvals: %2"_s.arg(
+            statusText(request), ofText(request.source, u"approve_count", u"required_approvals"));
+    told[u"asked_text"] =
+        u"%1, %2"_s.arg(core::personText(request.requesterName, request.requesterEmail),
+                        localTime(request.createdAt));
+    told[u"history_text"] = historyText(request);
+    // Otherwise the list below the fields has all keys.
+    if (keyChangeLines(request.keyChanges).size() <= request.targetKeys.size())
+        told[u"keys_text"] = api::markedKeys(request).join(u", "_s);
     told[u"undo_text"] = api::undoText(request);
     told[u"not_before_text"] = api::notBeforeText(request, now);
     told[u"access_text"] = api::accessText(request, now);
-    told[u"environment_text"] = QString(request.environment.value_or(QString()) +
-                                        (request.isProduction() ? u" (production)"_s : QString()));
-    told[u"requester_text"] = core::personText(request.requesterName, request.requesterEmail);
+    told[u"store_text"] = storeText(request);
+    told[u"environment_text"] =
+        QString(fullEnvironmentName(session, request.source[u"target_scope"]) +
+                (request.isProduction() ? u" (production)"_s : QString()));
     told[u"actions_text"] = actionsText(request);
     told[u"generated_text"] = api::generatedText(request.generatedValues);
-    told[u"approvals_text"] = ofText(request.source, u"approve_count", u"required_approvals");
     told[u"approval_effect"] = api::withLocalTimes(request.approvalEffect);
     if (isOpen(request))
         told[u"next_text"] = api::withLocalTimes(request.progressText);
     else
         told.remove(u"expires_at");
-    if (isOpen(request) && api::waitsUntil(request, now))
-        told[u"starts_at"] = request.source[u"not_before"];
-    if (request.accessSeconds)
-        told[u"type_text"] =
-            QString(u"read for "_s + api::accessLengthText(*request.accessSeconds));
-    if (request.quorum)
-        told[u"open_text"] = openText(*request.quorum);
-    // Lists keep this column longer than that of the environment.
-    if (request.isProduction())
-        told[u"production_text"] = u"production"_s;
     if (request.emergency) {
         told[u"emergency_text"] = api::emergencyText(*request.emergency);
         told[u"review_text"] = api::reviewText(*request.emergency);
     }
-    if (request.isToReview())
-        told[u"to_review_text"] = u"to review"_s;
-    if (request.accessSeconds && api::hasRunningAccess(request, now))
-        told[u"status"] = QString(api::accessLeftText(request, now) + u" left"_s);
-    else if (request.isReadyToReveal())
-        told[u"status"] = u"ready to reveal"_s;
-    if (request.undo) {
-        told[u"status"] = u"undone"_s;
+    if (request.undo)
         told[u"undone_text"] = undoneText(*request.undo);
-    }
-    if (request.secretId && request.maySeeSecret.value_or(false))
-        told[u"secret_command"] =
-            QString(u"sbctl secret show "_s + core::toText(*request.secretId));
     if (!api::factsOf(request.targetProviderType).hasReadableVersions) {
         told.remove(u"version_before");
         told.remove(u"version_after");
@@ -316,24 +303,47 @@ QJsonObject requestForPeople(const AccessRequest &request)
     return told;
 }
 
+} // namespace
+
+bool isForPrograms(const Session &session)
+{
+    return session.form() == OutputForm::Json || !terminalWidth();
+}
+
 std::vector<Column> requestListColumns()
 {
     return {{u"ID"_s, u"id"_s},
-            {u"TYPE"_s, u"type_text|type"_s},
+            {u"TYPE"_s, u"type"_s},
             {u"STATUS"_s, u"status"_s},
-            {u"EMERGENCY"_s, u"to_review_text"_s, Shown::AtTerminal},
-            {u"ENV TYPE"_s, u"production_text"_s, Shown::AtWideTerminal},
-            {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
-            {u"NOT BEFORE"_s, u"starts_at"_s, Shown::AtTerminal},
-            {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
-            {u"PROVIDER"_s, u"location/provider_type"_s, Shown::AtWideTerminal},
-            {u"SECRET"_s, u"location/effective_ref"_s, Shown::InPipes},
-            {u"SECRET"_s, u"secret_name|location/effective_ref"_s, Shown::AtTerminal},
-            {u"KEYS"_s, u"target_keys"_s, Shown::InPipes},
-            {u"KEYS"_s, u"keys_text"_s, Shown::AtTerminal},
-            {u"ENVIRONMENT"_s, u"target_scope/environment"_s, Shown::AtWideTerminal},
+            {u"PROVIDER"_s, u"location/provider_type"_s},
+            {u"SECRET"_s, u"location/effective_ref"_s},
+            {u"KEYS"_s, u"target_keys"_s},
             {u"REQUESTER"_s, u"requester_name"_s},
             {u"CREATED"_s, u"created_at"_s}};
+}
+
+QString statusText(const AccessRequest &request)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    if (request.undo)
+        return u"undone"_s;
+    if (request.accessSeconds && api::hasRunningAccess(request, now))
+        return api::accessLeftText(request, now) + u" left"_s;
+    return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();
+}
+
+QString storeText(const AccessRequest &request)
+{
+    QStringList parts{request.targetProviderType, request.clusterName.value_or(QString()),
+                      request.kvMount ? u"mount "_s + *request.kvMount : QString()};
+    parts.removeAll(QString());
+    return parts.join(u", "_s);
+}
+
+QString historyText(const AccessRequest &request)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
 }
 
 QString requestTitle(const AccessRequest &told)
@@ -397,13 +407,15 @@ int showRequest(Session &session, const AccessRequest &request)
 {
     const QStringList keys = keyChangeLines(request.keyChanges);
     if (isForPrograms(session)) {
-        const int shown = session.showObject(request.source, requestColumns());
+        const int shown = session.showObject(request.source, requestFieldsForPrograms());
         if (session.form() == OutputForm::Table)
             sayLines(u"key changes"_s, keys);
         return shown;
     }
     saySummary(request);
-    const int shown = session.showObject(requestForPeople(request), requestColumns());
+    sayWarnings(request);
+    const int shown =
+        session.showObject(requestForPeople(session, request), requestFieldsForPeople());
     sayDetails(request);
     if (!keys.isEmpty())
         print(u"\nKeys"_s);
@@ -457,6 +469,7 @@ int showSubmitted(Session &session, const AccessRequest &request)
     sayAccess(request);
     print(stateText(request));
     sayDetails(request);
+    sayWarnings(request);
     const bool needsLink = std::ranges::any_of(request.askedValues, [](const api::AskedValue &one) {
         return one.isByLink() && !one.enteredAt;
     });
@@ -487,6 +500,8 @@ int showExplanation(Session &session, const QJsonValue &explanation)
         told.insert(
             u"access_text"_s,
             api::accessLengthText(explanation[u"workflow"][u"max_access_seconds"].toInteger()));
+        told.insert(u"environment_text"_s,
+                    fullEnvironmentName(session, explanation[u"target_scope"]));
         told.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
         const QJsonValue workflow = explanation[u"workflow"];
         told.insert(
@@ -502,7 +517,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
         told, {{u"provider"_s, u"location/provider_type"_s},
                {u"secret"_s, u"location/effective_ref"_s, Shown::InPipes},
                {u"secret"_s, u"secret_name|location/effective_ref"_s, Shown::AtTerminal},
-               {u"environment"_s, u"target_scope/environment"_s, Shown::AtTerminal},
+               {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
                {u"environment type"_s, u"target_scope/environment_type"_s, Shown::AtTerminal},
                {u"policy"_s, u"policy/name"_s},
                {u"workflow"_s, u"workflow/name"_s},
@@ -521,7 +536,8 @@ int showExplanation(Session &session, const QJsonValue &explanation)
         return shown;
     if (terminalWidth()) {
         const auto read = parsed<api::Explanation>(explanation.toObject());
-        sayDetails({.quorum = read.quorum, .warnings = read.warnings});
+        sayDetails({.quorum = read.quorum});
+        sayWarnings({.quorum = read.quorum, .warnings = read.warnings});
     }
     print({});
     (void)session.showList(

@@ -10,9 +10,15 @@ namespace sb::cli {
 /// True if the output is JSON, or goes to a pipe or a file.
 [[nodiscard]] bool isForPrograms(const Session &session);
 
+/// The columns of a list in a pipe. People get the rows of inbox_view.h.
 [[nodiscard]] std::vector<Column> requestListColumns();
-/// Returns the request as people read it: with more texts, and without what does not matter.
-[[nodiscard]] QJsonObject requestForPeople(const api::AccessRequest &request);
+
+/// Returns the status, or what tells more: `undone`, `ready to reveal`, or the rest of an access.
+[[nodiscard]] QString statusText(const api::AccessRequest &request);
+/// Returns `vault, eu, mount kv`.
+[[nodiscard]] QString storeText(const api::AccessRequest &request);
+/// Returns what is unusual about the requester or the secret, for somebody who decides.
+[[nodiscard]] QString historyText(const api::AccessRequest &request);
 
 /// Returns `1f0c9a77: change PASSWORD of shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);

@@ -545,8 +545,8 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     if (targets.size() > 1 && given.has(generateOption))
         printError(u"Each secret gets a different random value. For one value in all of them, "
                    "use %1 or %2."_s.arg(keyOption, valueFile));
-    confirmTargets(session, given, targets, api::RequestType::Patch, keys);
-    addEntered(values, given);
+    confirmTargets(session, given, targets, api::RequestType::Patch, keys,
+                   [&] { addEntered(values, given); });
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
         return sendPatch(session, each, values, meant);
     });

@@ -1,14 +1,20 @@
 #include "cli/terminal/output.h"
 
 #include "cli/terminal/host.h"
+#include "cli/terminal/text_width.h"
 #include "shared/process/terminal.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 
 namespace sb::cli {
 
+using namespace Qt::StringLiterals;
+
 namespace {
+
+constexpr QStringView messageStart = u"sbctl: ";
 
 struct OutputState
 {
@@ -32,6 +38,32 @@ bool write(std::FILE *stream, QByteArrayView text)
     return std::fwrite(text.data(), 1, size, stream) == size && std::fflush(stream) == 0;
 }
 
+std::optional<int> widthAt(int descriptor)
+{
+    if (!process::isTerminal(descriptor))
+        return std::nullopt;
+    if (const int wanted = qEnvironmentVariableIntValue("COLUMNS"); wanted > 0)
+        return wanted;
+    constexpr int usualWidth = 80;
+    const int columns = process::terminalSize(descriptor).columns;
+    return columns > 0 ? columns : usualWidth;
+}
+
+/// Breaks a line of a message between words. The indent keeps a further row from passing for a
+/// message of its own. People copy a command at the end, so that command stays in one row.
+QString fittedMessage(const QString &line, int width)
+{
+    if (cellsOf(line) <= width)
+        return line;
+    const qsizetype colon = line.indexOf(": sbctl "_L1, messageStart.size());
+    const QString words = colon < 0 ? line : line.first(colon + 1);
+    const QString start = words.first(std::min(messageStart.size(), words.size()));
+    QStringList rows = wrapped(words.sliced(start.size()), width - cellsOf(messageStart));
+    if (colon >= 0)
+        rows.append(line.sliced(colon + 2));
+    return start + rows.join(u'\n' + QString(messageStart.size(), u' '));
+}
+
 } // namespace
 
 bool writeOutput(QByteArrayView bytes)
@@ -49,7 +81,12 @@ void print(const QString &text)
 
 void printError(const QString &text)
 {
-    (void)write(stderr, "sbctl: " + text.toUtf8() + '\n');
+    QStringList lines = QString(messageStart.toString() + text).split(u'\n');
+    if (const auto width = widthAt(process::errorOutput)) {
+        for (QString &line : lines)
+            line = fittedMessage(line, *width);
+    }
+    (void)write(stderr, lines.join(u'\n').toUtf8() + '\n');
 }
 
 void printNote(const QString &text)
@@ -70,13 +107,7 @@ bool isOutputTaken()
 
 std::optional<int> terminalWidth()
 {
-    if (!process::isTerminal(process::standardOutput))
-        return std::nullopt;
-    if (const int wanted = qEnvironmentVariableIntValue("COLUMNS"); wanted > 0)
-        return wanted;
-    constexpr int usualWidth = 80;
-    const int columns = process::terminalSize().columns;
-    return columns > 0 ? columns : usualWidth;
+    return widthAt(process::standardOutput);
 }
 
 bool canAsk()

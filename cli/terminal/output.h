@@ -8,7 +8,8 @@
 
 namespace sb::cli {
 
-/// Print one line to standard output or standard error.
+/// Print one line to standard output or standard error. At a terminal, an error that is too long
+/// goes on in further rows.
 void print(const QString &text);
 void printError(const QString &text);
 /// Prints a remark about the output on standard error. Does nothing if the reader of the output has

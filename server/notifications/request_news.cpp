@@ -39,12 +39,9 @@ QString durationOf(const ToldRequest &request)
                                  : QString();
 }
 
-/// Returns e.g. `shop/prod`.
 QString environmentOf(const ToldRequest &request)
 {
-    QStringList parts{request.projectName, request.environment.value_or(QString())};
-    parts.removeAll(QString());
-    return parts.join(u'/');
+    return domain::environmentText(request, request.projectName);
 }
 
 /// A request can have a hundred keys.

@@ -47,8 +47,8 @@ core::Result<QString> ticketIn(const QString &justification, const Snapshot &rul
         return match.captured();
     const QString fault =
         match.isValid()
-            ? u"The justification has no ticket number. "_s
-            : u"The search for a ticket number took too long. Put it first in the justification. "_s;
+            ? u"The reason has no ticket number. "_s
+            : u"The search for a ticket number took too long. Put it first in the reason. "_s;
     return core::failure(core::ErrorCode::InvalidValue, fault + ticketAdvice(rules),
                          u"/justification"_s);
 }

@@ -169,6 +169,9 @@ void addGroupedVotes(const Row &row, domain::AccessRequest &request)
     domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
 }
 
+const QString projectNameOfRequest =
+    u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s;
+
 /// Returns a statement without its condition. One subquery has all that `r` lacks, because each
 /// join hands on every column of `r`.
 QString openStatement(RequestExtras extras, const QStringList &columns)
@@ -195,7 +198,7 @@ QString openOneStatement(RequestExtras extras)
                               : votesColumn + u", "_s + voteGroupsColumn;
     // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
     return u"SELECT * FROM ("_s +
-           openStatement(extras, {quorumColumn, u"r.key_results"_s, votes,
+           openStatement(extras, {quorumColumn, u"r.key_results"_s, votes, projectNameOfRequest,
                                   secret_names::columnOfOneRow(u"r.store_id"_s)}) +
            u"WHERE r.id = ?) AS opened"_s;
 }
@@ -311,6 +314,7 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     addQuorum(*row, request);
     readColumn(*row, "key_results"_L1, request.keyChanges);
     addGroupedVotes(*row, request);
+    opened.projectName = row->text("project_name"_L1);
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;
@@ -319,10 +323,9 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
 QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid> &ids,
                                                bool withQuorum)
 {
-    static const QString openRequests = openManyStatement(
-        {u"(SELECT %1 WHERE ?::boolean) AS quorum"_s.arg(quorumColumn),
-         u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s,
-         secret_names::column(u"r.store_id"_s)});
+    static const QString openRequests =
+        openManyStatement({u"(SELECT %1 WHERE ?::boolean) AS quorum"_s.arg(quorumColumn),
+                           projectNameOfRequest, secret_names::column(u"r.store_id"_s)});
 
     QHash<QUuid, OpenedRequest> found;
     if (ids.isEmpty())

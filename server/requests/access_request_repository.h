@@ -89,7 +89,7 @@ struct OpenedRequest
     bool isOverdue = false;
     bool isRequesterEnabled = false;
     RequestWarnings warnings = {};
-    /// Only `openMany` sets it.
+    /// Only `open` and `openMany` set it.
     QString projectName = {};
 };
 

@@ -90,7 +90,7 @@ Result<void> addWish(Order &order, const client::RequestDraft &draft, const Orde
         return notPossible(u"Replacing the whole secret"_s);
     if (wish.values && showsAnyValue(draft.justification, *wish.values))
         return failure(ErrorCode::InvalidValue,
-                       u"The justification contains a value, and the server would see it."_s);
+                       u"The reason contains a value, and the server would see it."_s);
     if (wish.values)
         return addChanges(order, *wish.values);
     order.undo = wish.undo;

@@ -82,7 +82,7 @@ core::Result<void> checkSaysSame(const api::AccessRequest &request, const Order 
     const std::initializer_list<std::pair<QString, bool>> parts{
         {u"kind"_s, request.type == wanted.type && request.undoesId.has_value() == isUndo},
         {u"requester"_s, request.requesterEmail.toLower() == order.by},
-        {u"justification"_s, request.justification == wanted.justification},
+        {u"reason"_s, request.justification == wanted.justification},
         {u"store"_s, request.targetProviderType == wanted.targetProviderType &&
                          request.clusterName == wanted.clusterName &&
                          request.targetProviderConfig == wanted.targetProviderConfig &&

@@ -71,14 +71,14 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"The requester has an approved access to this secret, and can see "
          u"the new values without another approval."},
         {u"value_in_justification",
-         u"The justification contains one of the new values, so others can read it. Withdraw the "
+         u"The reason contains one of the new values, so others can read it. Withdraw the "
          u"request, choose another value, and ask an administrator to redact the text."},
         {u"rules_changed",
          u"The policies have changed since this request. A new one would get other rules."},
         {u"quorum_unreachable", u"More approvals are missing than people can give."},
         {u"no_workflow", u"No policy matches, so nobody can approve this request."},
         {u"not_in_lock", u"The agent's lock file does not allow this request."},
-        {u"justification_required", u"A justification is required."},
+        {u"justification_required", u"A reason is required."},
     });
     for (const auto &[known, text] : texts) {
         if (code == known)

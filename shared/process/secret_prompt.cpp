@@ -88,15 +88,19 @@ Result<SecretBytes> promptSecret(const QString &question, const QString &otherWa
 
 Result<SecretBytes> promptTwice(const QString &question, const QString &otherWay)
 {
-    auto first = promptSecret(question, otherWay);
-    if (!first || first->isEmpty())
-        return first;
-    const auto again = promptSecret(question + u" again"_s, otherWay);
-    if (!again)
-        return failure(again);
-    if (!again->equals(*first))
-        return failure(ErrorCode::InvalidValue, u"The two entries differ."_s);
-    return first;
+    constexpr int maxAttempts = 3;
+    for (int attempt = 0; attempt < maxAttempts; ++attempt) {
+        const QString slip = attempt > 0 ? u"The two entries differ. Try again.\n"_s : QString();
+        auto first = promptSecret(slip + question, otherWay);
+        if (!first || first->isEmpty())
+            return first;
+        const auto again = promptSecret(question + u" again"_s, otherWay);
+        if (!again)
+            return failure(again);
+        if (again->equals(*first))
+            return first;
+    }
+    return failure(ErrorCode::InvalidValue, u"The two entries differ."_s);
 }
 
 } // namespace sb::process

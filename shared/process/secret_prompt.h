@@ -13,8 +13,8 @@ namespace sb::process {
 /// message names `otherWay`, which supports it.
 [[nodiscard]] core::Result<core::SecretBytes> promptSecret(const QString &question,
                                                            const QString &otherWay);
-/// Prompts twice, because the user cannot see a typing error. Empty input is not repeated. Returns
-/// InvalidValue if the two inputs differ.
+/// Prompts twice, because the user cannot see a typing error. Empty input is not repeated. Starts
+/// again if the two inputs differ, and returns InvalidValue after the third time.
 [[nodiscard]] core::Result<core::SecretBytes> promptTwice(const QString &question,
                                                           const QString &otherWay);
 

@@ -14,10 +14,10 @@ bool isTerminal(int descriptor)
     return ::isatty(descriptor) != 0;
 }
 
-TerminalSize terminalSize()
+TerminalSize terminalSize(int terminal)
 {
     winsize window = {};
-    if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) != 0)
+    if (::ioctl(terminal, TIOCGWINSZ, &window) != 0)
         return {};
     return {.columns = window.ws_col, .rows = window.ws_row};
 }

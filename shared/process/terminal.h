@@ -11,6 +11,7 @@ namespace sb::process {
 
 inline constexpr int standardInput = 0;
 inline constexpr int standardOutput = 1;
+inline constexpr int errorOutput = 2;
 
 struct TerminalSize
 {
@@ -20,7 +21,7 @@ struct TerminalSize
 };
 
 [[nodiscard]] bool isTerminal(int descriptor);
-[[nodiscard]] TerminalSize terminalSize();
+[[nodiscard]] TerminalSize terminalSize(int terminal = standardOutput);
 
 /// Opens the terminal of the program, even if its input and output go elsewhere. Returns -1 if it
 /// has none.

@@ -68,10 +68,10 @@ bool isTerminal(int descriptor)
     return ::GetConsoleMode(handleOf(descriptor), &modes) != 0;
 }
 
-TerminalSize terminalSize()
+TerminalSize terminalSize(int terminal)
 {
     CONSOLE_SCREEN_BUFFER_INFO screen = {};
-    if (!::GetConsoleScreenBufferInfo(handleOf(standardOutput), &screen))
+    if (!::GetConsoleScreenBufferInfo(handleOf(terminal), &screen))
         return {};
     return {.columns = screen.srWindow.Right - screen.srWindow.Left + 1,
             .rows = screen.srWindow.Bottom - screen.srWindow.Top + 1};

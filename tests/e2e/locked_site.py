@@ -15,7 +15,7 @@ import threading
 import time
 
 from desktop import PATIENCE, wait_for
-from programs import BIN, ProgramTest
+from programs import BIN, ProgramTest, unwrapped
 
 PEOPLE = ("developer", "approver", "admin")
 Call = collections.namedtuple("Call", "name body answer")
@@ -147,7 +147,7 @@ class LockedSite(ProgramTest):
             except OSError:
                 pass  # The program has closed the terminal.
         os.close(near)
-        text = shown.decode().replace("\r\n", "\n")
+        text = unwrapped(shown.decode().replace("\r\n", "\n"))
         self.assertEqual(waiting, [], text)
         return Run(process.returncode, text, text)
 

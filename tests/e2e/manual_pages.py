@@ -42,7 +42,7 @@ import termios
 import textwrap
 
 from desktop import PATIENCE, wait_for
-from programs import BIN, ProgramTest
+from programs import BIN, ProgramTest, unwrapped
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
 PASSWORD = "a long enough password"
@@ -206,7 +206,7 @@ class PageTest(ProgramTest):
                 # The commands have closed the terminal.
                 self.assertEqual(answers, [], f"These questions did not come:\n{said}")
                 return said
-            said = re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", output.decode(errors="replace")).replace("\r\n", "\n")
+            said = unwrapped(re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", output.decode(errors="replace")).replace("\r\n", "\n"))
             while answers and (found := said.find(answers[0][0], heard)) >= 0:
                 question, answer = answers.pop(0)
                 heard = found + len(question)

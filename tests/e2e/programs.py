@@ -5,6 +5,7 @@ Only ports and directories are set, so that tests can run in parallel.
 
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,11 @@ import unittest
 from desktop import wait_for
 
 BIN = os.environ["SB_BINARY_DIR"]
+
+
+def unwrapped(shown):
+    """Joins the rows of each message that sbctl has wrapped at a terminal."""
+    return re.sub(r"(?m)^sbctl: .*(?:\n {7}\S.*)+", lambda message: message.group().replace("\n" + 7 * " ", " "), shown)
 
 
 class ProgramTest(unittest.TestCase):

@@ -230,7 +230,7 @@ class Keys(LockedTest):
     def test_a_value_in_the_justification_is_not_sent(self):
         run = site.attempt("developer", f"request patch file prod/db --value-stdin A --justification now:{CANARY}", CANARY)
         self.check_canary_is_unseen()
-        self.check(run, 1, "The justification contains a value")
+        self.check(run, 1, "The reason contains a value")
 
     def test_a_damaged_lock_file_sends_nothing(self):
         with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:

@@ -139,6 +139,8 @@ class Tutorial(unittest.TestCase):
     def expect(self, shown, said):
         for example, real in self.replaced.items():
             said = said.replace(real, example)
+        # At a terminal, sbctl wraps a long message.
+        said = re.sub(r"\n {7}(?=\S)", " ", said)
         for line in shown:
             self.assertRegex(said, pattern_of(line))
 

@@ -53,9 +53,9 @@ QString invitationStatusText(InvitationStatus status, const QString &mailError)
     case InvitationStatus::Shown:
         return u"The server sends no mails, so the inviter passes the link on."_s;
     case InvitationStatus::Accepted:
-        return u"The colleague has set a password."_s;
+        return u"The person has set a password."_s;
     case InvitationStatus::Expired:
-        return u"The link has expired. Invite the colleague again."_s;
+        return u"The link has expired. Invite the person again."_s;
     case InvitationStatus::Ended:
         break;
     }

@@ -1,5 +1,6 @@
 #include "server/policies/coverage/requirement_losses.h"
 
+#include "server/platform/common/sentence_text.h"
 #include "server/policies/ticket_rules.h"
 #include "shared/core/wording.h"
 
@@ -58,8 +59,10 @@ QString approvalsText(const Workflow &workflow)
     QStringList parts;
     for (const api::ApproverGroup &group : api::groupsOf(workflow)) {
         if (group.minApprovers > 0)
-            parts.append(u"%1 of %2"_s.arg(QString::number(group.minApprovers),
-                                           group.roleId.isNull() ? u"anybody"_s : group.roleName));
+            parts.append(
+                group.roleId.isNull()
+                    ? countText(group.minApprovers, u"approver"_s)
+                    : u"%1 of %2"_s.arg(QString::number(group.minApprovers), group.roleName));
     }
     return parts.isEmpty() ? u"no approval"_s : parts.join(u" + "_s);
 }
@@ -77,7 +80,7 @@ QStringList lossesOf(const Workflow &before, const Workflow &after, api::Request
         (after.freshLoginSeconds == 0 || after.freshLoginSeconds > before.freshLoginSeconds))
         losses.append(u"accepts an older login"_s);
     if (needsJustification(before) && !needsJustification(after))
-        losses.append(u"needs no justification"_s);
+        losses.append(u"needs no reason"_s);
     else if (!before.justificationPattern.isEmpty() &&
              after.justificationPattern != before.justificationPattern)
         losses.append(after.justificationPattern.isEmpty() ? u"needs no ticket"_s

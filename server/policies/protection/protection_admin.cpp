@@ -486,8 +486,8 @@ private:
         if (m_workflow.allowSelfApproval)
             notes.append(u"The workflow lets approvers approve their own requests."_s);
         else if (approvers == m_input.approvals)
-            notes.append(u"Each request needs every approver, so approvers can get no request of "
-                         "their own approved."_s);
+            notes.append(u"If an approver makes a request, too few others are left to approve it. "
+                         "Add one more approver to avoid that."_s);
         if (m_workflow.emergencyRoleId)
             notes.append(u"The workflow lets the role %1 approve in an emergency."_s.arg(
                 core::quoted(m_workflow.emergencyRoleName)));

@@ -22,9 +22,8 @@ core::Result<void> addVoteSignature(storage::Transaction &tx, const domain::Call
         return failure(domain::signatureRequired());
     const auto order = lock::orderFrom(request.order.toUtf8());
     if (!order)
-        return failure(
-            ErrorCode::WrongState,
-            u"The order was removed with its justification. It must be requested again."_s);
+        return failure(ErrorCode::WrongState,
+                       u"The order was removed with its reason. It must be requested again."_s);
     if (const auto valid = checkSignature(tx, voter, *order, signature, role); !valid)
         return failure(valid);
     request.signatures.append(signature.trimmed() + u'\n');

@@ -197,7 +197,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     addWarnings(opened, sight);
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
-    domain::addSentences(request, caller.id, now);
+    domain::addSentences(request, caller.id, now, opened.projectName);
     request.summary = domain::summaryOf(request, now);
     return std::move(request);
 }

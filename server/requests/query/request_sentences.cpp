@@ -3,6 +3,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/summary_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
@@ -24,6 +25,7 @@ struct SentenceReader
 {
     bool isRequester = false;
     core::Timestamp now = {};
+    QStringView projectName = {};
 };
 
 QString requesterText(const api::AccessRequest &request)
@@ -39,7 +41,7 @@ QString valueCountText(const api::AccessRequest &request)
     return QString::number(count) + (count == 1 ? u" value"_s : u" values"_s);
 }
 
-/// Returns e.g. `writes 2 values to “prod”`.
+/// Returns e.g. `writes 2 values to “shop/prod”`.
 QString workText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.isPatch())
@@ -49,7 +51,7 @@ QString workText(const api::AccessRequest &request, SentenceReader reader)
     QString text = change.isEmpty() ? u"writes "_s + valueCountText(request) : change;
     if (request.environment && !request.environment->isEmpty())
         text += (change.isEmpty() ? u" to "_s : u" in "_s) +
-                withDoubledBraces(core::quoted(*request.environment));
+                withDoubledBraces(core::quoted(environmentText(request, reader.projectName)));
     return text;
 }
 
@@ -309,9 +311,11 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
         addWarning(request, u"changed_outside"_s);
 }
 
-void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now)
+void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
+                  QStringView projectName)
 {
-    const SentenceReader reader{.isRequester = request.requesterId == readerId, .now = now};
+    const SentenceReader reader{
+        .isRequester = request.requesterId == readerId, .now = now, .projectName = projectName};
     request.progressText = progressText(request, reader);
     request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
 }

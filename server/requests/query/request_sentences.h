@@ -15,6 +15,7 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes);
 
 /// Sets `progressText` and `approvalEffect` from the other members, so these must be complete.
-void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now);
+void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
+                  QStringView projectName = {});
 
 } // namespace sb::domain

@@ -128,15 +128,18 @@ QString actionText(const api::AccessRequest &request)
         return u"undo a change"_s;
     if (api::isWholeValue(request.targetProviderConfig))
         return u"replace the whole content"_s;
-    // A secret that is not there has nothing to rotate.
-    if (request.generatedValues.size() == count)
-        return (request.warnings.contains("unseen_secret"_L1) ? u"create "_s : u"rotate "_s) +
-               keys(count);
     if (removed == 0)
         return u"change "_s + keys(count);
     return removed == count
                ? u"remove "_s + keys(count)
                : u"change %1 and remove %2"_s.arg(keys(count - removed), keys(removed));
+}
+
+QString environmentText(const api::AccessRequest &request, QStringView projectName)
+{
+    QStringList parts{projectName.toString(), request.environment.value_or(QString())};
+    parts.removeAll(QString());
+    return parts.join(u'/');
 }
 
 api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp now)

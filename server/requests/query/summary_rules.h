@@ -10,6 +10,9 @@ QString shortName(const QString &name, const QString &email);
 /// Returns e.g. `change 2 keys`.
 QString actionText(const api::AccessRequest &request);
 
+/// Returns e.g. `shop/prod`, or as much of that as the request has.
+QString environmentText(const api::AccessRequest &request, QStringView projectName);
+
 /// An open request must have its warnings and its expected key changes.
 api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp now);
 

@@ -21,7 +21,7 @@ using test::SbctlRun;
 namespace {
 
 const QByteArray weakerCrm =
-    "4 secrets get WEAKER: eu:crm/prod/ needs 1 of anybody instead of 2 of anybody";
+    "4 secrets get WEAKER: eu:crm/prod/ needs 1 approver instead of 2 approvers";
 const QByteArray mistypedFile =
     "policies: [{name: production, workflow: two, selector: {secret_ref_prefix: crm/prd/}}]";
 
@@ -83,7 +83,7 @@ private:
             u"policy create production --workflow two --match secret_ref_prefix=crm/prod/"_s);
     }
 
-    bool isCrmProtected() { return admin(u"coverage"_s).out.contains("2 of anybody"); }
+    bool isCrmProtected() { return admin(u"coverage"_s).out.contains("2 approvers"); }
 
     std::unique_ptr<test::SbctlFixture> m_fixture;
 };
@@ -93,16 +93,15 @@ void TestSbctlCoverage::showsTheRowsAndTheirGaps()
     const SbctlRun table = admin(u"coverage"_s);
     VERIFY_MATCH(QString::fromUtf8(table.out),
                  u"^FOLDER +SECRETS +ENVIRONMENT +CHANGE +READ +NOTE\n"
-                 "eu:crm/prod/ +4 +none +1 of anybody +1 of anybody +Looks like production.\n$"_s);
+                 "eu:crm/prod/ +4 +none +1 approver +1 approver +Looks like production.\n$"_s);
     VERIFY_MATCH(table.ending(), u"(?s)^0 .*Not listed: the vault store “us”"_s);
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"coverage"_s), u"eu:crm/prod/ +4 +none"_s);
     const auto narrow = atTerminal(u"coverage"_s);
     QCOMPARE(narrow->exitCode(), 0);
     QCOMPARE(narrow->lines().mid(0, 3),
              (QStringList{u"eu:crm/prod/  4 secrets, no environment"_s,
-                          u"  change and read: 1 of anybody"_s, u"  Looks like production."_s}));
-    QVERIFY(
-        admin(u"coverage -o csv"_s).out.contains("\r\neu:crm/prod/,4,,1 of anybody,1,standard,"));
+                          u"  change and read: 1 approver"_s, u"  Looks like production."_s}));
+    QVERIFY(admin(u"coverage -o csv"_s).out.contains("\r\neu:crm/prod/,4,,1 approver,1,standard,"));
     QCOMPARE(admin(u"coverage -o json"_s).json()[u"rows"][0][u"secrets"].toInt(), 4);
 
     const SbctlRun worried = admin(u"doctor"_s);

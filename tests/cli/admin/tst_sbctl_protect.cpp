@@ -32,6 +32,8 @@ private Q_SLOTS:
         const SbctlRun tried = run(protect + u"--anyway --dry-run"_s);
         QCOMPARE(tried.exitCode, 0);
         VERIFY_MATCH(QString::fromUtf8(tried.out), u"Create the role “shop/prod approvers”"_s);
+        VERIFY_MATCH(QString::fromUtf8(tried.out + tried.error),
+                     u"too few others are left to approve"_s);
         QVERIFY(!exported().contains(u"shop"_s));
 
         const SbctlRun saved = run(protect + u"--anyway --approvals 2 --production"_s);

@@ -205,7 +205,7 @@ private Q_SLOTS:
         const QString waiting = m_fixture->shownBy(u"approver"_s, u"request show "_s + id);
         for (const QString &line :
              {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +one letter from “DB_PASSWORD”"_s,
-              u"  DB_USER +removed"_s, u"  1 other key stays."_s, u"store: +cli-site"_s})
+              u"  DB_USER +removed"_s, u"  1 other key stays."_s, u"store: +file, cli-site"_s})
             VERIFY_MATCH(waiting, line);
         const auto refused = open(u"approver"_s, u"request approve "_s + id);
         QVERIFY2(refused->has("one letter from") && refused->has("Approve it anyway?"),
@@ -230,8 +230,8 @@ private Q_SLOTS:
             const QString &part :
             {u"store: +cli-site"_s, u"secret: +shop/db\n(state: .*\n)?\n*Keys\n"_s,
              u"a request needs: +1 approval"_s, u"You see only your own requests."_s,
-             u"  DB_URL +last set by a request"_s, u"Open requests\nID.*\n"_s + waiting.first(8),
-             u"Running accesses\nID.*\n"_s + access.first(8),
+             u"  DB_URL +last set by a request"_s, u"Open requests\n"_s + waiting.first(8),
+             u"Running accesses\n"_s + access.first(8),
              u"History\n.* saw “DB_URL”.\n +Revealed on .*\n +Request %1. Approved by .*\n +Reason: rotation"_s
                  .arg(access.first(8))})
             VERIFY_MATCH(page, part);
@@ -276,7 +276,7 @@ private Q_SLOTS:
         const QString id = submit(u"patch file shop/new --generate K"_s);
         const QString secretId =
             developer(u"request show -o json "_s + id).json()[u"secret_id"].toString();
-        VERIFY_MATCH(shown(u"request show "_s + id), u"sbctl secret show "_s + secretId);
+        VERIFY_MATCH(shown(u"show shop/new"_s), u"id: +"_s + secretId);
         VERIFY_MATCH(shown(u"secret show "_s + secretId),
                      u"secret: +shop/new\n(.*\n)+"_s + id.first(8));
     }
@@ -338,7 +338,7 @@ private Q_SLOTS:
     {
         const QString first = submit(u"patch file shop/tls --generate CERT --due 2097-11-30"_s);
         VERIFY_MATCH(shown(u"request show "_s + first), u"new due date: +2097-11-30"_s);
-        QVERIFY(!shown(u"request list"_s).contains(u"NOT BEFORE"));
+        QVERIFY(!shown(u"request list"_s).contains(u"not before"));
         const QJsonValue kept =
             developer(u"request correct -o json --justification other "_s + first).json();
         QVERIFY(kept[u"due_at"].isString());
@@ -446,7 +446,8 @@ private Q_SLOTS:
         });
         const QString undo = carryOut(u"undo "_s + change);
         const QString told = u"on 20.* by Developer, with request "_s + undo.first(8);
-        VERIFY_MATCH(shown(u"request show "_s + change), u"status: +undone\nundone: +"_s + told);
+        VERIFY_MATCH(shown(u"request show "_s + change),
+                     u"status: +undone, .*\nundone: +"_s + told);
         const QByteArray piped = developer(u"request show "_s + change).out;
         VERIFY_MATCH(QString::fromUtf8(piped), u"status: +executed\n(.*\n)+undone by: +"_s + undo);
 

@@ -6,6 +6,8 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
+#include <QRegularExpression>
+#include <QTcpSocket>
 
 using namespace Qt::StringLiterals;
 using namespace sb::test;
@@ -135,9 +137,12 @@ private Q_SLOTS:
     void aValueIsChangedAndRead()
     {
         const auto change = open(m_developer, u"change shop/db PASSWORD"_s);
-        QVERIFY2(answers(*change, "Reason, for the approvers: ", "rotation") &&
+        QVERIFY2(answers(*change, "Value of PASSWORD: ", "new-valeu") &&
+                     answers(*change, "again: ", "new-value") &&
+                     change->hasNext("The two entries differ. Try again.") &&
                      answers(*change, "Value of PASSWORD: ", "new-value") &&
-                     answers(*change, "again: ", "new-value"),
+                     answers(*change, "again: ", "new-value") &&
+                     answers(*change, "Reason, for the approvers: ", "rotation"),
                  change->shown());
         VERIFY_MATCH(endOf(change), u"exit 0$"_s);
         VERIFY_MATCH(endOf(open(m_approver, u"show "_s + newestId())),
@@ -218,17 +223,94 @@ private Q_SLOTS:
         QCOMPARE(inbox->exitCode(), 0);
         const QStringList lines = inbox->lines();
         for (qsizetype at = 0; at < names.size(); ++at) {
-            QVERIFY2(lines.value(2 * at).contains(u"remove 1 key of "_s + names[at]),
+            QVERIFY2(lines.value(3 * at).contains(u"remove 1 key of "_s + names[at]),
                      inbox->shown());
-            QVERIFY2(lines.value(2 * at + 1).contains(u"(developer@secret-broker.dev)"_s),
+            QVERIFY2(lines.value(3 * at + 1).contains(u"(developer@secret-broker.dev)"_s),
                      inbox->shown());
-            QVERIFY2(lines.mid(2 * at, 2).join(u' ').contains(u"[removal]"_s), inbox->shown());
+            QVERIFY2(lines.mid(3 * at, 2).join(u' ').contains(u"[removal]"_s), inbox->shown());
+            QVERIFY2(
+                lines.value(3 * at + 2).startsWith(u"  “"_s + u"no longer needed "_s.repeated(4)),
+                inbox->shown());
         }
         for (const QString &line : lines)
             QVERIFY2(line.size() <= 80, inbox->shown());
         QVERIFY2(inbox->has("2 requests wait for you.", 0), inbox->shown());
         QCOMPARE(m_fixture->runLine(m_approver, u"inbox"_s).out,
                  m_fixture->runLine(m_approver, u"request list --inbox"_s).out);
+    }
+
+    void theListHasTheRowsOfTheInbox()
+    {
+        const auto list = open(m_developer, u"request list"_s);
+        const QString said = endOf(list);
+        for (const QString &row :
+             {u"^[0-9a-f]{8}: remove 1 key of shop/db \\[pending\\] \\[removal\\]"_s,
+              u": remove 1 key of "_s + m_longName, u": change 1 key of shop/bd \\[rejected\\]\n"_s,
+              u": change 1 key of shop/db \\[executed\\]\n"
+              "  Developer \\(developer@secret-broker.dev\\), [^:]+: “rotation”\n"_s})
+            VERIFY_MATCH(said, row);
+        for (const QString &row : list->rows())
+            QVERIFY2(row.size() <= 80, list->shown());
+        VERIFY_MATCH(endOf(open(m_developer, u"request list --status expired"_s)),
+                     u"^No entries.\nexit 0$"_s);
+    }
+
+    void aRequestIsShownWithItsWarningFirst()
+    {
+        QCOMPARE(
+            m_fixture->runLine(m_developer, u"change shop/typo --generate K --reason x"_s).exitCode,
+            0);
+        const QString said = endOf(open(m_approver, u"show "_s + newestId()));
+        VERIFY_MATCH(
+            said,
+            u"^Developer asks to change 1 key of shop/typo\\..*\nwarning: +No agent has seen"_s);
+        QVERIFY2(said.count(QRegularExpression(u"\n[a-z ]+:  "_s)) <= 12 &&
+                     !said.contains(u"patch"_s),
+                 qPrintable(said));
+    }
+
+    void anErrorBreaksBetweenWordsOnlyAtATerminal()
+    {
+        const QString line = u"change shop/db"_s;
+        const QString piped = QString::fromUtf8(m_fixture->runLine(m_developer, line).error);
+        QVERIFY2(piped.size() > 80 && piped.count(u'\n') == 1, qPrintable(piped));
+        // Only standard error is the terminal.
+        Terminal terminal(u"/bin/sh"_s,
+                          {u"-c"_s, u"\"$0\" %1 | cat"_s.arg(line), programPath(u"sbctl"_s)},
+                          m_fixture->environmentOf(m_developer), 50);
+        QCOMPARE(terminal.exitCode(), 0);
+        for (const QString &row : terminal.rows())
+            QVERIFY2(row.size() <= 50, qPrintable(row));
+        QCOMPARE(terminal.lines(), QStringList{piped.trimmed()});
+
+        Terminal narrow(programPath(u"sbctl"_s), {u"whoami"_s},
+                        m_fixture->environmentOf(u"stranger"_s), 30);
+        QCOMPARE(narrow.exitCode(), 3);
+        QCOMPARE(narrow.rows().last().trimmed(), u"sbctl login <email>"_s);
+    }
+
+    void aFailureAtTheDefaultAddressNamesTheVariable()
+    {
+        // The test holds the port without listening, so that sbctl reaches nobody's server.
+        QTcpSocket port;
+        if (!port.bind(QHostAddress::LocalHost, 8080, QAbstractSocket::DontShareAddress))
+            QSKIP("Another program uses the default port.");
+        QProcessEnvironment environment = m_fixture->environmentOf(u"stranger"_s);
+        environment.remove(u"SB_SERVER"_s);
+        const auto errorOf = [&](const QString &line) {
+            QProcess script;
+            script.setProcessEnvironment(environment);
+            script.start(programPath(u"sbctl"_s), line.split(u' '));
+            script.write("a password\n");
+            script.closeWriteChannel();
+            return script.waitForFinished() ? QString::fromUtf8(script.readAllStandardError())
+                                            : QString();
+        };
+        const QString login = u"login a@example.org --password-stdin"_s;
+        VERIFY_MATCH(errorOf(u"whoami"_s), u"(?s)not logged in.*set SB_SERVER"_s);
+        VERIFY_MATCH(errorOf(login), u"(?s)Connection refused.*set SB_SERVER"_s);
+        VERIFY_MATCH(errorOf(login + u" --server http://127.0.0.1:8080"_s),
+                     u"Connection refused\\.?\n$"_s);
     }
 
     void plainHttpIsNeverRemembered()
@@ -263,16 +345,21 @@ private Q_SLOTS:
             login->shown());
         QCOMPARE(login->exitCode(), 0);
         const QString said = endOf(openIn(environment, u"whoami"_s));
-        QVERIFY2(said.startsWith(u"sbctl: Server: "_s + m_fixture->server) &&
+        QVERIFY2(said.simplified().startsWith(u"server: "_s + m_fixture->server) &&
                      said.endsWith(u"exit 0"_s),
                  qPrintable(said));
+        VERIFY_MATCH(endOf(openIn(environment, u"inbox"_s)), u"^No request waits"_s);
+        const auto again = openIn(environment, u"login developer@secret-broker.dev"_s);
+        QVERIFY2(again->hasNext("You log in to " + m_fixture->server.toUtf8()) &&
+                     again->hasNext("Password of"),
+                 again->shown());
 
         // These end before any call, so none of them reaches the default server.
         QProcessEnvironment withoutAuthorities = environment;
         withoutAuthorities.insert(u"SB_CA_FILE"_s, m_fixture->programs.filePath(u"missing"_s));
         const QString ofScript =
             endOf(openIn(withoutAuthorities, u"login a@example.org --password-stdin"_s));
-        QVERIFY2(ofScript.endsWith(u"exit 2"_s) && !ofScript.contains(u"Server:"_s),
+        QVERIFY2(ofScript.endsWith(u"exit 2"_s) && !ofScript.contains(u"You log in to"_s),
                  qPrintable(ofScript));
         QProcess script;
         script.setProcessEnvironment(environment);

@@ -95,12 +95,13 @@ private Q_SLOTS:
         const QString id = submit(u"patch file db --generate PASSWORD"_s);
         const QString show = u"request show "_s + id;
         const QByteArray first = seen(u"approver"_s, show);
-        QVERIFY2(first.contains("live (production)"), first.constData());
+        QVERIFY2(first.contains("shop/live (production)"), first.constData());
         QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("[Production]"));
-        QVERIFY2(first.contains("1 approval is needed.") &&
-                     first.contains("This is the last approval. An agent writes 1 value"),
-                 first.constData());
+        QVERIFY2(
+            first.contains("1 approval is needed.") &&
+                first.contains("This is the last approval. An agent writes 1 value to “shop/live”"),
+            first.constData());
         QVERIFY(!piped(u"approver"_s, show).contains("last approval"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
@@ -207,6 +208,7 @@ private Q_SLOTS:
                     .contains("no vote"));
         const QByteArray shown = seen(u"developer"_s, u"request show "_s + first);
         QVERIFY2(shown.contains("  | Why?") && shown.contains("not before"), shown.constData());
+        QVERIFY(seen(u"developer"_s, u"request list"_s).contains("[not before "));
         QVERIFY(piped(u"developer"_s, u"request comments "_s + first).contains("Why?"));
         QVERIFY(seen(u"approver"_s, u"request approve --yes "_s + first)
                     .contains("An agent writes 3 values on "));
@@ -245,7 +247,9 @@ private Q_SLOTS:
         const QString first = request(u"patch file gone --remove OLD"_s);
         const QString id = request(u"correct %1 --generate NEW"_s.arg(first));
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
-        QVERIFY2(shown.contains("OLD (remove), NEW"), shown.constData());
+        QVERIFY2(shown.contains("asks to change 1 key and remove 1 key") &&
+                     shown.contains("OLD  removed"),
+                 shown.constData());
         carryOut(id);
         QFile file(m_fixture->programs.filePath(u"gone"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -189,7 +189,7 @@ private:
                           columns);
         if (terminal.exitCode() < 0)
             qFatal("%s does not end", qPrintable(words.join(u' ')));
-        return terminal.lines();
+        return terminal.rows();
     }
 
     static void addTables()

@@ -157,12 +157,14 @@ private Q_SLOTS:
     {
         const qsizetype before = requests().size();
         const auto terminal = openPatch();
-        QVERIFY2(terminal->has("Value of K: "), terminal->shown());
-        terminal->type("one\n");
-        QVERIFY2(terminal->has("Value of K again: "), terminal->shown());
-        terminal->type("onr\n");
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            QVERIFY2(terminal->hasNext("Value of K: "), terminal->shown());
+            terminal->type("one\n");
+            QVERIFY2(terminal->hasNext("Value of K again: "), terminal->shown());
+            terminal->type("onr\n");
+            QVERIFY2(terminal->hasNext("The two entries differ"), terminal->shown());
+        }
         QCOMPARE(terminal->exitCode(), 2);
-        QVERIFY2(terminal->has("The two entries differ", 0), terminal->shown());
         QCOMPARE(requests().size(), before);
     }
 
@@ -361,7 +363,7 @@ private Q_SLOTS:
                            {"Reason", "\n"},
                            {"Send the request?", "y\n"},
                            // This workflow requires a reason.
-                           {"must not be blank", ""},
+                           {"The reason must not be blank", ""},
                            {"Reason", "to look\n"},
                            {"Reason:      to look", ""},
                            {"Send the request?", "y\n"}});

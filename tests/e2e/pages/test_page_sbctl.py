@@ -20,7 +20,7 @@ class Sbctl(DailyUse):
         reason = ("Reason, for the approvers: ", "rotation")
         self.assertIn("shop/stripe", self.type(find, "dora"))
         self.assertIn("PASSWORD", self.type(show, "dora"))
-        self.type(change, "dora", [reason, *entering("PASSWORD")])
+        self.type(change, "dora", [*entering("PASSWORD"), reason])
         self.carry_out()
         self.assertIn(f"PASSWORD={VALUE}", self.type(read, "dora", [reason, self.approve_when_asked()]))
         self.type("printf '#!/bin/sh\\necho deployed with $PASSWORD' >deploy; chmod +x deploy")

@@ -26,7 +26,7 @@ class Secrets(DailyUse):
         self.protect_production()
         self.change("shop/prod/kafka", "--generate", "A")
         self.follow_section("secrets", "Due dates")
-        self.assertRegex(self.type("sbctl request list"), "(?s)ENV TYPE.*production")
+        self.assertIn("[Production]", self.type("sbctl request list"))
 
         find, acknowledge, ignore = recipes_of("secrets", "Changes outside")
         self.follow(ignore)

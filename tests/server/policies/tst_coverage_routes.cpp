@@ -179,9 +179,9 @@ void TestCoverageRoutes::secretsWithTheSameRulesShareARow()
 {
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s, u"auditor"_s);
     QCOMPARE(rowsOf(coverage),
-             (QStringList{u"eu:crm/prod/ | 1 |  | 1 of anybody | 1 of anybody"_s,
+             (QStringList{u"eu:crm/prod/ | 1 |  | 1 approver | 1 approver"_s,
                           u"eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads"_s,
-                          u"eu:(everything else) | 2 |  | 1 of anybody | 1 of anybody"_s}));
+                          u"eu:(everything else) | 2 |  | 1 approver | 1 approver"_s}));
     QCOMPARE(eachOf(coverage[u"rows"], u"note"_s),
              (QStringList{u"Looks like production."_s, QString(), QString()}));
     QCOMPARE(textsOf(coverage[u"gaps"]),
@@ -218,7 +218,7 @@ void TestCoverageRoutes::theWeakestChoiceIsShown()
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s);
     QCOMPARE(rowsOf(coverage).mid(1),
              (QStringList{u"eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads"_s,
-                          u"eu:(everything else) | 2 |  | 1 of anybody | no approval"_s}));
+                          u"eu:(everything else) | 2 |  | 1 approver | no approval"_s}));
     QCOMPARE(
         coverage[u"rows"][2][u"note"].toString(),
         u"Depends on the environment that a request names. This is the weakest, for “shop/dev”."_s);
@@ -335,9 +335,9 @@ void TestCoverageRoutes::aStricterRuleIsNoWeakening()
     const Reply protecting = change("POST", "/policies",
                                     R"({"name":"crm","workflow_id":"{workflow_definitions:two}",
                    "selector":{"cluster_name":"eu","secret_ref_prefix":"crm/"}})");
-    QCOMPARE(textsOf(protecting.json()[u"effect"][u"lines"]),
-             QStringList{
-                 u"1 secret gets stricter: eu:crm/ needs 2 of leads instead of 1 of anybody."_s});
+    QCOMPARE(
+        textsOf(protecting.json()[u"effect"][u"lines"]),
+        QStringList{u"1 secret gets stricter: eu:crm/ needs 2 of leads instead of 1 approver."_s});
     const Reply closing = change("DELETE", "/workflows/{workflow_definitions:spare}", {});
     QCOMPARE(textsOf(closing.json()[u"effect"][u"lines"]),
              QStringList{u"2 secrets get stricter: eu:(everything else) is refused."_s});
@@ -356,7 +356,7 @@ void TestCoverageRoutes::anEmptyFolderCanGetWeaker()
     QCOMPARE(m_fixture->send("DELETE", policy, {}).status, 204);
     QCOMPARE(effect[u"weaker_secrets"].toInt(), 0);
     QVERIFY(effect[u"lines"][0].toString().startsWith(
-        u"A folder without known secrets gets WEAKER: eu:shop/prod/ needs 1 of anybody instead of "
+        u"A folder without known secrets gets WEAKER: eu:shop/prod/ needs 1 approver instead of "
         "2 of leads"_s));
     QCOMPARE(weakenings(), 1);
 }

@@ -38,7 +38,7 @@ const std::vector<WorkflowChange> &workflowChanges()
              w.minApprovers = 5;
              w.approverRoleId.reset();
          },
-         u"needs 5 of anybody instead of 2 of leads"_s, false},
+         u"needs 5 approvers instead of 2 of leads"_s, false},
         {"another role",
          [](Workflow &w) {
              w.approverRoleId = securityId;
@@ -91,7 +91,7 @@ const std::vector<WorkflowChange> &workflowChanges()
              w.justificationPattern.clear();
              w.requireJustification = false;
          },
-         u"needs no justification"_s, false},
+         u"needs no reason"_s, false},
         {"timed access", [](Workflow &w) { w.maxAccessSeconds = 60; }, u"allows a longer access"_s,
          true},
         {"a week to reveal", [](Workflow &w) { w.revealTtlSeconds = 604'800; },

@@ -11,6 +11,7 @@
 #include <QDeadlineTimer>
 #include <QEventLoop>
 #include <QFile>
+#include <QRegularExpression>
 #include <QSocketNotifier>
 #include <QTimer>
 
@@ -77,6 +78,11 @@ QStringList Terminal::lines() const
     return QString::fromUtf8(m_shown).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
 }
 
+QStringList Terminal::rows() const
+{
+    return QString::fromUtf8(m_written).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
+}
+
 bool Terminal::read(int milliseconds)
 {
     // A server in the test's own process answers only while an event loop runs.
@@ -91,9 +97,13 @@ bool Terminal::read(int milliseconds)
     char bytes[4096];
     // read() fails with EIO after the program has closed the terminal.
     const ssize_t got = ::read(m_terminal, bytes, sizeof bytes);
-    if (got > 0)
-        m_shown.append(bytes, got);
-    return got > 0;
+    if (got <= 0)
+        return false;
+    m_written.append(bytes, got);
+    // Latin-1 keeps every byte, also half of a character.
+    static const QRegularExpression fold(QStringLiteral("\r\n {7}(?=[^ ])"));
+    m_shown = QString::fromLatin1(m_written).replace(fold, QStringLiteral(" ")).toLatin1();
+    return true;
 }
 
 bool Terminal::has(const QByteArray &text, int milliseconds)

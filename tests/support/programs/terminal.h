@@ -30,11 +30,14 @@ public:
     /// Waits for the end. Returns -1 after a timeout or a crash.
     [[nodiscard]] int exitCode(int milliseconds = 60'000);
 
-    /// Returns the whole output so far.
+    /// Returns the whole output so far. Here and in the searches, a message that sbctl has wrapped
+    /// is one line.
     [[nodiscard]] const char *shown() const { return m_shown.constData(); }
 
     /// Returns the lines of the output so far.
     [[nodiscard]] QStringList lines() const;
+    /// The same, with each row of a wrapped message.
+    [[nodiscard]] QStringList rows() const;
 
 private:
     /// Returns false at the end of the output.
@@ -42,6 +45,7 @@ private:
 
     int m_terminal = -1;
     pid_t m_pid = -1;
+    QByteArray m_written;
     QByteArray m_shown;
     /// End of the text that hasNext() has found.
     qsizetype m_found = 0;

@@ -127,9 +127,8 @@ private Q_SLOTS:
                                 R"({"target_provider_type":"file","target_secret_ref":"app/db",
                            "justification":"set it to tulip-4711 in prod","key_values":{"K":")" +
                                     value + "\"}}");
-            return std::pair(
-                made.body.contains("value_in_justification"),
-                made.body.contains("The justification contains one of the new values"));
+            return std::pair(made.body.contains("value_in_justification"),
+                             made.body.contains("The reason contains one of the new values"));
         };
         QCOMPARE(warns("tulip-4711"), std::pair(true, true));
         QCOMPARE(warns("tulip-4711\\n"), std::pair(true, true));

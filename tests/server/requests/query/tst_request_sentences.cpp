@@ -87,14 +87,14 @@ void addApprovedRows()
     const Status status = Status::Approved;
     row(
         "write", status, [](Request &r) { r.environment = u"prod"_s; },
-        u"An agent writes 2 values to “prod” now."_s);
+        u"An agent writes 2 values to “shop/prod” now."_s);
     row(
         "remove", status,
         [](Request &r) {
             r.environment = u"prod"_s;
             r.removedKeys = QStringList{u"A"_s};
         },
-        u"An agent writes 1 value and removes 1 key in “prod” now."_s);
+        u"An agent writes 1 value and removes 1 key in “shop/prod” now."_s);
     row("read", status, asRead, u"An agent reads 2 values for Dora now."_s);
     row(
         "own read of all", status,
@@ -226,7 +226,7 @@ private Q_SLOTS:
     {
         QFETCH(Request, request);
         QFETCH(const bool, isOwn);
-        domain::addSentences(request, isOwn ? dora : QUuid(), noon);
+        domain::addSentences(request, isOwn ? dora : QUuid(), noon, u"shop");
         QTEST(request.progressText, "text");
         QCOMPARE(request.approvalEffect.isEmpty(), !request.mayDecide);
     }

@@ -224,7 +224,7 @@ private Q_SLOTS:
         const QJsonObject random{{u"generate"_s, QJsonObject{{u"length"_s, 32}}}};
         const QJsonValue made = fixture.submit(SecretFixture::patchOf(
             u"shop/new"_s, {}, {{u"key_values"_s, QJsonObject{{u"K"_s, random}}}}));
-        QCOMPARE(made[u"summary"][u"action"].toString(), u"create 1 key"_s);
+        QCOMPARE(made[u"summary"][u"action"].toString(), u"change 1 key"_s);
         // The files may have it, once they are no longer known in full.
         fixture.sql("DELETE FROM discoveries");
         QCOMPARE(resolvedName(fixture, u"shop/new"_s), u"cluster_ambiguous"_s);
