@@ -7,7 +7,7 @@
 
 namespace sb::domain {
 
-/// Returns `2 of leads`, `1 of team + 1 of security`, `1 of anybody` or `no approval`.
+/// Returns `2 of leads`, `1 of team + 1 of security`, `1 approver` or `no approval`.
 [[nodiscard]] QString approvalsText(const api::Workflow &workflow);
 
 /// Returns what a request loses, in words that can follow the name of a folder, such as `needs 1 of

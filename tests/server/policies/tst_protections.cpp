@@ -342,7 +342,7 @@ private Q_SLOTS:
             const QJsonValue objection = reply.json()[u"objections"][0];
             QCOMPARE(objection[u"code"].toString(), u"weaker"_s);
             QVERIFY2(objection[u"text"].toString().endsWith(
-                         u"it needs 2 of shop/prod approvers instead of 3 of anybody."),
+                         u"it needs 2 of shop/prod approvers instead of 3 approvers."),
                      reply.body.constData());
             QVERIFY2(reply.body.contains("New warning about the policy “production”"),
                      reply.body.constData());
