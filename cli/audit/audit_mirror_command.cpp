@@ -99,7 +99,9 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
         }
         return true;
     };
-    auto exported = readAuditExport(session, {{names::since, wholeSecondsOf(since)}}, take);
+    // With a cursor, an export ends before events that are held back, instead of failing.
+    auto exported = readAuditExport(
+        session, {{names::since, wholeSecondsOf(since)}, {names::cursor, u"0-0"_s}}, take);
     orStop(written, exit_codes::refused);
     if (exported && !hasOnlyEvents)
         return tl::unexpected(noAuditEvent());

@@ -6,6 +6,8 @@
 #include "shared/model/permission.h"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 namespace sb::services {
 
@@ -24,11 +26,34 @@ constexpr int rowsPerLook = 5000;
 /// Rows examined per step of measure(), which only reads their time and position.
 constexpr int rowsPerSlice = 50'000;
 
+/// Waits until the horizon has passed the matching rows that are committed now. Rows of later
+/// transactions do not count, because a busy server always has some beyond the horizon.
+Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const storage::AuditFilter &filter)
+{
+    using Clock = std::chrono::steady_clock;
+    const auto deadline = Clock::now() + std::chrono::seconds(3);
+    std::optional<domain::EventPosition> end;
+    const auto isHeldBack = [&](Transaction &tx) -> Result<bool> {
+        if (!end)
+            end = storage::audit_stream::afterCommitted(tx);
+        const auto held = storage::audit_stream::firstHeldBack(tx, filter);
+        return held && held->position < *end;
+    };
+    while (unitOfWork.read(isHeldBack).value()) {
+        if (Clock::now() >= deadline)
+            return failure(ErrorCode::Unavailable,
+                           u"The export would miss events that are held back. Try again later. "_s +
+                               storage::audit_stream::whyHeldBack);
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+    return {};
+}
+
 } // namespace
 
 Result<void> AuditExport::check() const
 {
-    return m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
+    auto fits = m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
         if (storage::isAuditTrailAheadOfCluster(tx))
             return failure(ErrorCode::Unavailable,
                            u"The database was moved, so the export would miss events. An "
@@ -46,6 +71,8 @@ Result<void> AuditExport::check() const
                            contract::query_names::cursor);
         return {};
     });
+    // A reader with a cursor comes again, and then gets the rest.
+    return !fits || m_request.after ? fits : awaitHeldRows(m_unitOfWork, m_request.filter);
 }
 
 Result<std::vector<domain::ChangeEvent>> AuditExport::next()

@@ -30,7 +30,8 @@ public:
           m_position(m_request.after.value_or(domain::EventPosition{}))
     {}
 
-    /// Returns an error if the export would miss rows. Call this before the answer begins.
+    /// Returns an error if the export would miss rows. Call this before the answer begins. Without
+    /// `after`, it waits a few seconds for rows that an open transaction holds back.
     [[nodiscard]] core::Result<void> check() const;
     /// Returns the next rows. The result can be empty before the end, so call it until isOver().
     /// The first call fixes the end of the export: rows committed later are not included. Returns

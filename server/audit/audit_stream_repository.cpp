@@ -3,6 +3,7 @@
 #include "server/platform/database/object_rows.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace sb::storage {
 
@@ -36,6 +37,21 @@ domain::EventPosition audit_stream::horizon(Transaction &tx)
         SELECT sb_position(pg_snapshot_xmin(pg_current_snapshot()))::text AS xid, 0 AS seq)"_s;
 
     return positionFrom(tx.queryRow(readHorizon).value());
+}
+
+domain::EventPosition audit_stream::afterCommitted(Transaction &tx)
+{
+    static const QString readEnd = uR"(
+        SELECT sb_position(pg_snapshot_xmax(pg_current_snapshot()))::text AS xid, 0 AS seq)"_s;
+
+    return positionFrom(tx.queryRow(readEnd).value());
+}
+
+std::optional<domain::ChangeEvent> audit_stream::firstHeldBack(Transaction &tx,
+                                                               const AuditFilter &filter)
+{
+    const auto held = listMatching(tx, filter, horizon(tx), std::numeric_limits<int>::max(), 1);
+    return held.empty() ? std::nullopt : std::optional(held.front());
 }
 
 domain::EventPosition audit_stream::origin(Transaction &tx)

@@ -30,8 +30,18 @@ struct RowsAhead
 
 namespace audit_stream {
 
+/// Tells an operator why rows lie beyond the horizon.
+inline const QString whyHeldBack = QStringLiteral(
+    "The cause is an open transaction in PostgreSQL, maybe in another database. An administrator "
+    "finds it by the oldest backend_xid in pg_stat_activity, or in pg_prepared_xacts.");
+
 /// Returns the position after which no row is visible yet. Call this before listing.
 [[nodiscard]] domain::EventPosition horizon(Transaction &tx);
+/// Returns a position after all rows that are committed now.
+[[nodiscard]] domain::EventPosition afterCommitted(Transaction &tx);
+/// Returns the first matching row that is committed, but lies beyond the horizon.
+[[nodiscard]] std::optional<domain::ChangeEvent> firstHeldBack(Transaction &tx,
+                                                               const AuditFilter &filter);
 /// Returns the position at which the trail has continued after the database's last move.
 [[nodiscard]] domain::EventPosition origin(Transaction &tx);
 [[nodiscard]] bool hasRowAt(Transaction &tx, domain::EventPosition position);

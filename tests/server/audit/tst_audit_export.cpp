@@ -11,6 +11,7 @@
 #include <QJsonDocument>
 #include <QTcpSocket>
 #include <QTest>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
@@ -272,14 +273,50 @@ private Q_SLOTS:
         slow->execute(u"INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
                       "VALUES ('system', 'test.row', 'test:slow', 'success', gen_random_uuid())"_s);
         addRows(fixture, 2);
-        const auto before = linesOf(exported(fixture, u"?action=test.row"_s));
-        QVERIFY(before.empty());
+        // An export with a cursor ends early, because its reader comes again.
+        const Reply before = exported(fixture, u"?action=test.row&cursor=0-0"_s);
+        QCOMPARE(before.status, 200);
+        QVERIFY(linesOf(before).empty());
         slow->commit();
         slow.reset();
         const auto after = linesOf(exported(fixture, u"?action=test.row"_s));
         QCOMPARE(after.size(), std::size_t(3));
         QCOMPARE(after[0].value("resource"_L1).toString(), u"test:slow"_s);
         fixture.db.database.closeThreadConnection();
+    }
+
+    void anExportThatWouldLackCommittedEventsFails()
+    {
+        BrokerFixture fixture;
+        addOldRows(fixture, 3);
+        fixture.tokenOf(u"auditor"_s);
+        const test::TestDatabase other;
+        storage::Transaction import(other.database.connection());
+        (void)import.query(u"SELECT pg_current_xact_id()"_s);
+        addRows(fixture, 2);
+        for (const QString &query : {u"?action=test.row"_s, u"?since=2026-01-01T00:00:00Z"_s}) {
+            const Reply refused = exported(fixture, query);
+            QCOMPARE(refused.status, 503);
+            QVERIFY2(refused.body.contains("open transaction"), refused.body.constData());
+        }
+        // These exports lack nothing.
+        for (const QString &query : {u"?action=test.old"_s, u"?until=2026-01-01T00:00:00Z"_s})
+            QCOMPARE(linesOf(exported(fixture, query)).size(), std::size_t(3));
+        import.commit();
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
+    }
+
+    void anExportWaitsForAShortTransaction()
+    {
+        BrokerFixture fixture;
+        fixture.tokenOf(u"auditor"_s);
+        storage::Transaction brief(fixture.db.database.connection());
+        (void)brief.query(u"SELECT pg_current_xact_id()"_s);
+        addRows(fixture, 2);
+        // The call below runs this thread's event loop.
+        const QObject context;
+        QTimer::singleShot(500, &context, [&] { brief.commit(); });
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
     }
 
     void aLostPermissionCutsTheExport()
