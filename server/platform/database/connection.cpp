@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include <QLoggingCategory>
 #include <QRegularExpression>
 #include <QSqlDriver>
 #include <QSqlError>
@@ -18,6 +19,29 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+Q_LOGGING_CATEGORY(noticeLog, "sb.storage")
+
+/// libpq would print notices on standard error, between the lines of the JSON log. The details of a
+/// notice may quote values.
+void logNotice(void * /*context*/, const PGresult *notice)
+{
+    const char *text = PQresultErrorField(notice, PG_DIAG_MESSAGE_PRIMARY);
+    if (qstrcmp(PQresultErrorField(notice, PG_DIAG_SEVERITY_NONLOCALIZED), "WARNING") == 0)
+        qCWarning(noticeLog, "PostgreSQL: %s", text);
+    else
+        qCDebug(noticeLog, "PostgreSQL: %s", text);
+}
+
+/// Our statements need backslashes to be ordinary characters. SET cannot repair a session: QtSql
+/// decides at the login whether it doubles the backslashes of values, and would go on doing so.
+void requireStandardStrings(const PGconn *connection)
+{
+    if (qstrcmp(PQparameterStatus(connection, "standard_conforming_strings"), "off") == 0)
+        throw StorageError(QString(),
+                           u"standard_conforming_strings must be on. Run this in PostgreSQL: ALTER "
+                           "DATABASE name SET standard_conforming_strings = on"_s);
+}
 
 /// Returns the rows of a query. QSqlQuery::value() would drop the microseconds of a time and a
 /// U+FEFF at the start of a text. The driver's result has them.
@@ -186,6 +210,8 @@ void Connection::open()
                 QString(),
                 connectErrorOf(m_options.url, fault.isEmpty() ? u"no reason is told"_s : fault));
         }
+        PQsetNoticeReceiver(handle(), logNotice, nullptr);
+        requireStandardStrings(handle());
         m_openedAt = std::chrono::steady_clock::now();
         m_isReadOnly = false;
         // A connection without its limits must not be used.

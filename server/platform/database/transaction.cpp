@@ -26,8 +26,10 @@ Transaction::Transaction(Connection &connection, Access access)
             m_connection.enclosing()->beginPart();
         return;
     }
+    // Writers take a lock and then read. With a stricter default of the cluster, a writer would
+    // read the state from before its wait for the lock.
     if (m_access == Access::ReadWrite)
-        m_connection.begin(u"BEGIN"_s);
+        m_connection.begin(u"BEGIN ISOLATION LEVEL READ COMMITTED"_s);
     else if (m_access == Access::ReadOnly)
         m_connection.begin(u"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"_s);
     ++m_connection.counters().busy;

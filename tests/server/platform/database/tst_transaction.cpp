@@ -53,6 +53,9 @@ private Q_SLOTS:
     void aFailedPartCanUndoAll();
     void oneSelectLeavesNothingOpen();
     void aReadSeesOneState();
+    void aWriteSeesWhatWasCommittedBeforeItsLock_data();
+    void aWriteSeesWhatWasCommittedBeforeItsLock();
+    void noticesGoToTheLog();
     void preparedStatementsDoNotPileUp();
 
 private:
@@ -271,6 +274,38 @@ void TestTransaction::aReadSeesOneState()
     QCOMPARE(change.execute(insertProject, {u"meanwhile"_s}), 1);
     change.commit();
     QCOMPARE(count(), before);
+}
+
+void TestTransaction::aWriteSeesWhatWasCommittedBeforeItsLock_data()
+{
+    QTest::addColumn<QString>("usual");
+    for (const char *usual : {"read committed", "repeatable read", "serializable"})
+        QTest::newRow(usual) << QString::fromLatin1(usual);
+}
+
+/// Services take a lock and then read. Some companies give their clusters another default.
+void TestTransaction::aWriteSeesWhatWasCommittedBeforeItsLock()
+{
+    QFETCH(QString, usual);
+    const storage::Database strict({.url = m_db.url});
+    strict.connection().ensureOpen();
+    strict.connection().run(u"SET default_transaction_isolation = '%1'"_s.arg(usual));
+    const int before = projects();
+    Transaction tx(strict.connection());
+    (void)tx.query(u"SELECT pg_advisory_xact_lock(1)"_s);
+    Transaction change(connection());
+    QCOMPARE(change.execute(insertProject, {usual}), 1);
+    change.commit();
+    QCOMPARE(tx.queryRow(countProjects).value().integer("n"_L1), before + 1);
+}
+
+void TestTransaction::noticesGoToTheLog()
+{
+    connection().ensureOpen();
+    QTest::ignoreMessage(QtDebugMsg, "PostgreSQL: harmless");
+    connection().run(u"DO $$ BEGIN RAISE NOTICE 'harmless' USING DETAIL = 'a value'; END $$"_s);
+    QTest::ignoreMessage(QtWarningMsg, "PostgreSQL: serious");
+    connection().run(u"DO $$ BEGIN RAISE WARNING 'serious' USING DETAIL = 'a value'; END $$"_s);
 }
 
 void TestTransaction::preparedStatementsDoNotPileUp()
