@@ -1,11 +1,11 @@
 #include "agent/azure/azure_login.h"
 
-#include "agent/providers/cloud_channel.h"
 #include "agent/providers/json_parts.h"
 #include "agent/providers/provider.h"
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/clock.h"
 #include "shared/outbound/https_client.h"
+#include "shared/outbound/plain_cause.h"
 
 #include <QFile>
 
@@ -90,8 +90,9 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
                    : failure(ErrorCode::Unavailable, what + u": "_s + response.error().message);
     const auto body = codec::JsonDocument::parseObject(response->body);
     // A proxy's answer to an application may quote its secret.
-    const QString plain =
-        isApplication || response->status < 400 ? QString() : plainCauseIn(response->body);
+    const QString plain = isApplication || response->status < 400
+                              ? QString()
+                              : outbound::plainCauseIn(response->body);
     core::wipe(response->body);
     const auto root = body ? std::optional(body->root()) : std::nullopt;
     const auto token = root ? root->member(u"access_token") : std::nullopt;

@@ -1,6 +1,5 @@
 #include "agent/google/google_login.h"
 
-#include "agent/providers/cloud_channel.h"
 #include "agent/providers/json_parts.h"
 #include "agent/providers/provider.h"
 #include "shared/codec/file_text.h"
@@ -13,6 +12,7 @@
 #include "shared/core/wording.h"
 #include "shared/crypto/rsa_signature.h"
 #include "shared/outbound/https_client.h"
+#include "shared/outbound/plain_cause.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -120,7 +120,7 @@ QString causeOfLoginRefusal(const outbound::HttpsResponse &answer, bool isOfMach
     const auto root = body ? std::optional(body->root()) : std::nullopt;
     QStringList parts{textIn(root, u"error"), textIn(root, u"error_description"),
                       textIn(objectIn(root, u"error"), u"message"),
-                      isOfMachine ? plainCauseIn(answer.body) : QString()};
+                      isOfMachine ? outbound::plainCauseIn(answer.body) : QString()};
     parts.removeAll(QString());
     const QString status = u"status %1"_s.arg(answer.status);
     return parts.isEmpty() ? status

@@ -13,14 +13,6 @@ bool mayBeDone(int status)
     return status < 300 || status == 408 || status >= 499;
 }
 
-QString plainCauseIn(const QByteArray &body)
-{
-    constexpr qsizetype longest = 300;
-    QString text = QString::fromUtf8(body).simplified().left(longest);
-    text.removeIf([](QChar c) { return !c.isPrint(); });
-    return text.startsWith(u'{') || text.startsWith(u'<') ? QString() : text;
-}
-
 CloudChannel::CloudChannel(Settings settings, TokenCache::Login login)
     : m_settings(std::move(settings)), m_tokens(std::move(login)),
       m_kept(outbound::everyNetwork(), outbound::Connections::Kept),

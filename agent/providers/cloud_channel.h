@@ -53,8 +53,4 @@ private:
 /// True if a call with this status may have taken effect.
 [[nodiscard]] bool mayBeDone(int status);
 
-/// Returns the beginning of a body in plain text, in which metadata services explain a refusal.
-/// Empty for JSON and HTML.
-[[nodiscard]] QString plainCauseIn(const QByteArray &body);
-
 } // namespace sb::agent

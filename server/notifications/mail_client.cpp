@@ -9,6 +9,7 @@
 #include <QByteArrayView>
 #include <QDateTime>
 #include <QLocale>
+#include <QRegularExpression>
 
 namespace sb::notify {
 
@@ -149,9 +150,12 @@ bool isAboutRecipient(const QByteArray &refusal)
 core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &verdict)
 {
     QString reason = QString::fromUtf8(*detail ? detail : curl_easy_strerror(code));
-    // The reply to a login may quote the credentials.
-    if (!verdict.isEmpty() && code != CURLE_LOGIN_DENIED)
-        reason += u" ("_s + QString::fromUtf8(verdict).left(maxReasonLength) + u')';
+    // The reply to a login may quote the credentials, so only its codes are told: `535 5.7.139`.
+    static const QRegularExpression codes(uR"(^\d{3}([ -][45]\.\d{1,3}\.\d{1,3}(?!\S))?)"_s);
+    const QString reply = QString::fromUtf8(verdict).left(maxReasonLength);
+    const QString told = code == CURLE_LOGIN_DENIED ? codes.match(reply).captured() : reply;
+    if (!told.isEmpty())
+        reason += u" ("_s + told + u')';
     std::replace_if(
         reason.begin(), reason.end(),
         [](QChar character) { return character.category() == QChar::Other_Control; }, u' ');

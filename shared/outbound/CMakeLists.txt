@@ -10,6 +10,7 @@ sb_add_library(sb_outbound
         https_client.cpp
         network_rules.cpp
         oidc/provider.cpp
+        plain_cause.cpp
         proxy.cpp
     PUBLIC sb_core sb_process Qt6::Network
     PRIVATE sb_codec sb_crypto CURL::libcurl OpenSSL::Crypto)

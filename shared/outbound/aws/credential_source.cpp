@@ -3,6 +3,7 @@
 #include "shared/codec/json_reader.h"
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/private_file.h"
+#include "shared/outbound/plain_cause.h"
 
 #include <algorithm>
 #include <utility>
@@ -53,13 +54,40 @@ Result<QByteArray> tokenFrom(const QString &path)
     return viewOf(codec::plainBytes(file.read(largestFile))).trimmed().toByteArray();
 }
 
-/// Reads the response of the container endpoint or the instance metadata service.
-Result<Credentials> fromJson(HttpsResponse &answer, QStringView sessionToken = u"Token")
+/// Returns the status and the first line of `said`, without the token that the call has sent.
+/// Further lines of STS quote the whole call.
+QString refusalText(int status, QByteArray said, const QByteArray &sentToken)
 {
+    if (!sentToken.isEmpty())
+        said.replace(sentToken, "(token)");
+    const QString cause = outbound::plainCauseIn(said.trimmed().split('\n').first());
+    return u"status %1"_s.arg(status) + (cause.isEmpty() ? QString() : u": "_s + cause);
+}
+
+/// EKS gives its reason as plain text. ECS and the instance metadata service give theirs in JSON.
+QString localRefusalText(const HttpsResponse &answer, const QByteArray &sentToken = {})
+{
+    const auto body = codec::JsonDocument::parseObject(answer.body);
+    for (const QStringView name : {u"message", u"Message"}) {
+        if (const auto said = body ? body->root().member(name) : std::nullopt;
+            said && said->isString())
+            return refusalText(answer.status, said->toText().toUtf8(), sentToken);
+    }
+    // The body of a success may be credentials in a form that we cannot read.
+    return answer.status == 200 ? u"the response has none"_s
+                                : refusalText(answer.status, answer.body, sentToken);
+}
+
+/// Reads the response of the container endpoint or the instance metadata service. `source` names it
+/// in errors.
+Result<Credentials> fromJson(HttpsResponse &answer, const QString &source,
+                             const QByteArray &sentToken, QStringView sessionToken = u"Token")
+{
+    const auto refused = noCredentials(source + u": "_s + localRefusalText(answer, sentToken));
     const auto body = codec::JsonDocument::parseObject(answer.body);
     core::wipe(answer.body);
     if (answer.status != 200 || !body)
-        return noCredentials(u"status %1"_s.arg(answer.status));
+        return refused;
     codec::ObjectReader reader(body->root(), codec::Strictness::Lenient);
     auto secret = reader.secret(u"SecretAccessKey");
     Credentials made{.accessKeyId = reader.text(u"AccessKeyId").value_or(QString()).toLatin1(),
@@ -67,15 +95,16 @@ Result<Credentials> fromJson(HttpsResponse &answer, QStringView sessionToken = u
                      .expiresAt = QDateTime::fromString(
                          reader.text(u"Expiration").value_or(QString()), Qt::ISODate)};
     if (!secret || made.accessKeyId.isEmpty())
-        return noCredentials(u"the response has none"_s);
+        return refused;
     made.secretAccessKey = std::move(*secret);
     return made;
 }
 
 /// Reads the response of AssumeRoleWithWebIdentity.
-Result<Credentials> fromXml(HttpsResponse &answer)
+Result<Credentials> fromXml(HttpsResponse &answer, const QByteArray &sentToken)
 {
     Credentials made;
+    QByteArrayList said;
     QXmlStreamReader xml(answer.body);
     while (!xml.atEnd()) {
         if (xml.readNext() != QXmlStreamReader::StartElement)
@@ -88,10 +117,13 @@ Result<Credentials> fromXml(HttpsResponse &answer)
             made.sessionToken = xml.readElementText().toLatin1();
         else if (xml.name() == "Expiration"_L1)
             made.expiresAt = QDateTime::fromString(xml.readElementText(), Qt::ISODate);
+        else if (xml.name() == "Code"_L1 || xml.name() == "Message"_L1)
+            said.append(xml.readElementText().toUtf8());
     }
     core::wipe(answer.body);
     if (answer.status != 200 || made.accessKeyId.isEmpty() || made.secretAccessKey.isEmpty())
-        return noCredentials(u"STS responded with the status %1"_s.arg(answer.status));
+        return noCredentials(u"STS responded with the "_s +
+                             refusalText(answer.status, said.join(": "), sentToken));
     return made;
 }
 
@@ -107,11 +139,11 @@ QByteArray formOf(const std::vector<std::pair<QByteArray, QString>> &fields)
     return pairs.join('&');
 }
 
-Result<Credentials> fromSts(Result<HttpsResponse> answer)
+Result<Credentials> fromSts(Result<HttpsResponse> answer, const QByteArray &sentToken)
 {
     if (!answer)
         return noCredentials(u"STS: "_s + answer.error().message);
-    return fromXml(*answer);
+    return fromXml(*answer, sentToken);
 }
 
 Credentials ofEnvironment(const CredentialSettings &from)
@@ -154,7 +186,7 @@ Result<Credentials> ofProgram(const QString &command, CredentialSource::Clock::t
         return noCredentials(u"%1 failed (%2)"_s.arg(program, why));
     }
     HttpsResponse answer{.status = 200, .body = process.readAllStandardOutput()};
-    return fromJson(answer, u"SessionToken");
+    return fromJson(answer, program, {}, u"SessionToken");
 }
 
 HttpsRequest localRequest(const QUrl &url, CredentialSource::Clock::time_point until)
@@ -294,7 +326,7 @@ Result<Credentials> CredentialSource::ofWebIdentity(const WebIdentity &identity,
                                     {"RoleArn", identity.roleArn},
                                     {"RoleSessionName", identity.sessionName},
                                     {"WebIdentityToken", QString::fromUtf8(*token)}});
-    return fromSts(m_client.post(stsRequest(until), form));
+    return fromSts(m_client.post(stsRequest(until), form), *token);
 }
 
 Result<Credentials> CredentialSource::ofContainer(Clock::time_point until) const
@@ -310,10 +342,11 @@ Result<Credentials> CredentialSource::ofContainer(Clock::time_point until) const
     }
     if (!token.isEmpty())
         request.headers = {{"Authorization", token}};
+    const QString source = u"the container (ECS or EKS Pod Identity)"_s;
     auto answer = m_client.get(request);
     if (!answer)
-        return noCredentials(u"the container: "_s + answer.error().message);
-    return fromJson(*answer);
+        return noCredentials(source + u": "_s + answer.error().message);
+    return fromJson(*answer, source, token);
 }
 
 Result<Credentials> CredentialSource::ofProfile(const QString &name, const Profile &profile,
@@ -395,7 +428,7 @@ Result<Credentials> CredentialSource::ofRole(const QString &name, const Profile 
                     *base, {.region = m_settings.region.toLatin1(), .service = "sts"},
                     QDateTime::currentDateTimeUtc());
     request.headers.insert(request.headers.end(), signature.begin(), signature.end());
-    return fromSts(m_client.post(request, form));
+    return fromSts(m_client.post(request, form), base->sessionToken);
 }
 
 /// Uses only version 2 of the instance metadata service. Version 1 returns credentials for any GET
@@ -407,14 +440,13 @@ Result<Credentials> CredentialSource::ofMachine(Clock::time_point until) const
         url.setPath(u"/latest/"_s + path);
         return localRequest(url, until);
     };
-    const auto failed = [](const QString &why) {
-        return noCredentials(u"metadata service of the machine: "_s + why);
-    };
+    const QString source = u"metadata service of the machine"_s;
+    const auto failed = [&](const QString &why) { return noCredentials(source + u": "_s + why); };
     HttpsRequest session = place(u"api/token"_s);
     session.headers = {{"X-aws-ec2-metadata-token-ttl-seconds", "300"}};
     const auto token = m_client.put(session, {});
     if (!token || token->status != 200)
-        return failed(token ? u"status %1"_s.arg(token->status) : token.error().message);
+        return failed(token ? localRefusalText(*token) : token.error().message);
     const outbound::Headers proof{{"X-aws-ec2-metadata-token", token->body}};
     HttpsRequest role = place(u"meta-data/iam/security-credentials/"_s);
     role.headers = proof;
@@ -429,7 +461,7 @@ Result<Credentials> CredentialSource::ofMachine(Clock::time_point until) const
     auto answer = m_client.get(keys);
     if (!answer)
         return failed(answer.error().message);
-    return fromJson(*answer);
+    return fromJson(*answer, source, token->body);
 }
 
 } // namespace sb::aws

@@ -1,4 +1,5 @@
 // All sources of AWS credentials, and their refresh before they expire.
+#include "shared/outbound/aws/credential_source.h"
 #include "tests/server/kms/aws_fixture.h"
 
 #include <atomic>
@@ -23,6 +24,8 @@ private Q_SLOTS:
     void ofAWebIdentity();
     void ofTheContainer();
     void ofTheMachine();
+    void aRefusalTellsItsReason_data();
+    void aRefusalTellsItsReason();
     void none();
     void keptOnesServeToTheirEnd();
     void refusedOnesAreReadAgain();
@@ -195,6 +198,60 @@ void TestAwsCredentials::ofTheMachine()
         "session");
     QVERIFY(seen.isSigned);
     QCOMPARE(machine.requests().size(), 3U);
+}
+
+void TestAwsCredentials::aRefusalTellsItsReason_data()
+{
+    QTest::addColumn<QString>("source");
+    QTest::addColumn<int>("status");
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<QString>("told");
+    QTest::newRow("Pod Identity")
+        << u"container"_s << 400 << "Unauthorized Exception! EKS may not assume the role\n"_ba
+        << u"EKS Pod Identity): status 400: Unauthorized Exception! EKS may not assume the role"_s;
+    QTest::newRow("ECS") << u"container"_s << 400 << R"({"code":"Bad","message":"No such ID"})"_ba
+                         << u"status 400: No such ID"_s;
+    QTest::newRow("a quoted token") << u"container"_s << 401 << "ey.token has expired"_ba
+                                    << u"status 401: (token) has expired"_s;
+    QTest::newRow("credentials that are no JSON")
+        << u"container"_s << 200 << "SecretAccessKey=a secret"_ba << u"the response has none"_s;
+    QTest::newRow("machine") << u"machine"_s << 403 << "The service is disabled"_ba
+                             << u"machine: status 403: The service is disabled"_s;
+    QTest::newRow("STS") << u"STS"_s << 403
+                         << "<ErrorResponse><Error><Code>AccessDenied</Code><Message>Not for "
+                            "ey.token\nThe call was: POST</Message></Error></ErrorResponse>"_ba
+                         << u"status 403: AccessDenied: Not for (token)"_s;
+}
+
+void TestAwsCredentials::aRefusalTellsItsReason()
+{
+    QFETCH(QString, source);
+    QFETCH(int, status);
+    QFETCH(QByteArray, body);
+    QFETCH(QString, told);
+    ScriptedHttpServer refusing(
+        [&](const ScriptedRequest &) { return ScriptedResponse{.status = status, .body = body}; });
+    const QTemporaryDir dir;
+    QFile token(dir.filePath(u"token"_s));
+    QVERIFY(token.open(QIODevice::WriteOnly));
+    token.write("ey.token\n");
+    token.close();
+    aws::Settings settings;
+    aws::CredentialSettings &from = settings.credentials;
+    // Every source that these settings name is the scripted server.
+    from.metadataUrl = refusing.url();
+    from.stsEndpoint = refusing.url();
+    if (source == "STS"_L1)
+        from.webIdentityTokenFile = token.fileName();
+    if (source == "container"_L1) {
+        from.containerUrl = refusing.url();
+        from.containerTokenFile = token.fileName();
+    }
+    const outbound::HttpsClient client(outbound::everyNetwork());
+    const auto found =
+        aws::CredentialSource(settings, client).get(aws::CredentialSource::Clock::now() + 20s);
+    QVERIFY(!found);
+    QVERIFY2(found.error().message.endsWith(told), qPrintable(found.error().message));
 }
 
 void TestAwsCredentials::none()

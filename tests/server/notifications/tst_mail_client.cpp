@@ -108,6 +108,29 @@ private Q_SLOTS:
         QTEST(server.mails()[0].method, "method");
     }
 
+    void aRefusedLoginTellsOnlyItsCodes_data()
+    {
+        QTest::addColumn<QByteArray>("reply");
+        QTest::addColumn<QString>("told");
+        QTest::newRow("Microsoft")
+            << "535 5.7.139 Basic authentication is disabled"_ba << u"Login denied (535 5.7.139)"_s;
+        QTest::newRow("a quoted password")
+            << "535 pass word is wrong"_ba << u"Login denied (535)"_s;
+    }
+
+    void aRefusedLoginTellsOnlyItsCodes()
+    {
+        QFETCH(QByteArray, reply);
+        SmtpServer server;
+        server.loginReply = reply.constData();
+        MailSettings settings = inTheClear(server);
+        settings.username = u"broker"_s;
+        settings.password = core::SecretBytes::copyOf(std::string_view("pass word"));
+        const auto checked = MailClient(std::move(settings)).check();
+        QVERIFY(!checked);
+        QTEST(checked.error().message, "told");
+    }
+
     void theServerHasAFullName_data()
     {
         QTest::addColumn<QString>("publicUrl");

@@ -86,7 +86,7 @@ private:
             }
             if (talk.mail.method == "PLAIN")
                 talk.mail.user = QByteArray::fromBase64(line).split('\0').value(1);
-            return "235 in";
+            return m_owner.loginReply.load();
         }
         const QByteArray verb = line.left(4).toUpper();
         if (verb == "EHLO") {

@@ -44,7 +44,8 @@ public:
 
     /// The server offers these. PLAIN, LOGIN and CRAM-MD5 work, with any password.
     std::atomic<const char *> loginMethods = "PLAIN";
-    /// The answers to RCPT TO and MAIL FROM.
+    /// The answers to the password, RCPT TO and MAIL FROM.
+    std::atomic<const char *> loginReply = "235 in";
     std::atomic<const char *> recipientReply = "250 recipient";
     std::atomic<const char *> senderReply = "250 sender";
     /// Delay before the server confirms a complete mail.
