@@ -206,11 +206,20 @@ groups:
           (sum by (instance) (increase(sb_audit_events_total{action="agent.mint", status="success"}[10m])) > 0)
           or (sum by (instance) (sb_audit_events_total{action="agent.mint", status="success"})
               unless sum by (instance) (sb_audit_events_total{action="agent.mint", status="success"} offset 10m))
+          or (sum by (instance) (increase(sb_access_changes_total{action="agent.rotate"}[10m])) > 0)
         labels:
           severity: info
         annotations:
-          summary: "Somebody has created an agent"
-          description: "An agent gets the values of approved requests for its stores. sbctl audit --action agent.mint shows who created it. Revoke an agent that nobody expected: sbctl agent revoke."
+          summary: "Somebody has created an agent, or replaced the secret of one"
+          description: "An agent gets the values of approved requests for its stores. sbctl audit --action agent.mint and --action agent.rotate show who did it. If nobody expected that, revoke the agent: sbctl agent revoke."
+
+      - alert: SecretBrokerAccessChanged
+        expr: sum by (action) (increase(sb_access_changes_total{action!="agent.rotate"}[10m])) > 0
+        labels:
+          severity: info
+        annotations:
+          summary: "Somebody has changed another account or a role ({{ $labels.action }})"
+          description: "Such a change can lead into an account, or make somebody an approver. sbctl audit --action {{ $labels.action }} shows who changed what. Take back a change that nobody expected."
 
       - alert: SecretBrokerRulesWeakened
         # The second part finds the first such change since the start of a server.

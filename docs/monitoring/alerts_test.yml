@@ -413,13 +413,42 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, instance: a}
             exp_annotations: &created
-              summary: "Somebody has created an agent"
-              description: "An agent gets the values of approved requests for its stores. sbctl audit --action agent.mint shows who created it. Revoke an agent that nobody expected: sbctl agent revoke."
+              summary: "Somebody has created an agent, or replaced the secret of one"
+              description: "An agent gets the values of approved requests for its stores. sbctl audit --action agent.mint and --action agent.rotate show who did it. If nobody expected that, revoke the agent: sbctl agent revoke."
       - eval_time: 35m
         alertname: SecretBrokerAgentCreated
         exp_alerts:
           - exp_labels: {severity: info, instance: b}
             exp_annotations: *created
+
+  - interval: 1m
+    name: changes of access by hand, but no renewal by an agent
+    input_series:
+      - series: 'sb_audit_events_total{instance="a", action="agent.rotate", status="success"}'
+        values: '0+1x50'
+      - series: 'sb_access_changes_total{instance="a", action="agent.rotate"}'
+        values: '0x20 1x30'
+      - series: 'sb_access_changes_total{instance="a", action="user.set_password"}'
+        values: '0x35 1x15'
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: SecretBrokerAgentCreated
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: SecretBrokerAgentCreated
+        exp_alerts:
+          - exp_labels: {severity: info, instance: a}
+            exp_annotations: *created
+      - eval_time: 25m
+        alertname: SecretBrokerAccessChanged
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: SecretBrokerAccessChanged
+        exp_alerts:
+          - exp_labels: {severity: info, action: user.set_password}
+            exp_annotations:
+              summary: "Somebody has changed another account or a role (user.set_password)"
+              description: "Such a change can lead into an account, or make somebody an approver. sbctl audit --action user.set_password shows who changed what. Take back a change that nobody expected."
 
   - interval: 1m
     name: weakened rules, also for the first time since the start

@@ -34,11 +34,35 @@ const char *lostLease(const WrittenRow &row)
     return isOfAgent && row.status == AuditStatus::Denied ? "refused" : nullptr;
 }
 
+/// With each of these, a user can get into another account, become an approver or act as an agent.
+/// Every role counts, because a workflow can name a role that has no permissions.
+const QStringList accessActions{
+    u"agent.rotate"_s,        u"group_role.create"_s, u"role.set_permissions"_s,
+    u"second_factor.reset"_s, u"user.link"_s,         u"user.set_password"_s,
+    u"user.unlink"_s,         u"user.update"_s,       u"user_role.grant"_s};
+
+/// Agents renew their own secrets, and logins link and update the own account. Groups of the
+/// identity provider give roles without a user as the actor.
+bool changesAccessByHand(const WrittenRow &row)
+{
+    return row.status == AuditStatus::Success && row.actor.startsWith("user:"_L1) &&
+           row.actor != row.resource && accessActions.contains(row.action);
+}
+
 } // namespace
+
+AuditMetrics::AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics)
+{
+    // An alert sees the first change only if the series was there before.
+    for (const QString &action : accessActions)
+        m_metrics.countAccessChanges(action, 0);
+}
 
 void AuditMetrics::written(const WrittenRow &row)
 {
     m_metrics.countAuditEvent(row.action, api::toWord(row.status));
+    if (changesAccessByHand(row))
+        m_metrics.countAccessChanges(row.action, 1);
     if (const char *outcome = wrapOutcome(row))
         m_metrics.countWrap(outcome);
     if (const char *how = lostLease(row))

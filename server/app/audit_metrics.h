@@ -11,7 +11,7 @@ class AuditMetrics final : public services::AuditObserver
 {
 public:
     /// `metrics` must outlive this object.
-    explicit AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics) {}
+    explicit AuditMetrics(metrics::Metrics &metrics);
 
     void written(const services::WrittenRow &row) override;
 

@@ -229,6 +229,11 @@ void Metrics::countAuditEvent(const QString &action, const QString &status)
         .Increment();
 }
 
+void Metrics::countAccessChanges(const QString &action, int count)
+{
+    m_work->accessChanges.Add({{"action", action.toStdString()}}).Increment(count);
+}
+
 void Metrics::countWrap(const char *outcome)
 {
     m_work->wraps.Add({{"outcome", outcome}}).Increment();

@@ -80,6 +80,7 @@ public:
     /// Counts an attempt to reload certificate and key. `isGood`: the new files are in use.
     void countTlsReload(bool isGood);
     void countAuditEvent(const QString &action, const QString &status);
+    void countAccessChanges(const QString &action, int count);
     /// `outcome` is `posted`, `fetched`, `fetched_again`, `revealed`, `expired` or `refused`.
     void countWrap(const char *outcome);
     /// `how` is `lapsed` (the lease expired) or `refused` (the agent called after it lost the job).

@@ -53,6 +53,8 @@ Counts withZeros(Counts counts, std::initializer_list<const char *> words)
 Metrics::WorkSeries::WorkSeries(prometheus::Registry &registry)
     : auditEvents(counters(registry, "sb_audit_events_total",
                            "Events that this server wrote to the audit trail.")),
+      accessChanges(counters(registry, "sb_access_changes_total",
+                             "Changes by users to other accounts, roles and secrets of agents.")),
       wraps(counters(registry, "sb_wraps_total", "Values in transit, by outcome.")),
       lostLeases(counters(registry, "sb_job_leases_lost_total",
                           "Jobs that agents claimed and did not finish in time.")),

@@ -18,6 +18,7 @@ struct Metrics::WorkSeries
     explicit WorkSeries(prometheus::Registry &registry);
 
     prometheus::Family<prometheus::Counter> &auditEvents;
+    prometheus::Family<prometheus::Counter> &accessChanges;
     prometheus::Family<prometheus::Counter> &wraps;
     prometheus::Family<prometheus::Counter> &lostLeases;
     prometheus::Family<prometheus::Histogram> &decisions;

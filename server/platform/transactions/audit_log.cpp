@@ -75,6 +75,7 @@ std::vector<api::AuditEvent> AuditLog::rowsOf(const domain::CallContext &call,
         if (m_observer)
             appended.push_back({.actor = rows.back().actor,
                                 .action = event.action,
+                                .resource = event.resource,
                                 .status = event.status,
                                 .decidedAfter = event.decidedAfter});
     }

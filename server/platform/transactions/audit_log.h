@@ -47,6 +47,7 @@ struct WrittenRow
 {
     QString actor = {};
     QString action = {};
+    QString resource = {};
     AuditStatus status = AuditStatus::Success;
     std::optional<std::chrono::milliseconds> decidedAfter = {};
 };

@@ -49,6 +49,7 @@ class TestMetricsRoutes : public QObject
 
 private Q_SLOTS:
     void workIsCounted();
+    void changesOfAccessByHandAreCounted();
     void figuresOfTheDatabase();
     void overdueSecretsAreCounted();
     void totalsAreNotCountedAtEachRefresh();
@@ -119,6 +120,46 @@ void TestMetricsRoutes::workIsCounted()
             rows += line.mid(line.lastIndexOf(' ') + 1).toDouble();
     }
     QCOMPARE(static_cast<int>(rows), fixture.count("audit_events"));
+}
+
+void TestMetricsRoutes::changesOfAccessByHandAreCounted()
+{
+    BrokerFixture fixture;
+    const auto counted = [&](const QByteArray &action) {
+        return valueOf(scraped(fixture), "sb_access_changes_total{action=\"" + action + "\"}");
+    };
+    const auto put = [&](const QString &path, const QByteArray &body) {
+        return fixture.call("PUT", u"/api/v1/users/"_s + path, u"admin"_s, body).status;
+    };
+    const auto idOf = [&](const QString &name) {
+        return fixture.idOf(name).toString(QUuid::WithoutBraces);
+    };
+    // The server itself gives this role, and the agent renews its own secret.
+    fixture.addUser(u"pat"_s, {u"approver"_s});
+    const auto agent = fixture.mintAgent();
+    QCOMPARE(fixture
+                 .asAgent(agent, "PUT", u"/secret"_s,
+                          R"({"secret_sha256":")" + QByteArray(64, 'a') + "\"}")
+                 .status,
+             204);
+    QCOMPARE(put(idOf(u"admin"_s), R"({"display_name":"Ada"})"), 204);
+    for (const char *action :
+         {"user_role.grant", "agent.rotate", "user.update", "user.set_password"})
+        QCOMPARE(counted(action), 0.0);
+
+    QCOMPARE(fixture
+                 .post(u"/api/v1/user-roles"_s, u"admin"_s,
+                       R"({"role_id":"5b000000-0000-4000-8000-000000000002","user_id":")" +
+                           idOf(u"developer"_s).toLatin1() + "\"}")
+                 .status,
+             201);
+    QCOMPARE(fixture.post(u"/api/v1/agents/%1/rotate"_s.arg(agent.id), u"admin"_s).status, 200);
+    QCOMPARE(put(idOf(u"pat"_s), R"({"email":"other@example.org"})"), 204);
+    QCOMPARE(put(idOf(u"developer"_s) + u"/password"_s, R"({"password":"staple correct horse"})"),
+             204);
+    for (const char *action :
+         {"user_role.grant", "agent.rotate", "user.update", "user.set_password"})
+        QCOMPARE(counted(action), 1.0);
 }
 
 void TestMetricsRoutes::figuresOfTheDatabase()
