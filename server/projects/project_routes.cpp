@@ -40,7 +40,9 @@ void addProjectRoutes(Routes &routes, const services::ProjectAdmin &projects)
         return respondWith(orRefuse(projects.get(request.call, idOf(request))));
     });
 
-    routes.put(paths::projectStatus, {.permission = permissions::projectEdit},
+    // Restoring a project can weaken rules, because its environments apply again.
+    routes.put(paths::projectStatus,
+               {.permission = permissions::projectEdit, .needsFreshLogin = true},
                [&](const Request &request) {
                    const QUuid id = idOf(request);
                    const auto change = changeFrom<api::Project>(request);

@@ -202,6 +202,9 @@ void TestReauthentication::administratorsNeedOne()
     const QString one = environments + u"/00000000-0000-4000-8000-000000000001"_s;
     QVERIFY(asksForProof(fixture.post(environments, u"admin"_s)));
     QVERIFY(asksForProof(fixture.call("DELETE", one, u"admin"_s)));
+    QVERIFY(asksForProof(
+        fixture.call("PUT", u"/api/v1/projects/00000000-0000-4000-8000-000000000001/status"_s,
+                     u"admin"_s, R"({"status":"active"})")));
     QVERIFY(asksForProof(fixture.call("PUT", one + u"/targets"_s, u"admin"_s, "[]")));
     QVERIFY(asksForProof(fixture.call("PUT", one + u"/type"_s, u"admin"_s, "{}")));
     // A dry run changes nothing.
