@@ -90,11 +90,16 @@ QString DevInstance::startDatabase()
     return m_cluster->url(devAppRole, databaseName);
 }
 
-/// Writes the password to disk before the user is created, so that a crash in between loses
-/// neither.
+QString DevInstance::passwordPath(const QString &role) const
+{
+    return m_directory + u"/keys/password-"_s + role;
+}
+
+/// Writes the password to disk before the user is created, so that a crash in between leaves no
+/// user with an unknown password.
 Result<SecretBytes> DevInstance::passwordFile(const QString &role, const SecretBytes &wanted)
 {
-    const QString path = m_directory + u"/keys/password-"_s + role;
+    const QString path = passwordPath(role);
     auto known = core::readPrivateFile(path);
     if (known || known.error().code != ErrorCode::NotFound)
         return known;
@@ -104,9 +109,13 @@ Result<SecretBytes> DevInstance::passwordFile(const QString &role, const SecretB
     return made;
 }
 
-Result<SeededUser> DevInstance::seedUser(const services::UserService &users, const QString &role,
-                                         const SecretBytes &wanted)
+/// Returns nullopt for a user who has got another address since an earlier run.
+Result<std::optional<SeededUser>> DevInstance::seedUser(const services::UserService &users,
+                                                        const QString &role,
+                                                        const SecretBytes &wanted,
+                                                        bool isNewDatabase)
 {
+    const bool isFirstRun = isNewDatabase || !QFile::exists(passwordPath(role));
     const auto password = passwordFile(role, wanted);
     if (!password)
         return failure(password);
@@ -117,6 +126,8 @@ Result<SeededUser> DevInstance::seedUser(const services::UserService &users, con
             seeded.password = toText(*password);
         return seeded;
     }
+    if (!isFirstRun)
+        return std::nullopt;
     const auto added = users.add(
         sweepers::systemCall(),
         {.user = {.email = seeded.email, .displayName = role.left(1).toUpper() + role.mid(1)},
@@ -133,12 +144,14 @@ Result<SeededUser> DevInstance::seedUser(const services::UserService &users, con
 Result<std::vector<SeededUser>> DevInstance::seedUsers(const services::UserService &users,
                                                        const SecretBytes &password)
 {
+    const bool isNewDatabase = users.isEmpty();
     std::vector<SeededUser> all;
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s}) {
-        auto seeded = seedUser(users, role, password);
+        auto seeded = seedUser(users, role, password, isNewDatabase);
         if (!seeded)
             return failure(seeded);
-        all.push_back(std::move(*seeded));
+        if (*seeded)
+            all.push_back(std::move(**seeded));
     }
     return all;
 }

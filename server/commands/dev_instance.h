@@ -8,6 +8,7 @@
 #include "shared/crypto/random_source.h"
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include <QLockFile>
@@ -45,17 +46,18 @@ public:
     /// Throws ClusterError and StorageError.
     [[nodiscard]] QString startDatabase();
     /// Creates one user for each of the roles admin, approver and developer on the first run. A
-    /// non-empty `password` applies to all of them.
+    /// non-empty `password` applies to all of them. Returns those that still have their address.
     [[nodiscard]] core::Result<std::vector<SeededUser>>
     seedUsers(const services::UserService &users, const core::SecretBytes &password);
 
 private:
     [[nodiscard]] core::Result<core::SecretBytes> keyFile(const QString &name);
+    [[nodiscard]] QString passwordPath(const QString &role) const;
     [[nodiscard]] core::Result<core::SecretBytes> passwordFile(const QString &role,
                                                                const core::SecretBytes &wanted);
-    [[nodiscard]] core::Result<SeededUser> seedUser(const services::UserService &users,
-                                                    const QString &role,
-                                                    const core::SecretBytes &wanted);
+    [[nodiscard]] core::Result<std::optional<SeededUser>>
+    seedUser(const services::UserService &users, const QString &role,
+             const core::SecretBytes &wanted, bool isNewDatabase);
 
     QString m_directory;
     crypto::SystemRandom m_random;

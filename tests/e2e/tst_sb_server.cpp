@@ -77,6 +77,7 @@ class TestSbServer : public QObject
 
 private Q_SLOTS:
     void dataOutlivesRestarts();
+    void aRestartCreatesNoUserAgain();
     void secondServerIsRefused();
     void stopsCleanly_data();
     void stopsCleanly();
@@ -133,6 +134,19 @@ void TestSbServer::dataOutlivesRestarts()
     QCOMPARE(contentOf(fixture.directory() + u"/server.out"_s).count(" password "), 3);
     QVERIFY(!contentOf(fixture.directory() + u"/server.log"_s)
                  .contains(users.toArray().at(0)[u"password"].toString().toUtf8()));
+}
+
+void TestSbServer::aRestartCreatesNoUserAgain()
+{
+    ProgramFixture fixture;
+    fixture.startServer();
+    test::runSql(fixture.databaseUrl(),
+                 "UPDATE users SET email = 'ada@example.org' WHERE email LIKE 'admin@%'");
+    fixture.stopServer();
+    fixture.startServer();
+    QCOMPARE(test::sqlValue(fixture.databaseUrl(),
+                            "SELECT string_agg(email, ' ' ORDER BY email) FROM users"),
+             u"ada@example.org approver@secret-broker.dev developer@secret-broker.dev"_s);
 }
 
 void TestSbServer::secondServerIsRefused()
