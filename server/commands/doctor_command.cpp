@@ -5,6 +5,7 @@
 #include "server/app/notifier_settings.h"
 #include "server/app/service_set.h"
 #include "server/app/tls_reloader.h"
+#include "server/audit/audit_stream_repository.h"
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"
 #include "server/commands/settings_file.h"
@@ -15,8 +16,11 @@
 #include "server/maintenance/overdue_work_repository.h"
 #include "server/platform/database/conninfo.h"
 #include "server/platform/database/storage_error.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
 #include "shared/api/store_names.h"
 #include "shared/codec/file_text.h"
+#include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -215,6 +219,44 @@ void checkSweepers(CheckReport &report, const config::ServerConfig &config,
                 .arg(overdue.notifications));
 }
 
+void checkHeldEvents(CheckReport &report, const storage::Database &database)
+{
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const auto held = storage::audit_stream::firstHeldBack(
+        tx, {.until = core::SystemClock().now().plusSeconds(-5 * 60)});
+    tx.commit();
+    if (held)
+        report.warn(
+            u"audit trail"_s,
+            u"Events are held back from exports and live updates for more than 5 minutes. "_s +
+                storage::audit_stream::whyHeldBack);
+}
+
+/// Checks the settings that matter only together with the rules in the database.
+void checkRuleSettings(CheckReport &report, const config::ServerConfig &config,
+                       const storage::Database &database)
+{
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const auto workflows = storage::workflows::list(tx);
+    const auto environments = storage::environments::listAll(tx);
+    tx.commit();
+    for (const api::Workflow &workflow : workflows) {
+        if (!config.notifications.mail.url.isEmpty() && workflow.enabled &&
+            workflow.minApprovers > 0 && workflow.notificationChannels.isEmpty())
+            report.warn(
+                u"workflows"_s,
+                u"The workflow %1 tells nobody of its requests. For mails, give it the "
+                "channels email:approvers and email:requester."_s.arg(core::quoted(workflow.name)));
+    }
+    const auto isProduction = [](const api::Environment &environment) {
+        return environment.type == api::EnvironmentType::Prod;
+    };
+    if (config.adminFreshLogin.count() == 0 && std::ranges::any_of(environments, isProduction))
+        report.warn(u"fresh login"_s,
+                    u"An administrator's stolen login is enough to change the rules of production. "
+                    "Set SB_ADMIN_FRESH_LOGIN=15m, unless pipelines apply your configuration."_s);
+}
+
 /// Returns the data directory of a database on this machine, or an empty string for a remote one.
 /// Returns `usualDatabaseFiles` when this role may not read the setting.
 QString databaseDirectory(const storage::Database &database)
@@ -355,6 +397,8 @@ QString checkStorage(CheckReport &report, const config::ServerConfig &config)
                                                       .applicationName = u"sb-server doctor"_s});
             if (checkDatabase(report, *database, MissingMigrations::Fault)) {
                 checkSweepers(report, config, *database);
+                checkHeldEvents(report, *database);
+                checkRuleSettings(report, config, *database);
                 checkMessages(report, *database);
                 checkAgents(report, *database);
                 checkStoreNames(report, *database);

@@ -60,6 +60,22 @@ bool mayServiceMigrate(const QString &url)
                                      services::unfinishedRestoreFault(database).isEmpty());
 }
 
+/// Returns why the first migration must not run, or an empty string. sql/grants.sql opens only the
+/// schema `public` to the server. Tables that an earlier version has put elsewhere stay there.
+QString refusalToCreateTables(const Database &database, const Migrator &migrator)
+{
+    const storage::ConnectedRole role = storage::connectedRole(database);
+    if (role.schema != "public"_L1)
+        return u"The tables must be in the schema “public”, but the search_path of the role “%1” "
+               "does not lead there. Set it to public, for this role and for the server's role."_s
+                   .arg(role.name);
+    if (!migrator.mayMigrate())
+        return u"The role “%1” may not create tables in the schema “public”. Migrate with a role "
+               "that owns the database. ALTER DATABASE … OWNER TO … gives the ownership, "
+               "and GRANT ALL does not. The server's own role must own nothing."_s.arg(role.name);
+    return {};
+}
+
 } // namespace
 
 bool lacksSchemaGrant(const Database &database)
@@ -91,6 +107,12 @@ int migrateDatabase(const QString &url, const QString &appRole)
     if (state.fit == storage::SchemaFit::Behind && !migrator.mayMigrate() &&
         lacksSchemaGrant(database))
         return exit_codes::failed;
+    if (const QString why =
+            state.applied == 0 ? refusalToCreateTables(database, migrator) : QString();
+        !why.isEmpty()) {
+        complain(why + u" Nothing was changed."_s);
+        return exit_codes::failed;
+    }
     sayWhoGainsReach(database);
     const bool decidesStores = !hasStoresAsRows(database);
     const int applied = migrator.apply([] {

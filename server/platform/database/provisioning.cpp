@@ -132,12 +132,14 @@ void openSchemaTo(const Database &database, const QString &role)
 ConnectedRole connectedRole(const Database &database)
 {
     static const QString look = uR"(
-        SELECT current_user AS name, pg_has_role(datdba, 'USAGE') AS is_owner
+        SELECT current_user AS name, pg_has_role(datdba, 'USAGE') AS is_owner, coalesce(current_schema(), '') AS schema
         FROM pg_database WHERE datname = current_database())"_s;
 
     Transaction tx(database.connection(), Access::OneSelect);
     const Row row = tx.queryRow(look).value();
-    return {.name = row.text("name"_L1), .isOwner = row.flag("is_owner"_L1)};
+    return {.name = row.text("name"_L1),
+            .isOwner = row.flag("is_owner"_L1),
+            .schema = row.text("schema"_L1)};
 }
 
 QString loginErrorOf(const QString &url)

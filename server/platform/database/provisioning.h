@@ -50,6 +50,8 @@ struct ConnectedRole
     QString name = {};
     /// Whether it has the rights of the database's owner.
     bool isOwner = false;
+    /// Where its new tables go. Empty if its search_path has no usable schema.
+    QString schema = {};
 };
 
 /// Throws StorageError.

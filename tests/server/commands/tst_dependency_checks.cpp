@@ -2,6 +2,7 @@
 // message names the setting and the next step, and contains no password.
 #include "server/commands/service_state.h"
 #include "tests/support/fakes/fake_vault.h"
+#include "tests/support/fakes/smtp_server.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
 #include "tests/support/programs/server_command.h"
@@ -42,6 +43,10 @@ private Q_SLOTS:
     void databaseFaultsNameTheSetting();
     void anotherProgramsDatabaseIsLeftAlone();
     void aRoleWithoutAccessIsNamed();
+    void oldStringsAreRefused();
+    void migrateNeedsTheSchemaPublic();
+    void migrateNeedsTheOwner();
+    void doctorComparesSettingsAndRules();
     void checkConfigTriesWhatServeNeeds();
     void checkConfigTakesTheServicesSettings();
     void onlyDoctorRefusesARootToken();
@@ -104,6 +109,70 @@ void TestDependencyChecks::aRoleWithoutAccessIsNamed()
         QVERIFY2((ended.out + ended.error).contains("sb-server migrate --app-role sb_new"),
                  (ended.out + ended.error).constData());
     }
+}
+
+void TestDependencyChecks::oldStringsAreRefused()
+{
+    Settings settings = complete(PostgresFixture::instance().freshDatabase());
+    settings[u"PGOPTIONS"_s] = u"-c standard_conforming_strings=off"_s;
+    for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s, u"doctor"_s}) {
+        const Ended ended = runServer({command}, settings);
+        QCOMPARE(ended.exitCode, 1);
+        QVERIFY2((ended.out + ended.error).contains("SET standard_conforming_strings = on"),
+                 (ended.out + ended.error).constData());
+    }
+}
+
+void TestDependencyChecks::migrateNeedsTheSchemaPublic()
+{
+    const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
+    runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
+                "CREATE SCHEMA public; CREATE SCHEMA broker");
+    Settings settings = complete(url);
+    settings[u"PGOPTIONS"_s] = u"-c search_path=broker"_s;
+    const Ended ended = runServer({u"migrate"_s}, settings);
+    QCOMPARE(ended.exitCode, 1);
+    QVERIFY2(ended.error.contains("must be in the schema “public”"), ended.error.constData());
+    QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_tables WHERE schemaname = 'broker'"), u"0"_s);
+}
+
+void TestDependencyChecks::migrateNeedsTheOwner()
+{
+    const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
+    runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
+                "CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC");
+    const Ended ended =
+        runServer({u"migrate"_s}, complete(QString(url).replace(u"sb_owner"_s, u"sb_app"_s)));
+    QCOMPARE(ended.exitCode, 1);
+    QVERIFY2(ended.error.contains("a role that owns the database"), ended.error.constData());
+}
+
+void TestDependencyChecks::doctorComparesSettingsAndRules()
+{
+    const QString url = PostgresFixture::instance().freshDatabase();
+    Settings settings = complete(url);
+    const auto said = [&] { return QString::fromUtf8(runServer({u"doctor"_s}, settings).out); };
+    const QString silent = u"warn  workflows    : The workflow “standard” tells nobody"_s;
+    const QString stale = u"warn  fresh login"_s;
+    const QString before = said();
+    QVERIFY2(before.contains(u"ok    schema") && !before.contains(silent) &&
+                 !before.contains(stale),
+             qPrintable(before));
+
+    runSql(url, "INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
+                "(project_id, name, type) SELECT id, 'live', 'prod' FROM projects");
+    const SmtpServer mail;
+    settings[u"SB_SMTP_URL"_s] = u"smtp://127.0.0.1:%1"_s.arg(mail.port());
+    settings[u"SB_SMTP_FROM"_s] = u"sb@example.org"_s;
+    settings[u"SB_SMTP_REQUIRE_TLS"_s] = u"false"_s;
+    const QString worried = said();
+    QVERIFY2(worried.contains(silent) && worried.contains(stale), qPrintable(worried));
+
+    runSql(url, R"(UPDATE workflow_definitions SET notification_channels = '["email:approvers"]')");
+    settings[u"SB_ADMIN_FRESH_LOGIN"_s] = u"15m"_s;
+    const QString after = said();
+    QVERIFY2(after.contains(u"ok    schema") && !after.contains(silent) && !after.contains(stale),
+             qPrintable(after));
 }
 
 void TestDependencyChecks::checkConfigTriesWhatServeNeeds()

@@ -1,6 +1,7 @@
 // `sb-server init` creates a working configuration from a PostgreSQL and a key service. `sb-server
 // doctor` finds later problems.
 #include "server/platform/database/conninfo.h"
+#include "server/platform/database/database.h"
 #include "tests/support/fakes/fake_vault.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
@@ -41,6 +42,7 @@ private Q_SLOTS:
     void doctorLooksAtWhoReadsTheSettings();
     void doctorMissesAgents();
     void doctorMissesTheSweepers();
+    void doctorNamesEventsThatAreHeldBack();
     void doctorLooksAtEveryDisk();
 
 private:
@@ -435,6 +437,31 @@ void TestInit::doctorMissesTheSweepers()
              ended.out.constData());
     runSql(database, "UPDATE access_requests SET expires_at = now()");
     QCOMPARE(runServer({u"doctor"_s}, settings).exitCode, 0);
+}
+
+void TestInit::doctorNamesEventsThatAreHeldBack()
+{
+    const Settings settings = settingsFrom(m_envFile);
+    const auto addEvent = [&](const QByteArray &age) {
+        runSql(storage::conninfoWith(m_clusterUrl, {{u"dbname"_s, u"made by \"init\""_s}}),
+               "INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
+               "occurred_at) VALUES ('system', 'test.row', 'test:x', 'success', "
+               "gen_random_uuid(), now() - interval '" +
+                   age + "')");
+    };
+    const auto warns = [&] {
+        return runServer({u"doctor"_s}, settings)
+            .out.contains("warn  audit trail  : Events are held back");
+    };
+    const storage::Database other({.url = m_clusterUrl});
+    storage::Transaction forgotten(other.connection());
+    (void)forgotten.query(u"SELECT pg_current_xact_id()"_s);
+    addEvent("1 minute");
+    QVERIFY(!warns());
+    addEvent("6 minutes");
+    QVERIFY(warns());
+    forgotten.commit();
+    QVERIFY(!warns());
 }
 
 void TestInit::doctorLooksAtEveryDisk()
