@@ -17,6 +17,7 @@ workflows:
     further_groups: [{role: security}]
     emergency_role: on-call
     max_access_seconds: 8h
+    notification_channels: ["email:approvers", "email:requester"]
 
 policies:
   - {name: production, workflow: production, priority: 200, selector: {environment_type: prod}}
