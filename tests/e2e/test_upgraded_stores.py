@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from released_server import NEW, SOURCE, DatabaseTest, call, wait_for
 
-DUMPS = {"0.1.0": "database.sql", "0.2.0": "0.2.0.sql", "0.3.0": "0.3.0.sql", "0.4.0": "0.4.0.sql"}
+DUMPS = {"0.1.0": "database.sql", "0.2.0": "0.2.0.sql", "0.3.0": "0.3.0.sql", "0.4.0": "0.4.0.sql", "0.5.0": "0.5.0.sql"}
 SECRET = "s" * 43
 TYPES = ("file", "vault")
 
@@ -252,6 +252,21 @@ class Version4(Shapes, DatabaseTest):
         self.assertEqual(self.sql("""SELECT s.cluster_name FROM access_requests r JOIN secrets s ON s.id = r.secret_id AND s.store_id = r.store_id
                                      WHERE r.status = 'executed'"""), "dev")
         self.assertEqual(self.claimed_by("vault", self.sql("SELECT id FROM agents WHERE name = 'vault-prod'"), "prod"), [])
+
+
+class Version5(Shapes, DatabaseTest):
+    version = "0.5.0"
+
+    def has_reported(self, kind, agent, name):
+        """This release links a new agent to a new store. It gives the first name of an agent to the store that the agent has."""
+        super().has_reported(kind, agent, name)
+        store = self.sql(f"SELECT store_id FROM store_agents WHERE agent_id = '{agent}'") or self.sql(
+            f"INSERT INTO stores (provider_type, name) VALUES ('{kind}', '{name}') RETURNING id")
+        self.sql(f"""UPDATE stores SET name = '{name}' WHERE id = '{store}';
+                     UPDATE agents SET linked_stores = stores, linked_at = now() WHERE id = '{agent}';
+                     DELETE FROM store_agents WHERE agent_id = '{agent}';
+                     INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope)
+                     VALUES ('{agent}', '{store}', '{name}', '{name}', {bool(name)})""")
 
 
 class Merge(DatabaseTest):

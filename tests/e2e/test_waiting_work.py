@@ -10,7 +10,7 @@ import threading
 import unittest
 import uuid
 
-from released_server import NEW, SOURCE, DatabaseTest, wait_for
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, wait_for
 
 RELEASED_FILES = f"{SOURCE}/tests/e2e/released"
 ABILITIES = ["versions", "generate", "remove", "undo"]
@@ -72,7 +72,7 @@ class WaitingWork(DatabaseTest):
         return self.sql("SELECT to_regclass('stores')") and self.sql("SELECT provider_type, name FROM stores WHERE auto_discover ORDER BY 1, 2")
 
     def assert_requests_go_on(self, facts, mails):
-        self.assertRegex(mails, r"approver@example.org: .* asks to change (.*pending|2 secrets)")
+        self.assertRegex(mails, r"approver@example.org: .* asks to change (.*pending|[23] secrets)")
         self.assertRegex(mails, r"developer@example.org: (.*approved.* was|Your 4 requests .* were) approved")
         self.log_in("approver", "developer")
         agent = self.start_agent(NEW, facts["agent"])
@@ -97,7 +97,22 @@ class WaitingWork(DatabaseTest):
         self.assert_work_of_all_kinds_goes_on("0.3.0")
 
     def test_version_0_4_0(self):
-        facts = self.assert_work_of_all_kinds_goes_on("0.4.0")
+        self.assert_work_in_a_named_store_goes_on(self.assert_work_of_all_kinds_goes_on("0.4.0"))
+
+    def test_version_0_5_0(self):
+        facts = self.assert_work_of_all_kinds_goes_on("0.5.0")
+        # That store has another name now, and the agent still reports the former one.
+        self.assert_work_in_a_named_store_goes_on(facts)
+
+        self.ask(403, "admin", f"POST /requests/{facts['protected']}/approve", {})
+        later = self.submit("shop/prod/db", target_provider_type="aws-sm", cluster_name="eu", key_values={"OTHER": "v"})
+        self.ask(403, "admin", f"POST /requests/{later}/approve", {})
+        self.assertEqual([self.status_of(self.approve(request)) for request in (facts["protected"], later)], ["approved", "approved"])
+
+        self.ask(204, None, "POST /invitations/accept", {"token": facts["invitation"], "password": PASSWORD})
+        self.log_in("new")
+
+    def assert_work_in_a_named_store_goes_on(self, facts):
         self.log_in("admin", "approver")
         self.assertEqual([found["id"] for found in self.ask(200, "admin", "GET /requests?search=%C3%A4nderung")], [facts["named"]])
 

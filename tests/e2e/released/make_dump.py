@@ -14,7 +14,7 @@ import unittest
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.dirname(HERE))
 
-from released_server import NEW as PROGRAMS, DatabaseTest  # noqa: E402
+from released_server import NEW as PROGRAMS, DatabaseTest, wait_for  # noqa: E402
 
 VERSION = sys.argv.pop(1)
 
@@ -50,6 +50,16 @@ class MakeDump(DatabaseTest):
             "name": "deploy", "issuer": "https://token.actions.githubusercontent.com",
             "claims": {"repository_id": ["456789"], "ref": ["refs/heads/main"]}})
 
+    def add_work_since_0_5(self, facts):
+        facts["invitation"] = self.ask(201, "admin", "POST /invitations", {"email": "new@example.org"})["url"].split("#")[1]
+        self.ask(200, "admin", "POST /protections", {"folder": "eu:shop/prod/", "approvers": ["approver@example.org"], "anyway": True})
+        facts["protected"] = self.submit("shop/prod/db", target_provider_type="aws-sm", cluster_name="eu", key_values={"K": "v"})
+        store = self.sql("SELECT id FROM stores WHERE name = 'eu'")
+        self.ask(200, "admin", f"PUT /stores/{store}/name", {"name": "europe"})
+        self.ask(204, "file", f"POST /agents/{facts['agent']['id']}/heartbeat", {"stores": [{"provider_type": "file"}]})
+        wait_for(lambda: not self.sql("SELECT id FROM access_requests WHERE store_id IS NULL AND status IN ('pending', 'approved')"),
+                 "the open requests have their stores")
+
     def test_make_dump(self):
         self.install(PROGRAMS)
         self.start(PROGRAMS, SB_WORKER_NOTIFICATIONS_INTERVAL="1h")
@@ -62,6 +72,8 @@ class MakeDump(DatabaseTest):
             self.add_work_since_0_3(facts)
         if VERSION not in ("0.2.0", "0.3.0"):
             self.add_work_since_0_4(facts)
+        if VERSION not in ("0.2.0", "0.3.0", "0.4.0"):
+            self.add_work_since_0_5(facts)
         self.stop(self.port)
         with open(f"{HERE}/{VERSION}.sql", "w", encoding="utf-8") as file:
             file.write(f"-- Written by the server of version {VERSION} with make_dump.py. Later versions must open it, so it never changes.\n")
