@@ -97,7 +97,9 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     QJsonObject after = state.toServer(step.object, step.after);
     if (step.object == StepObject::Grant)
         return creationOf(state, step);
-    if (step.object == StepObject::Role)
+    // Servers before 0.6.0 have only the route for permissions.
+    if (step.object == StepObject::Role &&
+        step.before.value("description"_L1) == step.after.value("description"_L1))
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);
     if (step.object == StepObject::Store)
         return replacing(routes::storeDiscovery, id, u"auto_discover"_s, after);

@@ -278,7 +278,6 @@ private:
         };
         compare(StepObject::Role, normal(m_current.roles), normal(m_wanted.roles),
                 [&](const QString &name, const QJsonObject &before, const QJsonObject &after) {
-                    checkFixed(StepObject::Role, name, before, after, u"description"_s);
                     update(StepObject::Role, name, before, after);
                 });
     }

@@ -128,25 +128,20 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
         form->line(
             u"name"_s, tr("&Name"), &Role::name,
             {.tip = tr("Shown where the role is granted"), .whenEmpty = tr("Enter a name.")});
-        form->line(u"description"_s, tr("&Description"), &Role::description,
-                   {.tip = tr("Optional. Tells administrators what the role is for")});
     }
+    form->line(u"description"_s, tr("&Description"), &Role::description,
+               {.tip = tr("Optional. Tells administrators what the role is for")});
     form->permissions(
         u"permissions"_s, tr("&Permissions"), &Role::permissions, session.user().permissions,
         // With the frame of the window.
-        isNew ? 270 : 210,
+        isNew ? 270 : 240,
         {.hint = isNew ? tr("You can only select permissions that you have yourself.")
                        : tr("Changes apply at once to all users with this role. You can only "
                             "select permissions that you have yourself.")});
-    const auto replace = [&session](const Role &changed, const QByteArray &tag, QObject *context,
-                                    client::PeopleCallback<void> done) {
-        session.apis().roles.setPermissions(changed.id, changed.permissions, tag, context,
-                                            std::move(done));
-    };
     return form->start(780,
                        {.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
                         .create = callOf(session, &BrokerApis::roles, &client::RoleApi::create),
-                        .replace = replace});
+                        .replace = callOf(session, &BrokerApis::roles, &client::RoleApi::replace)});
 }
 
 } // namespace sb::console

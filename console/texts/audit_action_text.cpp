@@ -98,6 +98,7 @@ constexpr NamedAction namedActions[] = {
     {"role.create", "Create role"},
     {"role.delete", "Remove role"},
     {"role.set_permissions", "Edit role"},
+    {"role.update", "Edit description of role"},
     {"scim_group.create", "Create group over SCIM"},
     {"scim_group.delete", "Remove group over SCIM"},
     {"scim_group.update", "Edit group over SCIM"},

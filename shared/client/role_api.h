@@ -16,7 +16,8 @@ public:
     const Method<Versioned<api::Role>, QUuid> get;
     /// Sends the name, description and permissions of the role.
     const Method<api::Role, api::Role, KeyText> create;
-    const Method<void, QUuid, QStringList, EntityTag> setPermissions;
+    /// Sends the permissions, and the description if it differs from that in `source`.
+    const Method<void, api::Role, EntityTag> replace;
     const Method<void, QUuid> remove;
 
     const Method<Page<api::UserRole>, PageRequest> grants;

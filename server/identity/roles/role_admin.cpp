@@ -154,11 +154,37 @@ Result<void> RoleAdmin::checkNoneLost(Transaction &tx, const QStringList &remove
             .arg(lost.join(u", "_s)));
 }
 
-Result<api::Role> RoleAdmin::setPermissions(const domain::CallContext &call, const QUuid &id,
-                                            const QStringList &permissions,
-                                            const domain::RevisionMatch &match) const
+Result<void> RoleAdmin::setPermissions(Transaction &tx, const domain::Caller &actor,
+                                       const api::Role &role, const QStringList &permissions) const
 {
-    if (const auto known = domain::checkPermissionList(permissions, u"/permissions"_s); !known)
+    const QStringList added = without(permissions, role.permissions);
+    if (const auto held = domain::checkNoEscalation(actor, added); !held)
+        return failure(held);
+    if (const auto lasts = domain::checkLasts(actor, added); !lasts && isGranted(tx, role.id))
+        return failure(lasts);
+    // All users with this role get the new permissions, and API tokens must not grant any.
+    if (actor.tokenId && !added.isEmpty() && isGranted(tx, role.id))
+        return failure(
+            ErrorCode::Forbidden,
+            u"Users hold this role, so only a person who is logged in can add permissions to "
+            "it, not an API token."_s);
+    const QStringList removed = without(role.permissions, permissions);
+    if (const auto held = checkTaking(tx, actor, role.id, removed); !held)
+        return failure(held);
+    storage::roles::setPermissions(tx, role.id, permissions);
+    return checkNoneLost(tx, removed);
+}
+
+Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid &id,
+                                    const RoleEdit &edit, const domain::RevisionMatch &match) const
+{
+    const auto description =
+        domain::checkDescription(edit.description.value_or(QString()), u"/description"_s);
+    if (!description)
+        return failure(description);
+    if (const auto known = domain::checkPermissionList(edit.permissions.value_or(QStringList()),
+                                                       u"/permissions"_s);
+        !known)
         return failure(known);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<api::Role>> {
         const LastAdmin lastAdmin(tx);
@@ -168,32 +194,25 @@ Result<api::Role> RoleAdmin::setPermissions(const domain::CallContext &call, con
         const auto role = findForEdit(tx, id, match);
         if (!role)
             return failure(role);
-        const QStringList added = without(permissions, role->permissions);
-        if (const auto held = domain::checkNoEscalation(*actor, added); !held)
-            return failure(held);
-        if (const auto lasts = domain::checkLasts(*actor, added); !lasts && isGranted(tx, id))
-            return failure(lasts);
-        // All users with this role get the new permissions, and API tokens must not grant any.
-        if (actor->tokenId && !added.isEmpty() && isGranted(tx, id))
-            return failure(
-                ErrorCode::Forbidden,
-                u"Users hold this role, so only a person who is logged in can add permissions to "
-                "it, not an API token."_s);
-        if (permissions == role->permissions)
-            return MaybeAudited<api::Role>{.value = *role};
-        const QStringList removed = without(role->permissions, permissions);
-        if (const auto held = checkTaking(tx, *actor, id, removed); !held)
-            return failure(held);
-        storage::roles::setPermissions(tx, id, permissions);
-        if (const auto kept = checkNoneLost(tx, removed); !kept)
-            return failure(kept);
-        if (const auto left = lastAdmin.checkGranting(); !left)
-            return failure(left);
-        return MaybeAudited<api::Role>{
-            .value = storage::roles::find(tx, id).value(),
-            .events = {changeEvent(u"role.set_permissions"_s, roleResource(id),
-                                   recordOf(role->name, role->permissions),
-                                   recordOf(role->name, permissions))}};
+        std::vector<AuditEvent> events;
+        if (edit.permissions && *edit.permissions != role->permissions) {
+            if (const auto set = setPermissions(tx, *actor, *role, *edit.permissions); !set)
+                return failure(set);
+            if (const auto left = lastAdmin.checkGranting(); !left)
+                return failure(left);
+            events.push_back(changeEvent(u"role.set_permissions"_s, roleResource(id),
+                                         recordOf(role->name, role->permissions),
+                                         recordOf(role->name, *edit.permissions)));
+        }
+        if (edit.description && *description != role->description) {
+            storage::roles::setDescription(tx, id, *description);
+            events.push_back(
+                changeEvent(u"role.update"_s, roleResource(id),
+                            {{u"name"_s, role->name}, {u"description"_s, role->description}},
+                            {{u"name"_s, role->name}, {u"description"_s, *description}}));
+        }
+        return MaybeAudited<api::Role>{.value = storage::roles::find(tx, id).value(),
+                                       .events = std::move(events)};
     });
 }
 

@@ -8,6 +8,14 @@
 
 namespace sb::services {
 
+/// Absent members stay as they are.
+struct RoleEdit
+{
+    std::optional<QString> description = {};
+    /// Replaces all permissions.
+    std::optional<QStringList> permissions = {};
+};
+
 class RoleAdmin
 {
 public:
@@ -19,21 +27,25 @@ public:
                                               const api::Role &role) const;
     [[nodiscard]] core::Result<api::Role> get(const QUuid &id) const;
     [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::PageRequest &page) const;
-    /// Replaces all permissions. Returns Escalation if the caller does not hold globally what the
+    /// Returns Escalation if the caller does not hold globally what the
     /// role gets, or may not take from its users what they lose. Returns LastAdmin if nobody could
     /// grant a removed one again or assign roles any more, and PreconditionFailed if the role has
     /// another revision than `match`.
-    [[nodiscard]] core::Result<api::Role> setPermissions(const domain::CallContext &call,
-                                                         const QUuid &id,
-                                                         const QStringList &permissions,
-                                                         const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::Role> change(const domain::CallContext &call, const QUuid &id,
+                                                 const RoleEdit &edit,
+                                                 const domain::RevisionMatch &match) const;
     /// Deletes the role and its assignments to users. Returns WrongState for a system role,
     /// Conflict if a workflow or an open request needs the role, and Escalation, LastAdmin and
-    /// PreconditionFailed as `setPermissions` does.
+    /// PreconditionFailed as `change` does.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
                                             const domain::RevisionMatch &match) const;
 
 private:
+    /// `permissions` differ from those of the role.
+    [[nodiscard]] core::Result<void> setPermissions(storage::Transaction &tx,
+                                                    const domain::Caller &actor,
+                                                    const api::Role &role,
+                                                    const QStringList &permissions) const;
     [[nodiscard]] bool isGranted(storage::Transaction &tx, const QUuid &id) const;
     /// Returns Escalation if the role has users and the caller may not take these permissions from
     /// them (domain::checkMayWeaken).

@@ -77,6 +77,14 @@ void roles::setPermissions(Transaction &tx, const QUuid &id, const QStringList &
     tx.execute(replacePermissions, {jsonText(permissions), id});
 }
 
+void roles::setDescription(Transaction &tx, const QUuid &id, const QString &description)
+{
+    static const QString replaceDescription =
+        u"UPDATE roles SET description = ?, revision = revision + 1 WHERE id = ?"_s;
+
+    tx.execute(replaceDescription, {description, id});
+}
+
 RoleUse roles::useOf(Transaction &tx, const QUuid &id)
 {
     static const QString findUse = uR"(

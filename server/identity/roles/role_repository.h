@@ -44,6 +44,7 @@ namespace roles {
 [[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions);
 /// Increments the revision.
 void setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions);
+void setDescription(Transaction &tx, const QUuid &id, const QString &description);
 [[nodiscard]] RoleUse useOf(Transaction &tx, const QUuid &id);
 /// Also deletes the assignments to users.
 void remove(Transaction &tx, const QUuid &id);

@@ -40,11 +40,23 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
         return respondWith(orRefuse(roles.get(idOf(request))));
     });
 
+    routes.put(paths::role, roleEdit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto match = orRefuse(ifMatchOf(request));
+        const auto body = orRefuse(request.jsonObject());
+        codec::ObjectReader reader(body.root(), codec::Strictness::Lenient);
+        const services::RoleEdit edit{.description = reader.text(u"description"),
+                                      .permissions = reader.textList(u"permissions")};
+        reader.require(u"description");
+        orRefuse(reader.finish());
+        return changedTo(orRefuse(roles.change(request.call, id, edit, match)).revision);
+    });
+
     routes.put(paths::rolePermissions, roleEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
         const auto match = orRefuse(ifMatchOf(request));
         const auto wanted = changeFrom<api::Role>(request).permissions;
-        const auto role = orRefuse(roles.setPermissions(request.call, id, wanted, match));
+        const auto role = orRefuse(roles.change(request.call, id, {.permissions = wanted}, match));
         return changedTo(role.revision);
     });
 

@@ -115,6 +115,10 @@ void TestSbctlIdentity::roles()
     QVERIFY2(made.exitCode == 0, made.error.constData());
     QVERIFY(admin({u"role"_s, u"list"_s}).out.contains("writers"));
     QVERIFY(admin({u"role"_s, u"show"_s, u"writers"_s}).out.contains("They write."));
+    QCOMPARE(admin({u"role"_s, u"set-description"_s, u"writers"_s, u"They list."_s}).exitCode, 0);
+    QVERIFY(admin({u"role"_s, u"show"_s, u"writers"_s}).out.contains("They list."));
+    QCOMPARE(admin({u"role"_s, u"set-description"_s, u"writers"_s, QString()}).exitCode, 0);
+    QVERIFY(!admin({u"role"_s, u"show"_s, u"writers"_s}).out.contains("They list."));
     // Some terminals send an accent as a separate character.
     QCOMPARE(admin({u"role"_s, u"create"_s, u"caf\u00e9"_s}).exitCode, 0);
     QCOMPARE(admin({u"role"_s, u"show"_s, u"cafe\u0301"_s}).exitCode, 0);

@@ -145,7 +145,9 @@ private Q_SLOTS:
             "{roles: [{name: r}], projects: [{name: s, environments: [{name: e}]}]}",
             "{roles: [{name: r, description: x}], projects: [{name: s, owner_team_id: x, "
             "environments: [{name: e, type: prod}]}]}",
-            {u"!role r"_s, u"!project s"_s});
+            {u"!project s"_s});
+        row("another description", "roles: [{name: r}]", "roles: [{name: r, description: x}]",
+            {u"~ role r"_s});
         row("another type", "projects: [{name: s, environments: [{name: e}]}]",
             "projects: [{name: s, environments: [{name: e, type: prod}]}]",
             {u"~ environment s/e"_s});

@@ -204,6 +204,10 @@ void TestSbctlConfig::changesAndPrunes()
     QVERIFY2(updated.exitCode == 0, updated.error.constData());
     QVERIFY2(updated.out.contains("    min_approvers: 2 → 3"), updated.out.constData());
     QCOMPARE(apply(changed).out, "nothing to do\n"_ba);
+    changed.replace("[secret.approve]", "[secret.list]\n    description: Only lists");
+    QCOMPARE(apply(changed).exitCode, 0);
+    QVERIFY(exported().contains("Only lists"));
+    QCOMPARE(apply(changed).out, "nothing to do\n"_ba);
 
     // Only --prune deletes, and only in sections that the file contains.
     QCOMPARE(apply("{policies: [], projects: []}").out, "nothing to do\n"_ba);

@@ -123,6 +123,7 @@ private Q_SLOTS:
             ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return permissions->isEnabled(); }));
         permissions->itemOf(u"audit.read"_s)->setCheckState(0, Qt::Checked);
+        ConsoleFixture::child<QLineEdit>(dialog, u"description"_s)->setText(u"Reads the trail."_s);
         QCOMPARE(fixture.broker
                      .call("PUT", path + u"/permissions"_s, u"admin"_s,
                            R"({"permissions":["secret.list","secret.request"]})")
@@ -144,6 +145,7 @@ private Q_SLOTS:
         const QJsonArray now =
             fixture.broker.get(path, u"admin"_s).object().value("permissions"_L1).toArray();
         QVERIFY(now.contains(u"audit.read"_s) && !now.contains(u"secret.request"_s));
+        QCOMPARE(fixture.broker.count("roles WHERE description = 'Reads the trail.'"), 1);
     }
 
     void aRoleIsGrantedWithinBoundsAndRevoked()

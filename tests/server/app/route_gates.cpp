@@ -66,6 +66,7 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/roles", u"role.edit"_s},
         {"GET /api/v1/roles", u"bearer"_s},
         {"GET /api/v1/roles/{id}", u"bearer"_s},
+        {"PUT /api/v1/roles/{id}", u"role.edit"_s},
         {"PUT /api/v1/roles/{id}/permissions", u"role.edit"_s},
         {"DELETE /api/v1/roles/{id}", u"role.edit"_s},
         {"POST /api/v1/user-roles", u"user_role.edit"_s},

@@ -70,6 +70,8 @@ private Q_SLOTS:
     void createdOnce();
     void listInPages();
     void setPermissionsReplacesAll();
+    void theDescriptionChanges();
+    void anEditOfBothIsAllOrNothing();
     void whatGetSaysMayBePut();
     void nobodyPutsInWhatTheyLack();
     void nobodyMakesWhatTheyLack();
@@ -173,6 +175,61 @@ void TestRoleRoutes::listInPages()
     QCOMPARE(seen, expected);
     QCOMPARE(expected.mid(4), (QStringList{u"e"_s, u"d"_s, u"c"_s}));
     QCOMPARE(fixture.get(rolesPath + u"?limit=0"_s, u"nobody"_s).error(), u"invalid_query"_s);
+}
+
+void TestRoleRoutes::theDescriptionChanges()
+{
+    BrokerFixture fixture;
+    const QString path = pathOf(makeRole(fixture, "writer", R"(["secret.list"])"));
+    const auto put = [&](const QByteArray &body, const client::HttpHeaders &headers = {}) {
+        return fixture.call("PUT", path, u"admin"_s, body, headers);
+    };
+    const QByteArray firstTag = fixture.get(path, u"admin"_s).header("etag");
+    QCOMPARE(put(R"({"description":" Lists. "})").status, 204);
+    const Reply role = fixture.get(path, u"admin"_s);
+    QCOMPARE(role.object().value("description"_L1).toString(), u"Lists."_s);
+    QCOMPARE(role.object().value("permissions"_L1).toArray(), QJsonArray{u"secret.list"_s});
+    QCOMPARE(auditOf(fixture, "role.update").value("after"_L1)[u"description"].toString(),
+             u"Lists."_s);
+    QCOMPARE(put(role.body).status, 204);
+    QCOMPARE(fixture.count("audit_events WHERE action IN ('role.update', 'role.set_permissions')"),
+             1);
+    QCOMPARE(put(R"({"description":"Late."})", {{"If-Match"_ba, firstTag}}).status, 412);
+    QCOMPARE(pointersOf(put(R"({"description":")" + QByteArray(100'000, 'x') + "\"}")),
+             QStringList{u"/description"_s});
+    QCOMPARE(put(R"({"description":""})").status, 204);
+    QVERIFY(!fixture.get(path, u"admin"_s).object().contains("description"_L1));
+    QCOMPARE(fixture
+                 .call("PUT", pathOf(u"00000000-0000-4000-8000-00000000000a"_s), u"admin"_s,
+                       R"({"description":""})")
+                 .status,
+             404);
+}
+
+void TestRoleRoutes::anEditOfBothIsAllOrNothing()
+{
+    BrokerFixture fixture;
+    const QString id = makeRole(fixture, "writer", "[]");
+    makeRole(fixture, "editor", R"(["role.edit","secret.list"])");
+    fixture.addUser(u"editor"_s, {u"editor"_s});
+    fixture.addUser(u"pat"_s, {u"writer"_s});
+    const auto edit = [&](const QString &role, const QString &by, const QByteArray &list) {
+        return fixture.call("PUT", pathOf(role), by,
+                            R"({"description":"New.","permissions":)" + list + "}");
+    };
+    QCOMPARE(edit(id, u"editor"_s, R"(["secret.approve"])").error(), u"escalation"_s);
+    QCOMPARE(edit(adminRole, u"admin"_s, R"(["role.edit"])").error(), u"last_admin"_s);
+    QCOMPARE(fixture
+                 .call("PUT", pathOf(id), {},
+                       R"({"description":"New.","permissions":["secret.list"]})",
+                       {{"Authorization"_ba, "Bearer " + fixture.makeToken(u"admin"_s)}})
+                 .error(),
+             u"forbidden"_s);
+    QCOMPARE(fixture.count("roles WHERE description = 'New.'"), 0);
+    QCOMPARE(edit(id, u"editor"_s, R"(["secret.list"])").status, 204);
+    QCOMPARE(
+        fixture.count(R"(roles WHERE description = 'New.' AND permissions = '["secret.list"]')"),
+        1);
 }
 
 void TestRoleRoutes::setPermissionsReplacesAll()

@@ -170,6 +170,7 @@ void TestRevokedWhileWaiting::addAccounts()
     add("DELETE", "/api/v1/users/{id}/trusts/{trust_id}",
         {robot, made(u"/api/v1/users/%1/trusts"_s.arg(robot), trust)});
     add("POST", "/api/v1/roles");
+    add("PUT", "/api/v1/roles/{id}", {role});
     add("PUT", "/api/v1/roles/{id}/permissions", {role},
         {{u"permissions"_s, QJsonArray{u"audit.read"_s}}});
     add("DELETE", "/api/v1/roles/{id}", {role});
