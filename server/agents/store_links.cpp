@@ -200,7 +200,7 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
     }
     // A store that the agent reports by name wins against the one that its scope names.
     std::ranges::stable_partition(
-        wanted, [](const WantedLink &one) { return !one.link.reported.name.isEmpty(); });
+        wanted, [](const WantedLink &one) { return one.link.meantName == one.link.reported.name; });
     StoreLinks result;
     QString advice;
     for (const WantedLink &one : wanted) {
