@@ -67,11 +67,14 @@ api::Store namedStore(Session &session, const Invocation &given)
 
 int listStores(Session &session, const Invocation &)
 {
+    constexpr int hour = 3600;
     session.requireLogin();
     const bool isForPeople = session.form() == OutputForm::Table && terminalWidth();
     QJsonArray rows;
     QStringList notes;
+    bool hasOtherInterval = false;
     for (const api::Store &store : fetchStores(session)) {
+        hasOtherInterval |= store.discoverEverySeconds.value_or(hour) != hour;
         QJsonObject row = store.source;
         if (isForPeople && store.name.isEmpty())
             row[u"name"] = u"(no name)"_s;
@@ -103,6 +106,10 @@ int listStores(Session &session, const Invocation &)
     // A column would cut them.
     if (isForPeople && !notes.isEmpty())
         print(u'\n' + notes.join(u'\n'));
+    // Scripts read HOURLY as the switch, so it keeps its heading and its values.
+    if (session.form() == OutputForm::Table && !isForPeople && hasOtherInterval)
+        printNote(u"Note: HOURLY only says whether discoveries are automatic. Some stores have "
+                  "another interval, which “sbctl store show” prints."_s);
     return shown;
 }
 

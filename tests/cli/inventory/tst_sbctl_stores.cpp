@@ -113,6 +113,9 @@ private Q_SLOTS:
     {
         const QString set = u"store set-discovery vault eu "_s;
         VERIFY_MATCH(shown(set + u"--interval 6h"_s), uR"(is on\. It runs every 6 h\.)"_s);
+        const SbctlRun piped = admin(u"store list"_s);
+        VERIFY_MATCH(QString::fromUtf8(piped.out), uR"(kv\s+(yes|true))"_s);
+        VERIFY_MATCH(piped.ending(), u"^0 Note: .*Some stores have another interval"_s);
         QCOMPARE(admin(set + u"--off"_s).exitCode, 0);
         VERIFY_MATCH(shown(u"store list"_s), uR"(vault +eu +\d +0 +kv +off)"_s);
         VERIFY_MATCH(shown(set + u"--on"_s), u"every 6 h"_s);
@@ -120,6 +123,7 @@ private Q_SLOTS:
             VERIFY_MATCH(admin(set + u"--interval "_s + wrong).ending(), u"^2 .*from 1m to 24h"_s);
         QCOMPARE(admin(set + u"--off --interval 6h"_s).exitCode, 2);
         VERIFY_MATCH(shown(set + u"--interval 0"_s), u"every 1 h"_s);
+        QCOMPARE(admin(u"store list"_s).ending(), u"0 "_s);
     }
 
     void aFileSwitchesTheDiscovery()
