@@ -12,10 +12,10 @@ CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
         RETURN (SELECT NOT a.is_stopped AND a.ends_at > clock_timestamp() FROM request_accesses a WHERE a.request_id = first_id);
     END $$;
 
-CREATE FUNCTION sb_agents_at(store uuid, provider text) RETURNS TABLE(id uuid, abilities jsonb, last_seen_at timestamp with time zone, trouble text)
+CREATE FUNCTION sb_agents_at(store uuid, provider text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
-    SELECT a.id, a.abilities, a.last_seen_at, told.report ->> 'trouble'
+    SELECT a.id, a.abilities, sb_is_online(a), a.last_seen_at, told.report ->> 'trouble'
     FROM store_agents l JOIN agents a ON a.id = l.agent_id
     -- The heartbeat has the health.
     CROSS JOIN LATERAL (SELECT sb_report_of(a.stores, provider, l.reported_name) OFFSET 0) AS told (report)
@@ -26,11 +26,10 @@ CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail 
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     AS $$ DECLARE
-    seen_since timestamptz := now() - interval '5 minutes';
     live jsonb;
 BEGIN
     IF NOT in_detail THEN
-        PERFORM FROM sb_agents_at(store, provider) WHERE last_seen_at > seen_since LIMIT 1;
+        PERFORM FROM sb_agents_at(store, provider) WHERE is_online LIMIT 1;
         IF FOUND THEN
             RETURN '{"live": true}';
         END IF;
@@ -38,7 +37,7 @@ BEGIN
     SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
                               'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
                               'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
-    INTO live FROM sb_agents_of(store, provider, wanted) WHERE last_seen_at > seen_since HAVING count(*) > 0;
+    INTO live FROM sb_agents_of(store, provider, wanted) WHERE is_online HAVING count(*) > 0;
     IF live IS NOT NULL THEN
         RETURN live;
     END IF;
@@ -46,12 +45,12 @@ BEGIN
                                           AND NOT EXISTS (SELECT FROM sb_agents_of(store, provider, wanted)));
 END $$;
 
-CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, last_seen_at timestamp with time zone, trouble text)
+CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
     SELECT * FROM sb_agents_at(coalesce(store, sb_store_called(provider, wanted)), provider)
     UNION ALL
-    SELECT a.id, a.abilities, a.last_seen_at, NULL FROM agents a
+    SELECT a.id, a.abilities, sb_is_online(a), a.last_seen_at, NULL FROM agents a
     WHERE store IS NULL AND a.linked_stores IS NULL AND sb_serves_unknown_store(a, provider, wanted)
 $$;
 
@@ -378,6 +377,53 @@ CREATE FUNCTION sb_is_in_discovered_place(store uuid, mount text, ref text) RETU
                           WHERE closed.place = ref OR right(closed.place, 1) = '/' AND starts_with(ref, closed.place)));
 END $$;
 
+CREATE TABLE agents (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    scope_providers text[],
+    scope_clusters text[],
+    status text DEFAULT 'active'::text NOT NULL,
+    secret_hash bytea NOT NULL,
+    public_key bytea,
+    public_key_algorithm text,
+    agent_version text DEFAULT ''::text NOT NULL,
+    last_seen_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    former_secret_hash bytea,
+    previous_secret_until timestamp with time zone,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    stores jsonb,
+    abilities jsonb DEFAULT '[]'::jsonb NOT NULL,
+    enrollment_hash bytea,
+    enrollment_until timestamp with time zone,
+    enrolled_at timestamp with time zone,
+    public_key_set_with bytea,
+    linked_stores jsonb,
+    linked_at timestamp with time zone,
+    store_note text DEFAULT ''::text NOT NULL,
+    types_needing_name text[] DEFAULT '{}'::text[] NOT NULL,
+    CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
+    CONSTRAINT agents_check CHECK (((former_secret_hash IS NULL) = (previous_secret_until IS NULL))),
+    CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
+    CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
+    CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(former_secret_hash) = 32)),
+    CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
+    CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
+    CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
+    CONSTRAINT agents_secret_hash_check CHECK ((length(secret_hash) = 32)),
+    CONSTRAINT agents_status_check CHECK ((status = ANY (ARRAY['active'::text, 'stale'::text, 'revoked'::text]))),
+    CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
+);
+
+CREATE FUNCTION sb_is_online(agent agents) RETURNS boolean
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT agent.status = 'active' AND agent.last_seen_at IS NOT NULL
+$$;
+
 CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -402,6 +448,8 @@ CREATE FUNCTION sb_job_facts(job uuid, same uuid[]) RETURNS jsonb
     RETURN (
         SELECT jsonb_build_object(
             'note', CASE WHEN c.status IN ('queued', 'succeeded') THEN c.note END, 'passed_change', c.has_passed_change,
+            'untaken', c.status = 'queued' AND c.created_at < now() - interval '30 seconds',
+            'abandoned', c.status = 'claimed' AND c.claim_expires_at <= now(),
             'held_up', CASE WHEN c.status <> 'queued' THEN false
                             WHEN c.job_type = 'read' THEN sb_waits_for_change(c.secret_id, c.created_at)
                             ELSE EXISTS (SELECT FROM sync_jobs other
@@ -1011,47 +1059,6 @@ CREATE FUNCTION sb_secret_id(wanted uuid) RETURNS uuid
     RETURN (SELECT coalesce(s.merged_into, s.id) FROM secrets s WHERE s.id = wanted);
 END $$;
 
-CREATE TABLE agents (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    name text NOT NULL,
-    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
-    scope_providers text[],
-    scope_clusters text[],
-    status text DEFAULT 'active'::text NOT NULL,
-    secret_hash bytea NOT NULL,
-    public_key bytea,
-    public_key_algorithm text,
-    agent_version text DEFAULT ''::text NOT NULL,
-    last_seen_at timestamp with time zone,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    former_secret_hash bytea,
-    previous_secret_until timestamp with time zone,
-    looks_like_older boolean DEFAULT false NOT NULL,
-    stores jsonb,
-    abilities jsonb DEFAULT '[]'::jsonb NOT NULL,
-    enrollment_hash bytea,
-    enrollment_until timestamp with time zone,
-    enrolled_at timestamp with time zone,
-    public_key_set_with bytea,
-    linked_stores jsonb,
-    linked_at timestamp with time zone,
-    store_note text DEFAULT ''::text NOT NULL,
-    types_needing_name text[] DEFAULT '{}'::text[] NOT NULL,
-    CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
-    CONSTRAINT agents_check CHECK (((former_secret_hash IS NULL) = (previous_secret_until IS NULL))),
-    CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
-    CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
-    CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
-    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(former_secret_hash) = 32)),
-    CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
-    CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
-    CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
-    CONSTRAINT agents_secret_hash_check CHECK ((length(secret_hash) = 32)),
-    CONSTRAINT agents_status_check CHECK ((status = ANY (ARRAY['active'::text, 'stale'::text, 'revoked'::text]))),
-    CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
-);
-
 CREATE FUNCTION sb_serves_unknown_store(agent agents, provider text, wanted text) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -1321,7 +1328,7 @@ BEGIN
         SELECT FROM (SELECT claimer, offered WHERE offered IS NOT NULL
                      UNION ALL
                      SELECT a.id, coalesce(a.abilities, '[]') FROM sb_agents_of(change.store_id, change.scope_provider, change.scope_cluster) a
-                     WHERE a.id IS DISTINCT FROM claimer AND a.trouble IS NULL AND a.last_seen_at > now() - interval '5 minutes') AS able (id, abilities)
+                     WHERE a.id IS DISTINCT FROM claimer AND a.trouble IS NULL AND a.is_online) AS able (id, abilities)
         WHERE (change.scope_agent = able.id) IS NOT FALSE AND jsonb_exists_all(able.abilities, string_to_array(change.needed, ' ')));
 END $$;
 
@@ -1430,7 +1437,7 @@ CREATE UNLOGGED TABLE call_rates (
 CREATE VIEW current_locks AS
  SELECT l.agent_id,
     l.content,
-    (a.status = 'active'::text) AS is_online,
+    sb_is_online(a.*) AS is_online,
     a.created_at
    FROM (agent_locks l
      JOIN agents a ON ((a.id = l.agent_id)))

@@ -210,7 +210,7 @@ std::optional<core::Timestamp> agents::rotateSecret(Transaction &tx, const QUuid
 AgentMatches agents::countMatching(Transaction &tx, const api::AccessRequest &request)
 {
     static const QString countAgents = uR"(
-        SELECT count(*) AS matching, count(*) FILTER (WHERE last_seen_at > now() - interval '5 minutes') AS live
+        SELECT count(*) AS matching, count(*) FILTER (WHERE is_online) AS live
         FROM sb_agents_of(?, ?, ?))"_s;
 
     const Row row =
@@ -223,7 +223,7 @@ AgentMatches agents::countMatching(Transaction &tx, const api::AccessRequest &re
 api::AgentStats agents::countByStatus(Transaction &tx)
 {
     static const QString countAgents = uR"(
-        SELECT count(*) FILTER (WHERE status = 'active' AND last_seen_at IS NOT NULL) AS active,
+        SELECT count(*) FILTER (WHERE sb_is_online(agents)) AS active,
                count(*) FILTER (WHERE status = 'active' AND last_seen_at IS NULL) AS never_connected,
                count(*) FILTER (WHERE status = 'stale') AS stale,
                count(*) FILTER (WHERE status = 'revoked') AS revoked

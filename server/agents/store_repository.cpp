@@ -30,9 +30,9 @@ const QString storesWithAgents = uR"(
                    'id', a.id, 'name', a.name, 'status', a.status, 'default_mount', sa.report ->> 'default_mount',
                    'trouble', sa.report ->> 'trouble')) ORDER BY a.name))[1 : 50]) AS agents,
                jsonb_agg(DISTINCT coalesce(sa.report ->> 'default_mount', '')) AS agent_mounts,
-               CASE WHEN bool_and(jsonb_exists(sa.report, 'trouble')) FILTER (WHERE a.status = 'active')
-                    THEN max(sa.report ->> 'trouble') FILTER (WHERE a.status = 'active') END AS trouble,
-               bool_or(a.status = 'active') AS has_online_agent,
+               CASE WHEN bool_and(jsonb_exists(sa.report, 'trouble')) FILTER (WHERE sb_is_online(a))
+                    THEN max(sa.report ->> 'trouble') FILTER (WHERE sb_is_online(a)) END AS trouble,
+               bool_or(sb_is_online(a)) AS has_online_agent,
                bool_or(jsonb_exists(a.abilities, 'discover_unnamed')) AS lists_unnamed, bool_or(jsonb_exists(a.abilities, 'orders')) AS has_lock
         FROM served_stores sa JOIN agents a ON a.id = sa.agent_id WHERE sa.store_id = s.id GROUP BY sa.store_id) AS served ON true )"_s;
 
@@ -213,7 +213,7 @@ std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)
         SELECT * FROM (SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +
                                       storeColumns + uR"(
         FROM due s JOIN served_stores sa ON sa.store_id = s.id JOIN agents a ON a.id = sa.agent_id
-        WHERE EXISTS (SELECT FROM due) AND a.last_seen_at > now() - interval '5 minutes' AND NOT jsonb_exists(sa.report, 'trouble')
+        WHERE EXISTS (SELECT FROM due) AND sb_is_online(a) AND NOT jsonb_exists(sa.report, 'trouble')
           AND (sa.reported_name <> '' OR jsonb_exists(a.abilities, 'discover_unnamed'))
           AND NOT EXISTS (SELECT FROM served_stores own JOIN sync_jobs j ON j.discover_target = 'store:' || own.store_id
                           WHERE own.agent_id = a.id AND j.status IN ('queued', 'claimed'))

@@ -114,7 +114,7 @@ std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const 
                CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL THEN s.version END AS known_version
         FROM secrets s CROSS JOIN LATERAL (
             SELECT a.id FROM sb_agents_at(s.store_id, s.provider_type) a
-            WHERE a.last_seen_at > now() - interval '5 minutes' AND jsonb_exists(a.abilities, 'inspect')
+            WHERE a.is_online AND jsonb_exists(a.abilities, 'inspect')
               AND (jsonb_exists(a.abilities, 'any_names')
                    OR s.secret_ref !~ CASE s.provider_type WHEN 'aws-sm' THEN '!' ELSE '[%?#\\]' END)
             ORDER BY a.last_seen_at DESC LIMIT 1) AS a

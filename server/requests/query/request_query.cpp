@@ -197,7 +197,9 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     addWarnings(opened, sight);
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
-    domain::addSentences(request, caller.id, now, opened.projectName);
+    domain::addSentences(
+        request, caller.id, now, opened.projectName,
+        {.isUntaken = opened.warnings.isUntaken, .isAbandoned = opened.warnings.isAbandoned});
     request.summary = domain::summaryOf(request, now);
     return std::move(request);
 }

@@ -26,6 +26,7 @@ struct SentenceReader
     bool isRequester = false;
     core::Timestamp now = {};
     QStringView projectName = {};
+    JobDelay delay = {};
 };
 
 QString requesterText(const api::AccessRequest &request)
@@ -143,6 +144,11 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
     // The note of an approved request says what is wrong with the store.
     if (!request.note.isEmpty())
         return u"An agent %1 as soon as the secret store works again."_s.arg(work);
+    if (reader.delay.isUntaken)
+        return u"No agent has taken this yet. The agents of its store are busy or have stopped."_s;
+    if (reader.delay.isAbandoned)
+        return u"The agent that took this has stopped answering. The request waits for the next "
+               "agent."_s;
     return u"An agent %1 now."_s.arg(work);
 }
 
@@ -312,10 +318,12 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
 }
 
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
-                  QStringView projectName)
+                  QStringView projectName, JobDelay delay)
 {
-    const SentenceReader reader{
-        .isRequester = request.requesterId == readerId, .now = now, .projectName = projectName};
+    const SentenceReader reader{.isRequester = request.requesterId == readerId,
+                                .now = now,
+                                .projectName = projectName,
+                                .delay = delay};
     request.progressText = progressText(request, reader);
     request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
 }

@@ -14,8 +14,15 @@ void addWarning(api::AccessRequest &request, const QString &code);
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes);
 
+/// Signs that the agents of an approved request have stopped, before they count as offline.
+struct JobDelay
+{
+    bool isUntaken = false;
+    bool isAbandoned = false;
+};
+
 /// Sets `progressText` and `approvalEffect` from the other members, so these must be complete.
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
-                  QStringView projectName = {});
+                  QStringView projectName = {}, JobDelay delay = {});
 
 } // namespace sb::domain

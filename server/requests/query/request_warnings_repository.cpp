@@ -71,7 +71,7 @@ const QString binaryValue = uR"(
          THEN sb_has_binary_value(r.id) END AS binary_value)"_s;
 
 const QString anyInspector = uR"(
-    r.status = 'pending' AND EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND status = 'active') AS has_inspector)"_s;
+    r.status = 'pending' AND EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND sb_is_online(agents)) AS has_inspector)"_s;
 
 /// The arguments of sb_agents_for for the request `r`.
 const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_name,
@@ -212,6 +212,8 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
                           .rival = otherRequestIn(row.jsonObject("rival"_L1)),
                           .isHeldUp = request.status == api::RequestStatus::Approved &&
                                       job["held_up"_L1].toBool(),
+                          .isUntaken = job["untaken"_L1].toBool(),
+                          .isAbandoned = job["abandoned"_L1].toBool(),
                           .hasPassedChange = request.status == api::RequestStatus::Executed &&
                                              job["passed_change"_L1].toBool(),
                           .jobNote = job["note"_L1].toString(),

@@ -44,6 +44,10 @@ struct RequestWarnings
     /// For a queued patch: an earlier change of its secret has been due for over a minute. For a
     /// queued read: it waits for an earlier change.
     bool isHeldUp = false;
+    /// Its job has been due for 30 seconds, and no agent has claimed the job.
+    bool isUntaken = false;
+    /// The claim of its job has lapsed.
+    bool isAbandoned = false;
     /// For an executed read: it has not waited for an earlier change, which no agent could take.
     bool hasPassedChange = false;
     /// What an agent has said of the job that is queued or has succeeded.

@@ -27,7 +27,7 @@ const QString selectStores = uR"(
                    'rows', (SELECT jsonb_agg(named) FROM (SELECT id, store_id, cluster_name, kv_mount, status FROM secrets
                                                           WHERE provider_type = :provider AND secret_ref = :ref AND merged_into IS NULL) AS named)) AS found,
                CASE WHEN EXISTS (SELECT FROM candidates WHERE name = '') THEN sb_unknown_names(:provider) END AS unknown_names,
-               EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND status = 'active') AS has_inspector,
+               EXISTS (SELECT FROM agents WHERE jsonb_exists(abilities, 'inspect') AND sb_is_online(agents)) AS has_inspector,
                EXISTS (SELECT FROM current_locks) AS has_locks
         FROM meant) )"_s;
 

@@ -276,7 +276,7 @@ private Q_SLOTS:
         };
         const QByteArray removal = first("required_ability = 'remove'");
         const QByteArray able = other(R"(abilities = '["remove"]')");
-        const QByteArray offline = other("last_seen_at = now() - interval '1 hour'");
+        const QByteArray offline = other("status = 'stale'");
         const QByteArray trouble =
             R"(stores = '[{"provider_type": "vault", "trouble": "sealed"}]')";
         const QByteArray order =

@@ -128,7 +128,7 @@ private Q_SLOTS:
                  asks("change 1 key and remove 1 key", "[removal|competing request] 2"));
         QCOMPARE(step(plain, u"cancel"_s, m_developer).status, 200);
         QCOMPARE(summary(plain), u"developer asked to change 1 key of shop/db. [] 0 routine"_s);
-        m_fixture->sql("UPDATE agents SET last_seen_at = now() - interval '1 day'");
+        m_fixture->sql("UPDATE agents SET status = 'stale'");
         const QString later = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
         QCOMPARE(summary(patch(u"LATE"_s, {{u"not_before"_s, later}})),
                  asks("change 1 key", "[new key|later|no agent online] 1 routine"));

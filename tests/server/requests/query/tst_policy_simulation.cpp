@@ -266,7 +266,7 @@ void TestPolicySimulation::noLiveAgent()
     everywhere(true);
     QCOMPARE(m_fixture->asAgent(fitting, "POST", u"/heartbeat"_s).status, 204);
     everywhere(false);
-    m_fixture->sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
+    m_fixture->sql("UPDATE agents SET status = 'stale'");
     everywhere(true);
 }
 

@@ -467,7 +467,7 @@ void TestRequestSubmission::warnsWithoutALiveAgent()
     fixture.sql("INSERT INTO agents (name, scope_providers, secret_hash, last_seen_at) "
                 "VALUES ('a', '{file}', decode(repeat('00', 32), 'hex'), now())");
     QCOMPARE(fixture.query.get(fixture.as(user), alone->id)->warnings, QStringList{});
-    fixture.sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
+    fixture.sql("UPDATE agents SET status = 'stale'");
     QCOMPARE(fixture.query.get(fixture.as(user), alone->id)->warnings,
              QStringList{u"no_live_agent"_s});
 }
