@@ -108,7 +108,7 @@ int listStores(Session &session, const Invocation &)
         print(u'\n' + notes.join(u'\n'));
     // Scripts read HOURLY as the switch, so it keeps its heading and its values.
     if (session.form() == OutputForm::Table && !isForPeople && hasOtherInterval)
-        printNote(u"Note: HOURLY only says whether discoveries are automatic. Some stores have "
+        printNote(u"HOURLY only says whether discoveries are automatic. Some stores have "
                   "another interval, which “sbctl store show” prints."_s);
     return shown;
 }

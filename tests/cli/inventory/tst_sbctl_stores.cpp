@@ -115,7 +115,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(set + u"--interval 6h"_s), uR"(is on\. It runs every 6 h\.)"_s);
         const SbctlRun piped = admin(u"store list"_s);
         VERIFY_MATCH(QString::fromUtf8(piped.out), uR"(kv\s+(yes|true))"_s);
-        VERIFY_MATCH(piped.ending(), u"^0 Note: .*Some stores have another interval"_s);
+        VERIFY_MATCH(piped.ending(), u"^0 .*HOURLY .*Some stores have another interval"_s);
         QCOMPARE(admin(set + u"--off"_s).exitCode, 0);
         VERIFY_MATCH(shown(u"store list"_s), uR"(vault +eu +\d +0 +kv +off)"_s);
         VERIFY_MATCH(shown(set + u"--on"_s), u"every 6 h"_s);
