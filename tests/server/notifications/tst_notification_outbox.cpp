@@ -1,4 +1,5 @@
 // Which notifications are claimed for delivery, in which order, and with which facts.
+#include "server/maintenance/recovery.h"
 #include "server/notifications/notification_outbox.h"
 #include "server/notifications/notification_text.h"
 #include "shared/model/request_warning.h"
@@ -117,6 +118,8 @@ private Q_SLOTS:
     void messagesNameThePlaceAndTheTime();
     void approversAreWarnedOfAnUndoOverNewerValues();
     void theRequesterLearnsThatNoAgentTakesTheApprovedRequest();
+    void aRestoreTellsPeopleOnlyOfTheEnd();
+    void anExpiryWarnsOnlyOfAChangeThatMayBeWritten();
 };
 
 /// Receivers that are slow or down do not delay others, however many messages wait for them.
@@ -525,6 +528,44 @@ void TestNotificationOutbox::theRequesterLearnsThatNoAgentTakesTheApprovedReques
     QCOMPARE(told.event, domain::NotificationEvent::Approved);
     const QString text = notify::mailTextOf(told);
     QVERIFY2(text.contains(model::warningText(u"no_live_agent"_s)), qPrintable(text));
+}
+
+/// The backup has unsent messages that ask for votes and for a value, and that report an approval.
+void TestNotificationOutbox::aRestoreTellsPeopleOnlyOfTheEnd()
+{
+    MessageFixture fixture;
+    fixture.addUser(u"cleo"_s, {u"developer"_s});
+    fixture.setWorkflow(R"(remind_after_seconds = 3600, notification_channels =
+        '["email:approvers", "email:requester", "slack:https://a.example/a"]')");
+    (void)fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    fixture.end(fixture.submitted(fixture.dora, RequestFixture::aPatch()), "approved");
+    (void)fixture.ask(u"cleo@example.org"_s);
+    fixture.remind();
+    QCOMPARE(fixture.value("SELECT string_agg(DISTINCT event, ' ') FROM notification_outbox"),
+             u"approved submitted value_asked waiting"_s);
+
+    (void)services::Recovery(fixture.db.database).recover(RequestFixture::asSystem());
+    fixture.remind();
+    QCOMPARE(fixture.told(), QStringList({u"email:cleo value_unneeded"_s, u"email:dora expired"_s,
+                                          u"slack expired"_s}));
+}
+
+void TestNotificationOutbox::anExpiryWarnsOnlyOfAChangeThatMayBeWritten()
+{
+    MessageFixture fixture;
+    fixture.setWorkflow(R"(notification_channels = '["email:requester"]')");
+    const services::Recovery recovery(fixture.db.database);
+    const auto textsThatWarn = [&] {
+        return textsForPeople(fixture.deliver().at(0)).filter(u"may have written"_s).size();
+    };
+    fixture.end(fixture.submitted(fixture.dora, RequestFixture::aPatch()), "expired");
+    QCOMPARE(textsThatWarn(), 0);
+    (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
+    (void)recovery.recover(RequestFixture::asSystem());
+    QCOMPARE(textsThatWarn(), 0);
+    (void)fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    (void)recovery.recover(RequestFixture::asSystem());
+    QCOMPARE(textsThatWarn(), 4);
 }
 
 QTEST_GUILESS_MAIN(TestNotificationOutbox)

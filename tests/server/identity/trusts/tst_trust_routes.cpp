@@ -1,4 +1,6 @@
 // Trusts and the logins of pipelines, with an issuer that signs with real keys.
+#include "server/maintenance/recovery.h"
+#include "server/platform/sweepers/sweeper.h"
 #include "shared/core/uuid_text.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/fakes/pipeline_issuer.h"
@@ -112,6 +114,20 @@ private Q_SLOTS:
         QCOMPARE(bench.as(login, "GET", me).status, 401);
         QVERIFY(!bench.logIn().isEmpty());
         QCOMPARE(bench.broker.count("api_tokens"), 1);
+    }
+
+    void aRestoreEndsTheLoginButNoApiToken()
+    {
+        Bench bench(m_issuer);
+        QCOMPARE(bench.add().status, 201);
+        const QByteArray login = bench.logIn();
+        const QByteArray token = bench.broker.makeToken(u"ci"_s, {}, u"admin"_s);
+        QCOMPARE(bench.as(login, "GET", me).status, 200);
+
+        (void)services::Recovery(bench.broker.db.database).recover(sweepers::systemCall());
+        QCOMPARE(bench.as(login, "GET", me).status, 401);
+        QCOMPARE(bench.as(token, "GET", me).status, 200);
+        QCOMPARE(bench.as(bench.logIn(), "GET", me).status, 200);
     }
 
     void refusalsLookAlikeAndTheTrailSaysWhy()
