@@ -104,6 +104,7 @@ private Q_SLOTS:
     void passwordsAreNoArguments_data();
     void passwordsAreNoArguments();
     void noServerStartsBeforeTheRestoreIsFinished();
+    void aServerThatStillRunsGetsNoBackup();
     void theLifeCycleGoesOn();
     void aMovedDatabaseLosesNoEvent_data();
     void aMovedDatabaseLosesNoEvent();
@@ -346,6 +347,21 @@ void TestRestore::noServerStartsBeforeTheRestoreIsFinished()
     QCOMPARE(test::sqlValue(owner,
                             "SELECT count(*) FROM audit_events WHERE action = 'database.restore'"),
              u"1"_s);
+}
+
+/// A server looks for an unfinished restore only at its start. As the owner, it needs no grant.
+void TestRestore::aServerThatStillRunsGetsNoBackup()
+{
+    const QString owner = emptyDatabase();
+    ServeProcess server(owner, test::freePort());
+    server.start();
+    test::runSql(owner, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+
+    const Ended refused = script(u"restore"_s, m_file, owner);
+    QVERIFY2(refused.said.contains("Stop all servers"), refused.said.constData());
+    QCOMPARE(refused.exitCode, 1);
+    QCOMPARE(test::sqlValue(owner, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"),
+             u"0"_s);
 }
 
 void TestRestore::theLifeCycleGoesOn()
