@@ -126,10 +126,15 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
     if (isNamedByScope && (agent.typesNeedingName.contains(type) ||
                            (one.store && !one.own && one.store->isReportedByName)))
         return wrongNameNote(type, name, {one.link.meantName});
-    if (one.own)
+    const QStringList had = storesLeftOut(agent, type, wanted, known);
+    // An agent may have left the store without a name for a named one, in an earlier version. If it
+    // then loses its name, going back would put the named store under other rules.
+    const bool goesBack = name.isEmpty() && agent.typesNeedingName.contains(type) && one.own &&
+                          !one.own->isServing && !had.isEmpty();
+    if (one.own && !goesBack)
         return isDisplaced(one, wanted) ? displacedNameNote(type, name, one.store->name)
                                         : QString();
-    if (const QStringList had = storesLeftOut(agent, type, wanted, known); !had.isEmpty())
+    if (!had.isEmpty())
         return wrongNameNote(type, name, had);
     if (!isNameInScope(agent.scope, one.link.meantName))
         return wrongNameNote(type, name, *agent.scope.clusters);

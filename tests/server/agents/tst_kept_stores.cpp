@@ -143,6 +143,11 @@ private Q_SLOTS:
             "reports no name");
         row("an older agent that begins to send a name", "- prod", "", "old prod", "- prod", "prod",
             "");
+        row("and then loses that name", "- prod", "", "old prod -", "- prod", "",
+            "without a name, because it is the agent of the store “prod”.");
+        row("no name, after it has left the store without one", "", "", "-+prod prod -", "- prod",
+            "", "without a name, because it is the agent of the store “prod”.");
+        row("no name again after a refused name", "dev", "", "- prod -", "- dev", "-", "");
 
         row("a rename, then the new name", "", "dev", "dev dev>test test", "test", "test", "");
         row("the new name, then the rename", "", "dev", "dev test dev>test test", "test", "test",
