@@ -25,6 +25,10 @@ const QString namedKeyOption = u"--key"_s;
 /// sent nor printed.
 Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
+    // Here a caller who cannot see the keys is refused too. checkTypedKeys() would only warn.
+    if (const QStringList pairs = given.options.value(namedKeyOption).filter(u"="_s);
+        !pairs.isEmpty())
+        refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
     if (!given.positionals.contains(u"key"_s))
         return given;
     const QStringList words = QStringList{given.argument(u"key"_s)} + given.further;

@@ -49,7 +49,7 @@ PathReadings readTypedPath(const NameParts &typed)
 
 QString validateTypedKey(const QString &key, const QStringList &known)
 {
-    return key.indexOf(u'=') <= 0 || known.contains(key)
+    return !key.contains(u'=') || known.contains(key)
                ? QString()
                : u"A name with “=” is not a known key. It may contain a value, and names of keys "
                  "are not secret."_s;
