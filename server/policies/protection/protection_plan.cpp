@@ -97,17 +97,23 @@ bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretAre
 }
 
 /// As in the name of a secret, the mount may stand before the path of a known folder.
-api::NameParts withMountRead(const api::NameParts &typed, const std::vector<SecretArea> &secrets)
+api::NameParts withMountRead(const api::NameParts &typed, const RuleSet &rules,
+                             const std::vector<SecretArea> &secrets)
 {
+    const auto stores = rules.names.storesOf(typed);
+    if (!stores)
+        return typed;
     const auto isKnown = [&](const api::NameParts &folder) {
         return std::ranges::any_of(secrets, [&](const SecretArea &area) {
-            return (!folder.mount || area.mount == folder.mount) &&
+            return std::ranges::count(*stores, area.storeId, &api::NamedStore::id) > 0 &&
+                   (!folder.mount || area.mount == folder.mount) &&
                    !pathsBelow(area.paths, folder.path).empty();
         });
     };
-    const auto readings = api::readTypedPath(typed).withMount;
-    const auto known = std::ranges::find_if(readings, isKnown);
-    return known == readings.end() || isKnown(typed) ? typed : *known;
+    std::vector<api::NameParts> known = api::readTypedPath(typed).withMount;
+    std::erase_if(known, [&](const api::NameParts &reading) { return !isKnown(reading); });
+    const bool isOneMount = !known.empty() && known.front().mount == known.back().mount;
+    return isOneMount && !isKnown(typed) ? known.front() : typed;
 }
 
 /// Returns why no secret will ever be in the folder, so that `anyway` cannot help. Empty: one can.
@@ -308,8 +314,8 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
         return unfitFolder(u"Name a folder, such as shop/prod/."_s);
     const auto listed = secretsListedBy(caller, rules, std::move(secrets));
     const bool seesAll = listsAllSecrets(caller);
-    auto folder =
-        theOnlyFolder(seesAll ? withMountRead(*parts, listed) : *parts, rules, listed, seesAll);
+    auto folder = theOnlyFolder(seesAll ? withMountRead(*parts, rules, listed) : *parts, rules,
+                                listed, seesAll);
     if (!folder)
         return folder;
     if (const QString fault = validateFolderLimits(*folder, rules); !fault.isEmpty())

@@ -432,6 +432,22 @@ private Q_SLOTS:
         QVERIFY(shop.approves(u"kim"_s, id));
     }
 
+    void theMountIsNeverGuessed()
+    {
+        Shop shop;
+        const auto folderOf = [&](const QString &typed) {
+            return shop.protect(R"("anyway":true,"dry_run":true)", typed)
+                .json()[u"folder"]
+                .toString();
+        };
+        test::PlayedAgent us(shop, test::servedVault(u"us"_s, u"kv/shop"_s));
+        us.discover({{u"prod/db"_s, 1}, {u"crm/db"_s, 1}});
+        QCOMPARE(folderOf(u"kv/shop/crm/"_s), u"us:crm/"_s);
+        QCOMPARE(folderOf(u"eu:kv/shop/prod/"_s), u"eu:shop/prod/"_s);
+        QCOMPARE(folderOf(u"us:kv/shop/prod/"_s), u"us:prod/"_s);
+        QCOMPARE(shop.protect({}, u"kv/shop/prod/"_s).error(), u"cluster_ambiguous"_s);
+    }
+
     void aStoreWithoutANameMustBeTheOnlyOfItsType()
     {
         SecretFixture site;
