@@ -3,6 +3,7 @@
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/texts/workflow_text.h"
+#include "shared/api/typed_input.h"
 
 #include <algorithm>
 
@@ -139,6 +140,8 @@ QString ChannelsEditor::problem() const
         if (isMail && (!address.contains(u'@') || address.contains(u' ')))
             return tr("“%1” is no e-mail address. Enter one address in each line.")
                 .arg(oneLine(address));
+        if (const QString pasted = api::validateTypedAddress(address); isMail && !pasted.isEmpty())
+            return tr("“%1” %2.").arg(oneLine(address), pasted);
         if (!isMail && !isUrl)
             return tr("The address for %1 must begin with https://.").arg(line.kind->currentText());
     }

@@ -5,6 +5,7 @@
 #include "server/platform/common/email_rules.h"
 #include "server/platform/crypto/password_hash.h"
 #include "server/platform/transactions/current_actor.h"
+#include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::services {
@@ -241,11 +242,16 @@ core::Failure PasswordService::refuse(const domain::CallContext &call, const QSt
                                       const std::optional<QUuid> &user) const
 {
     recordRefusal(call, email, kind, user);
-    return failure(ErrorCode::InvalidCredentials,
-                   m_parts.onlyFor && use == PasswordUse::Login
-                       ? u"Login failed. Only emergency accounts can log in with a password. Use "
-                         "the identity provider: sbctl login --sso"_s
-                       : u"Login failed. Check the e-mail address and the password."_s);
+    if (m_parts.onlyFor && use == PasswordUse::Login)
+        return failure(ErrorCode::InvalidCredentials,
+                       u"Login failed. Only emergency accounts can log in with a password. Use "
+                       "the identity provider: sbctl login --sso"_s);
+    QString text = u"Login failed. Check the e-mail address and the password."_s;
+    // This depends only on the typed text, so it does not tell which accounts exist.
+    if (const QString pasted = api::validateTypedAddress(email);
+        use == PasswordUse::Login && !pasted.isEmpty())
+        text += u" The name of an account %1."_s.arg(pasted);
+    return failure(ErrorCode::InvalidCredentials, text);
 }
 
 Result<PasswordService::Attempt> PasswordService::countChange(const domain::CallContext &call) const

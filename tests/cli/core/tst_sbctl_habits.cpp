@@ -150,7 +150,7 @@ const std::vector<Use> addressUses{
     {Kind::Addresses, "<email>", "user invite", "@"},
     {Kind::Addresses, "--approver EMAIL", "protect", "crm/prod/ --dry-run --approver @"},
     {Kind::Address, "<email>", "user add", "@ --service"},
-    {Kind::Address, "<email>", "login", "@ --password-stdin", "Login failed"},
+    {Kind::Address, "<email>", "login", "@ --password-stdin"},
     {Kind::Address, "--email ADDRESS", "user update", "developer@secret-broker.dev --email @"},
     {Kind::Address, "<user>",
      "user disable,user enable,user unlock,user unlink,user reset-second-factor,token list,trust "
@@ -474,6 +474,27 @@ private Q_SLOTS:
               u"user update odd@example.org, --email odd@example.org"_s})
             VERIFY_MATCH((line.startsWith(u"change"_s) ? developer(line) : admin(line)).ending(),
                          u"^0 "_s);
+    }
+
+    void aKeyWithAValueIsRefusedAlsoWithoutTheRightToList()
+    {
+        const QString token = m_fixture->runtimeDirectory(m_developer) + u"/narrow"_s;
+        QCOMPARE(
+            developer(u"token create me narrow --permission secret.request --token-file "_s + token)
+                .exitCode,
+            0);
+        m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
+        QStringList answers;
+        for (const char *line :
+             {"change crm/prod/db --key K=hunter2", "read crm/prod/db --timeout 1s --key K=hunter2",
+              "read crm/prod/db --timeout 1s --key =hunter2"})
+            answers.append(allOf(developer(Text(line) + u" --reason x"_s)));
+        const SbctlRun literal =
+            developer(u"request read vault crm/prod/db --key cn=admin --reason x"_s);
+        m_fixture->variables.clear();
+        for (const QString &answer : std::as_const(answers))
+            VERIFY_MATCH(answer, u"(?s)^2 (?!.*hunter2).*remove it from the history"_s);
+        VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A name with “=”"_s);
     }
 
     void theServerWarnsOfAValueInAKey()

@@ -193,6 +193,11 @@ private Q_SLOTS:
         typeInto(dialog, u"name"_s, u"loud"_s);
         ConsoleFixture::child<QCheckBox>(dialog, u"email:approvers"_s)->setChecked(true);
         clickOn(dialog, u"addChannel"_s);
+        typeInto(dialog, u"channelAddress"_s, u"a@example.org,b@example.org"_s);
+        clickOn(dialog, u"send"_s);
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-notification_channels"_s)
+                    ->text()
+                    .contains(u"b@example.org” must be one bare e-mail address"_s));
         typeInto(dialog, u"channelAddress"_s, u"https://hooks.example.org/a,b"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-notification_channels"_s)
