@@ -267,6 +267,24 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
     return deciders;
 }
 
+/// Returns the end of a sentence that names the policies which decide only in parts of the folder.
+QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
+{
+    constexpr qsizetype maxNamed = 5;
+    QStringList names;
+    for (const FolderDecider &part : deciders) {
+        const api::Policy *policy = part.choice.policy;
+        if (policy && policy != deciders.at(part.type == RequestType::Read ? 1 : 0).choice.policy)
+            names.append(core::quoted(policy->name));
+    }
+    names.removeDuplicates();
+    if (names.size() > maxNamed)
+        return u", except where %1 other policies decide"_s.arg(names.size());
+    return names.isEmpty()
+               ? QString()
+               : u", except where the policy %1 decides"_s.arg(core::alternatives(names));
+}
+
 struct RivalPolicies
 {
     std::vector<const api::Policy *> outranked = {};
@@ -515,7 +533,7 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
             ? u"Changes and reads in %1 need %2."_s.arg(folder.name, needs(0))
             : u"Changes in %1 need %2, and reads need %3."_s.arg(folder.name, needs(0), needs(1));
     if (folder.hasAllMounts)
-        text += u" This holds in every mount."_s;
+        text += u" This holds in every mount%1."_s.arg(exceptionsAmong(deciders));
     else if (folder.target.kvMount)
         text += u" This holds only in the mount %1."_s.arg(core::quoted(*folder.target.kvMount));
     return text;

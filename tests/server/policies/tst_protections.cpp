@@ -287,6 +287,18 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"other"_s)), u"eu:"_s);
     }
 
+    void aMountWithOtherApproversIsNamedAsAnException()
+    {
+        Shop shop;
+        const QString role = shop.value("SELECT id FROM roles WHERE name = 'approver'");
+        shop.addRule(u"team"_s, R"("approver_role_id":")" + role.toLatin1() + '"',
+                     R"("kv_mount":"team")", 100);
+        QCOMPARE(
+            shop.protect({}, u"eu:"_s).json()[u"text"].toString(),
+            u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount, except where the policy “team” decides."_s);
+        QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"team"_s);
+    }
+
     /// Version 0.5.0 saved the same objects for `eu:`.
     void aStoreWithOneProtectedMountIsWidened()
     {
