@@ -148,8 +148,9 @@ void showWeakening(const Proposal &proposal)
     printLine(
         proposal.review.effect
             ? u"These changes weaken rules."_s
-            : u"The server cannot tell whether these changes weaken rules. For that, it needs "
-              u"version 0.5.0, and you need the permissions for all changes. The changes must also fit into one call."_s);
+            : u"The server cannot tell whether these changes weaken rules. For that, the server "
+              "needs version 0.5.0 or later, and you need the permissions for all changes. If "
+              "there are very many changes, apply them in smaller parts."_s);
 }
 
 /// Prints everything but the steps, on standard error.
@@ -286,7 +287,7 @@ QString whyStepByStep(const Session &session, const Proposal &proposal)
     if (!session.hasFeature(QString::fromLatin1(contract::routes::apply)))
         return u"This server is older than version 0.6.0."_s;
     return proposal.review.checkedSteps < proposal.steps.size()
-               ? u"The plan is too large for one call."_s
+               ? u"The server cannot save so many changes together."_s
                : QString();
 }
 

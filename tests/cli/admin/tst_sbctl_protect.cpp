@@ -1,6 +1,7 @@
 // `sbctl protect`.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/programs/terminal.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -42,6 +43,30 @@ private Q_SLOTS:
         VERIFY_MATCH(exported(), u"approver_role: .?shop/prod approvers"_s);
         VERIFY_MATCH(run(protect + u"--anyway"_s).ending(), u"^6 .*pass --weaken"_s);
         QVERIFY(run(protect + u"--anyway --weaken -o json"_s).json()[u"is_saved"].toBool());
+    }
+
+    void asksBeforeItOutranksThePolicyForProduction()
+    {
+        SbctlFixture fixture;
+        fixture.programs.startAgent();
+        fixture.login(u"admin"_s);
+        const auto run = [&](const QString &line) { return fixture.runLine(u"admin"_s, line); };
+        QTRY_COMPARE(run(u"store list -o json"_s).json().toArray().size(), 1);
+        QCOMPARE(run(u"workflow create three --min-approvers 3"_s).exitCode, 0);
+        QCOMPARE(run(u"policy create production --workflow three --match environment_type=prod"_s)
+                     .exitCode,
+                 0);
+
+        test::Terminal terminal(
+            test::programPath(u"sbctl"_s),
+            u"protect crm/prod/ --approver approver@secret-broker.dev --production --anyway"_s
+                .split(u' '),
+            fixture.environmentOf(u"admin"_s));
+        QVERIFY2(terminal.hasNext("outranks the policy “production”") && terminal.hasNext("[y/N]"),
+                 terminal.shown());
+        terminal.type("\n");
+        QCOMPARE(terminal.exitCode(), 1);
+        QVERIFY(!run(u"export"_s).out.contains("crm"));
     }
 };
 
