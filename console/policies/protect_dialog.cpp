@@ -3,6 +3,7 @@
 #include "console/forms/form_fields.h"
 #include "console/pages/records.h"
 #include "shared/api/protection.h"
+#include "shared/api/secret_name.h"
 
 namespace sb::console {
 
@@ -42,6 +43,16 @@ QString correctedFolder(QString folder, const api::PathCheck &mistake)
         folder += u'/';
     return typed == meant && folder.endsWith(wrong) ? folder.chopped(wrong.size()) + right
                                                     : QString();
+}
+
+/// The label of a whole store or mount ends in “(everything)”, and leaves out the only store.
+QString nameToProtect(const api::SecretFolder &listed)
+{
+    if (!listed.secretRefPrefix.isEmpty())
+        return listed.folder;
+    const QString name = listed.folder.left(listed.folder.lastIndexOf(u'('));
+    const QString store = listed.clusterName.isEmpty() ? listed.providerType : listed.clusterName;
+    return name.isEmpty() ? api::writeSecretName({.store = store}) : name;
 }
 
 class ProtectDialog final : public FormFields<ProtectionInput, FormDialog>
@@ -119,7 +130,7 @@ private:
                     m_folder->addItem(
                         u"%1 (%2)"_s.arg(oneLine(each.folder),
                                          counted(each.secrets, tr("secret"), tr("secrets"))),
-                        each.folder);
+                        nameToProtect(each));
                 m_folder->setCurrentIndex(-1);
                 m_folder->setEditText(text);
             });

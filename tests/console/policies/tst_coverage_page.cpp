@@ -344,6 +344,24 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).startsWith(u"Covers 2 secrets"_s));
     }
 
+    void everythingInTheListIsTheWholeStore()
+    {
+        CoveredShop shop;
+        shop.signIn(u"admin"_s);
+        const std::unique_ptr<QDialog> form(console::protectFolder(shop.session(), {}));
+        form->show();
+        auto *folder = ConsoleFixture::child<QComboBox>(form.get(), u"folder"_s);
+        const auto offered = [folder] {
+            return folder->findText(u"(everything)"_s, Qt::MatchContains);
+        };
+        QTRY_VERIFY(offered() >= 0);
+        folder->setCurrentIndex(offered());
+        test::typeInto(form.get(), u"approvers"_s, u"approver@example.org"_s);
+        const QString said = ConsoleFixture::awaitPreview(form.get());
+        QVERIFY2(said.contains(u"in eu-1: need 1 of"_s) && said.contains(u"in every mount"_s),
+                 qPrintable(said));
+    }
+
     void anObjectionIsAcceptedOnlyOnceItIsSeen()
     {
         CoveredShop shop;
