@@ -142,7 +142,7 @@ public:
                          .icon = u"requests"_s,
                          .run =
                              [this](const Job &job) {
-                                 Q_EMIT pageWanted(u"requests"_s, core::toText(*job.requestId));
+                                 Q_EMIT pageWanted(u"inbox"_s, core::toText(*job.requestId));
                              },
                          .isShown = [](const Job &job) { return job.requestId.has_value(); }}}};
         if (session().may(model::permissions::secretList))

@@ -30,7 +30,7 @@ AccountMenu::AccountMenu(Session &session, QWidget &window, QMenu &menu)
 
 void AccountMenu::showState()
 {
-    for (QAction *action : items())
+    for (QAction *action : {m_password, m_secondFactor, m_sessions, m_locks})
         action->setEnabled(m_session.isSignedIn());
     // The identity provider has its own password and second factor.
     for (QAction *action : {m_password, m_secondFactor})

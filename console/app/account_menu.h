@@ -17,11 +17,6 @@ public:
     /// Adds its items to `menu`, which owns this object. `session` and `window` must outlive it.
     AccountMenu(Session &session, QWidget &window, QMenu &menu);
 
-    [[nodiscard]] QList<QAction *> items() const
-    {
-        return {m_password, m_secondFactor, m_sessions, m_locks};
-    }
-
 Q_SIGNALS:
     void passwordChangeWanted();
 

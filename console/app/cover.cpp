@@ -3,6 +3,7 @@
 #include "console/style/text_style.h"
 
 #include <QHBoxLayout>
+#include <QToolButton>
 
 namespace sb::console {
 
@@ -38,6 +39,21 @@ Cover::Cover(QWidget *pages, QWidget *parent)
     for (QWidget *each : std::initializer_list<QWidget *>{m_text, m_place, m_pages})
         addWidget(each);
     connect(m_text, &EmptyState::actionTriggered, this, &Cover::actionTriggered);
+}
+
+void Cover::offerMenu(QMenu &menu)
+{
+    for (QWidget *cover : std::initializer_list<QWidget *>{m_text, m_place}) {
+        auto *button = new QToolButton(cover);
+        button->setObjectName(u"menu"_s);
+        button->setText(tr("Menu"));
+        button->setToolTip(tr("Settings, theme and version (F10)"));
+        button->setMenu(&menu);
+        button->setPopupMode(QToolButton::InstantPopup);
+        // The keyboard has F10, and the focus belongs to the form.
+        button->setFocusPolicy(Qt::NoFocus);
+        button->move(10, 10);
+    }
 }
 
 void Cover::showPages()

@@ -16,6 +16,9 @@ public:
     /// Takes ownership of `pages`.
     explicit Cover(QWidget *pages, QWidget *parent = nullptr);
 
+    /// Adds a button for the menu while the pages are covered.
+    void offerMenu(QMenu &menu);
+
     void showPages();
     void showText(const EmptyStateText &text);
     /// The form becomes a part of the window. It is still closed like a dialog.

@@ -1,8 +1,8 @@
 #include "console/app/main_window.h"
 
+#include "console/app/about_box.h"
 #include "console/app/account_menu.h"
 #include "console/app/command_palette.h"
-#include "console/app/environment_text.h"
 #include "console/app/object_search.h"
 #include "console/app/settings_dialog.h"
 #include "console/requests/asked_value_banners.h"
@@ -13,7 +13,6 @@
 #include "console/widgets/first_size.h"
 #include "console/widgets/secret_clipboard.h"
 #include "console/widgets/tab_order.h"
-#include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -26,9 +25,9 @@
 #include <QDialog>
 #include <QHBoxLayout>
 #include <QMenu>
-#include <QMenuBar>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QShortcut>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -51,6 +50,8 @@ void shareWithDialogs(QAction &action, const QWidget &window)
                      });
 }
 
+const QString managingHeading = u"manage"_s;
+
 /// Returns the id under which the navigation or its tabs have the page.
 QString navigationId(const PageInfo &info)
 {
@@ -62,18 +63,19 @@ QString navigationId(const PageInfo &info)
 MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &credentials,
                        Theme &theme, QWidget *parent)
     : QMainWindow(parent), m_session(session), m_store(store), m_theme(theme),
-      m_strip(new EnvironmentStrip(this)),
+      m_menu(new QMenu(this)), m_sidebar(new Sidebar(*m_menu, this)),
       m_offline(new OfflineBanner([&session] { return session.untilRetry(); }, this)),
-      m_expired(new Banner(this)), m_navigation(new NavigationList(this)),
-      m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)),
-      m_cover(new Cover(makeWorkArea(), this)), m_login(session, store, credentials, *m_cover)
+      m_expired(new Banner(this)), m_navigation(&m_sidebar->navigation()),
+      m_pages(new QStackedWidget(this)), m_cover(new Cover(makeWorkArea(), this)),
+      m_login(session, store, credentials, *m_cover)
 {
     setObjectName(u"mainWindow"_s);
     resize(sizeOnScreen(*this, {1280, 840}));
     setMinimumSize(800, 470);
     m_expired->setObjectName(u"expired"_s);
     makeCentral();
-    makeMenus();
+    makeMenu();
+    addFrameKeys();
     connect(&m_session, &Session::stateChanged, this, &MainWindow::followState);
     connect(&m_session, &Session::userChanged, this, &MainWindow::buildPages);
     connect(&m_session, &Session::refreshDue, this, &MainWindow::refreshPages);
@@ -96,8 +98,7 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
             [this](const QString &id) { showPage(id); });
     connect(m_navigation, &QListWidget::itemClicked, this, &MainWindow::enterChosenPage);
     connect(m_navigation, &QListWidget::itemActivated, this, &MainWindow::enterChosenPage);
-    connect(m_tabs, &QTabBar::currentChanged, this,
-            [this](int at) { showPage(m_tabs->tabData(at).toString()); });
+    connect(m_sidebar, &Sidebar::searchWanted, m_paletteAction, &QAction::trigger);
     connect(&m_idle, &IdleLock::idled, &m_session, &Session::lock);
     connect(&m_idle, &IdleLock::inputWanted, &m_desktopInput, &DesktopInput::ask);
     connect(&m_desktopInput, &DesktopInput::seen, &m_idle, &IdleLock::noteInput);
@@ -112,7 +113,6 @@ MainWindow::~MainWindow()
     // Dialogs and pages refer to members of the window, so they are deleted first.
     m_session.disconnect(this);
     m_navigation->disconnect(this);
-    m_tabs->disconnect(this);
     qDeleteAll(findChildren<QDialog *>(Qt::FindDirectChildrenOnly));
     // Not `takeCentralWidget`: Qt would style all widgets again for their new parent.
     centralWidget()->hide();
@@ -126,28 +126,11 @@ QWidget *MainWindow::makeWorkArea()
 {
     auto *work = new QWidget(this);
     work->setObjectName(u"workArea"_s);
-    auto *sidebar = new QFrame(work);
-    sidebar->setObjectName(u"sidebar"_s);
-    sidebar->setFixedWidth(std::max(200, fontMetrics().averageCharWidth() * 26));
-    auto *side = new QVBoxLayout(sidebar);
-    side->setContentsMargins(0, 0, 0, 0);
-    side->addWidget(m_navigation);
     auto *row = new QHBoxLayout(work);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
-    row->addWidget(sidebar);
-    m_tabs->setObjectName(u"pageTabs"_s);
-    m_tabs->setAccessibleName(tr("Related pages"));
-    m_tabs->setAccessibleDescription(tr("The selected page is shown below these tabs."));
-    m_tabs->setExpanding(false);
-    m_tabs->setFocusPolicy(Qt::TabFocus);
-    auto *above = new QHBoxLayout;
-    above->setContentsMargins(spacing::two, 0, spacing::two, 0);
-    above->addWidget(m_tabs);
-    auto *content = new QVBoxLayout;
-    content->addLayout(above);
-    content->addWidget(m_pages, 1);
-    row->addLayout(content, 1);
+    row->addWidget(m_sidebar);
+    row->addWidget(m_pages, 1);
     return work;
 }
 
@@ -157,38 +140,23 @@ void MainWindow::makeCentral()
     auto *column = new QVBoxLayout(central);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    for (QWidget *banner : std::initializer_list<QWidget *>{m_strip, m_offline, m_expired})
+    for (Banner *banner : std::initializer_list<Banner *>{
+             m_offline, m_expired, new WantedValuesBanner(m_session, central)}) {
+        banner->setProperty("across", true);
         column->addWidget(banner);
-    column->addWidget(new WantedValuesBanner(m_session, central));
+    }
     column->addWidget(m_cover, 1);
+    m_cover->offerMenu(*m_menu);
     setCentralWidget(central);
 }
 
-void MainWindow::makeMenus()
+void MainWindow::makeMenu()
 {
-    QMenu *session = menuBar()->addMenu(tr("&Session"));
-    m_newRequestAction = session->addAction(icon(u"submit"_s), tr("&Create request…"), this,
-                                            [this] { showPage(u"requests"_s, u"new"_s); });
+    m_newRequestAction = m_menu->addAction(icon(u"add"_s), tr("&New request…"), this,
+                                           [this] { showPage(u"inbox"_s, u"new"_s); });
     connect(m_pages, &QStackedWidget::currentChanged, this, &MainWindow::offerNewRequest);
-    m_signInAction = session->addAction(tr("Sign &in"), this, [this] { askForLogin(); });
-    m_lockAction = session->addAction(icon(u"lock"_s), tr("&Lock"), QKeySequence(u"Ctrl+L"_s),
-                                      &m_session, &Session::lock);
-    shareWithDialogs(*m_lockAction, *this);
-    m_signOutAction =
-        session->addAction(icon(u"logout"_s), tr("Sign &out"), this, [this] { m_login.signOut(); });
-    session->addSeparator();
-    const auto *account = new AccountMenu(m_session, *this, *session);
-    connect(account, &AccountMenu::passwordChangeWanted, &m_login, &LoginFlow::changePassword);
-    auto *ofAccount = new QMenu(this);
-    ofAccount->addActions(account->items());
-    ofAccount->addSeparator();
-    ofAccount->addActions({m_lockAction, m_signOutAction});
-    m_strip->setAccountMenu(*ofAccount);
-    session->addAction(icon(u"settings"_s), tr("Se&ttings…"), QKeySequence(u"Ctrl+,"_s), this,
-                       &MainWindow::showSettings);
-    session->addSeparator();
-    session->addAction(tr("&Quit"), QKeySequence(u"Ctrl+Q"_s), this, &MainWindow::quit);
-    QMenu *view = menuBar()->addMenu(tr("&View"));
+    m_goMenu = m_menu->addMenu(tr("&Go"));
+    QMenu *view = m_menu->addMenu(tr("&View"));
     m_refreshAction =
         view->addAction(icon(u"refresh"_s), tr("&Refresh"), QKeySequence::Refresh, this, [this] {
             if (Page *shown = currentPage())
@@ -207,23 +175,46 @@ void MainWindow::makeMenus()
         action->setChecked(m_store.look() == choice);
         looks->addAction(action);
     }
-    m_goMenu = menuBar()->addMenu(tr("&Go"));
-    QMenu *help = menuBar()->addMenu(tr("&Help"));
-    help->addAction(icon(u"info"_s), tr("&About Secret Broker"), this, &MainWindow::showAbout);
+    m_menu->addSeparator();
+    const auto *account = new AccountMenu(m_session, *this, *m_menu);
+    connect(account, &AccountMenu::passwordChangeWanted, &m_login, &LoginFlow::changePassword);
+    m_menu->addSeparator();
+    m_menu->addAction(icon(u"settings"_s), tr("Se&ttings…"), QKeySequence(u"Ctrl+,"_s), this,
+                      &MainWindow::showSettings);
+    m_menu->addAction(icon(u"info"_s), tr("&About Secret Broker"), this,
+                      [this] { showAbout(*this); });
+    m_menu->addSeparator();
+    m_signInAction = m_menu->addAction(tr("Sign &in"), this, [this] { askForLogin(); });
+    m_lockAction = m_menu->addAction(icon(u"lock"_s), tr("&Lock"), QKeySequence(u"Ctrl+L"_s),
+                                     &m_session, &Session::lock);
+    shareWithDialogs(*m_lockAction, *this);
+    m_signOutAction =
+        m_menu->addAction(icon(u"logout"_s), tr("Sign &out"), this, [this] { m_login.signOut(); });
+    m_menu->addAction(tr("&Quit"), QKeySequence(u"Ctrl+Q"_s), this, &MainWindow::quit);
+}
+
+void MainWindow::addFrameKeys()
+{
+    // The keys of the menu also work while the sidebar is covered.
+    addAction(m_menu->menuAction());
+    new QShortcut(Qt::Key_F10, this, this, [this] {
+        m_menu->popup(mapToGlobal(QPoint(10, height() - m_menu->sizeHint().height() - scaled(52))));
+    });
+    new QShortcut(Qt::Key_F6, this, this, [this] { focusNextPart(true); });
+    new QShortcut(Qt::SHIFT | Qt::Key_F6, this, this, [this] { focusNextPart(false); });
 }
 
 void MainWindow::setLook(LookChoice look)
 {
     m_store.setLook(look);
     m_theme.apply(look);
-    updateStrip();
 }
 
 void MainWindow::showPalette()
 {
     // The palette does not list its own action.
     m_paletteAction->setVisible(false);
-    std::vector<PaletteCommand> commands = commandsOf(menuBar()->actions());
+    std::vector<PaletteCommand> commands = commandsOf(m_menu->actions());
     m_paletteAction->setVisible(true);
     if (Page *shown = currentPage()) {
         for (PaletteCommand &each : commandsIn(*shown, shown->info().title))
@@ -241,20 +232,6 @@ void MainWindow::showSettings()
     settings->setAttribute(Qt::WA_DeleteOnClose);
     connect(settings, &QDialog::accepted, this, &MainWindow::applySettings);
     settings->open();
-}
-
-void MainWindow::showAbout()
-{
-    auto *about = new QMessageBox(this);
-    about->setAttribute(Qt::WA_DeleteOnClose);
-    about->setWindowTitle(tr("About Secret Broker"));
-    about->setIconPixmap(
-        iconPixmap(u"app"_s, toneColour(Tone::Info, palette()), 48, devicePixelRatioF()));
-    about->setText(
-        tr("Secret Broker %1\nQt %2").arg(core::versionText(), QString::fromLatin1(qVersion())));
-    // People copy the version into their reports.
-    about->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    about->open();
 }
 
 void MainWindow::followState(Session::State state)
@@ -311,7 +288,7 @@ void MainWindow::followState(Session::State state)
                         tr("Sign in"));
         break;
     }
-    updateStrip();
+    showPlace();
 }
 
 void MainWindow::returnFocus()
@@ -322,13 +299,10 @@ void MainWindow::returnFocus()
         focusPage();
 }
 
-void MainWindow::updateStrip()
+void MainWindow::showPlace()
 {
     const ConnectionProfile &profile = m_session.profile();
-    m_strip->setVisible(m_session.state() != Session::State::SignedOut);
-    m_strip->show(environmentText(profile.environment), environmentTone(profile.environment),
-                  u"%1  ·  %2"_s.arg(profile.title(), profile.server.toString()),
-                  m_session.user().name());
+    m_sidebar->show(profile, m_session.user().name());
     const QString place = profile.title();
     const QString name =
         m_waiting > 0 ? tr("(%1) Secret Broker").arg(m_waiting) : tr("Secret Broker");
@@ -362,6 +336,8 @@ void MainWindow::buildPages()
     m_store.setLayoutProfile(m_session.profile().id);
     for (const PageSection &section : allSections())
         addSection(section);
+    m_goMenu->addAction(icon(u"requests"_s), tr("All requests"), this,
+                        [this] { showPage(u"inbox"_s, u"status="_s); });
     for (const PageEntry &entry : allPages()) {
         if (!entry.info.listId.isEmpty() && mayOpen(entry.info))
             m_places[entry.info.id] = {.entry = &entry};
@@ -371,7 +347,7 @@ void MainWindow::buildPages()
             makePage(m_places.at(entry.info.id));
     }
     // Developers start at their secrets.
-    if (pageInfo(u"secrets"_s) && !pageInfo(u"inbox"_s) &&
+    if (pageInfo(u"secrets"_s) && !m_session.may(model::permissions::secretApprove) &&
         m_session.may(model::permissions::secretRequest))
         showPage(u"secrets"_s);
     else if (!m_sections.empty())
@@ -388,7 +364,13 @@ bool MainWindow::mayOpen(const PageInfo &info) const
 
 void MainWindow::addSection(const PageSection &section)
 {
-    SectionPlace place{.isListed = !section.isForOverseers || isOverseer(m_session)};
+    SectionPlace place{.title = section.title,
+                       .isListed = !section.isForOverseers || isOverseer(m_session),
+                       .isManaging = section.isManaging};
+    if (section.isManaging && std::ranges::none_of(m_sections, &SectionPlace::isManaging) &&
+        std::ranges::any_of(section.pages, std::bind_front(&MainWindow::mayOpen, this),
+                            &PageEntry::info))
+        m_navigation->addHeading(managingHeading, tr("Manage"));
     const auto number = std::ranges::count(m_sections, true, &SectionPlace::isListed) + 1;
     for (const PageEntry &entry : section.pages) {
         const PageInfo &info = entry.info;
@@ -413,7 +395,7 @@ void MainWindow::updateNavigation()
     const Page *shown = currentPage();
     const QString currentId = shown ? navigationId(shown->info()) : QString();
     const QSignalBlocker quiet(m_navigation);
-    QStringList tabs;
+    bool managesAny = false;
     for (const SectionPlace &section : m_sections) {
         QStringList offered = section.pageIds;
         offered.removeIf([&](const QString &id) {
@@ -421,29 +403,25 @@ void MainWindow::updateNavigation()
             return made && !made->isOffered() && id != currentId;
         });
         const bool isCurrent = offered.contains(currentId);
-        m_navigation->setOffered(section.pageIds.front(),
-                                 isCurrent || (section.isListed && !offered.isEmpty()));
-        if (isCurrent) {
+        const bool isOffered = isCurrent || (section.isListed && !offered.isEmpty());
+        m_navigation->setOffered(section.pageIds.front(), isOffered);
+        managesAny = managesAny || (isOffered && section.isManaging);
+        if (isCurrent)
             m_navigation->choose(section.pageIds.front());
-            tabs = offered;
-        }
+        if (offered.contains(shown ? shown->info().id : QString()) && !section.title.isEmpty())
+            showTabs(section.title, offered);
     }
-    showTabs(tabs, currentId);
+    m_navigation->setOffered(managingHeading, managesAny);
 }
 
-void MainWindow::showTabs(const QStringList &pageIds, const QString &currentId)
+void MainWindow::showTabs(const QString &title, const QStringList &pageIds)
 {
-    const QSignalBlocker quiet(m_tabs);
-    while (m_tabs->count() > pageIds.size())
-        m_tabs->removeTab(m_tabs->count() - 1);
-    for (int at = 0; at < pageIds.size(); ++at) {
-        if (at == m_tabs->count())
-            m_tabs->addTab(QString());
-        m_tabs->setTabText(at, pageInfo(pageIds[at])->title);
-        m_tabs->setTabData(at, pageIds[at]);
-    }
-    m_tabs->setCurrentIndex(static_cast<int>(pageIds.indexOf(currentId)));
-    m_tabs->setVisible(pageIds.size() > 1);
+    std::vector<HeadingTab> tabs;
+    for (const QString &id : pageIds)
+        tabs.push_back({.id = id, .title = pageInfo(id)->title});
+    Page &shown = *currentPage();
+    shown.heading().title().setText(tabs.size() > 1 ? title : shown.info().title);
+    shown.heading().setTabs(tabs, shown.info().id);
 }
 
 void MainWindow::startAt(const QString &id)
@@ -471,6 +449,11 @@ void MainWindow::makePage(PagePlace &place)
         connect(made, &Page::offerChanged, go, offer);
         offer();
     }
+    connect(&made->heading(), &PageHeading::tabChosen, this, [this](const QString &tab) {
+        // Other tabs are views within the page.
+        if (pageInfo(tab))
+            showPage(tab);
+    });
     connect(made, &Page::countChanged, this, [this, id](int count) { setCount(id, count); });
     connect(made, &Page::startWanted, this, [this, id] { startAt(id); });
     connect(made, &Page::pageWanted, this, &MainWindow::showPage);
@@ -514,12 +497,16 @@ void MainWindow::showPage(const QString &id, const QString &argument)
     if (!wanted)
         return;
     m_isAtFirstPage = false;
+    const bool isAtNavigation = m_navigation->hasFocus();
+    const bool isAtTabs = currentPage()->heading().tabs().hasFocus();
     if (currentPage() != wanted)
         currentPage()->notices().removeBrief();
     m_pages->setCurrentWidget(wanted);
     updateNavigation();
     // The arrow keys of the navigation and the tabs lead from page to page.
-    if (!m_navigation->hasFocus() && !m_tabs->hasFocus())
+    if (isAtTabs && wanted->heading().tabs().isVisible())
+        wanted->heading().tabs().setFocus();
+    else if (!isAtNavigation)
         focusPage();
     if (m_session.isSignedIn())
         wanted->refresh();
@@ -538,6 +525,27 @@ void MainWindow::focusPage()
 {
     if (Page *shown = currentPage(); shown && shown->isVisible())
         shown->takeFocus();
+}
+
+void MainWindow::focusNextPart(bool isForward)
+{
+    const Page *shown = currentPage();
+    if (!shown || !shown->isVisible())
+        return;
+    const QWidget *detail = shown->detailPart();
+    const int parts = detail && detail->isVisible() ? 3 : 2;
+    const int now = parts == 3 && detail->isAncestorOf(focusWidget()) ? 2
+                    : shown->isAncestorOf(focusWidget())              ? 1
+                                                                      : 0;
+    const int next = (now + (isForward ? 1 : parts - 1)) % parts;
+    const QWidget *before = focusWidget();
+    if (next == 2)
+        focusFirstIn(*detail);
+    else if (next == 1)
+        focusPage();
+    // A part may have nothing that takes the focus.
+    if (next == 0 || focusWidget() == before)
+        m_navigation->setFocus(Qt::TabFocusReason);
 }
 
 bool MainWindow::focusNextPrevChild(bool next)
@@ -573,7 +581,7 @@ void MainWindow::offerNewRequest()
 
 void MainWindow::openRequest(const QUuid &id)
 {
-    showPage(u"requests"_s, core::toText(id));
+    showPage(u"inbox"_s, core::toText(id));
 }
 
 void MainWindow::raiseUp()
@@ -603,7 +611,7 @@ void MainWindow::setCount(const QString &pageId, int count)
     const Page *counting = page(pageId);
     if (counting && counting->refreshesInBackground()) {
         m_waiting = count;
-        updateStrip();
+        showPlace();
         Q_EMIT waitingChanged(count);
     }
 }

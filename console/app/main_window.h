@@ -1,13 +1,12 @@
-// Main window with menus, navigation and the pages that the user may see. It uses pages only
+// Main window with the sidebar, its menu and the pages that the user may see. It uses pages only
 // through the `Page` interface.
 #pragma once
 
 #include "console/app/desktop_input.h"
-#include "console/app/environment_strip.h"
 #include "console/app/login_flow.h"
-#include "console/app/navigation_list.h"
 #include "console/app/open_dialogs.h"
 #include "console/app/page_registry.h"
+#include "console/app/sidebar.h"
 #include "console/app/theme.h"
 #include "console/session/event_effects.h"
 #include "console/session/idle_lock.h"
@@ -18,7 +17,6 @@
 #include <QMainWindow>
 #include <QPointer>
 #include <QStackedWidget>
-#include <QTabBar>
 
 namespace sb::console {
 
@@ -41,7 +39,7 @@ public:
     [[nodiscard]] Page *currentPage() const;
     void showPage(const QString &id, const QString &argument = {});
     void askForLogin(const QString &why = {});
-    /// Opens the request on the requests page. Without a login, it opens after the next login.
+    /// Opens the request in the inbox. Without a login, it opens after the next login.
     void openRequest(const QUuid &id);
     /// Shows the window in front of all others, even if it was minimised.
     void raiseUp();
@@ -54,6 +52,9 @@ public:
 
     /// Returns nullptr while no sign-in form is open.
     [[nodiscard]] LoginDialog *loginDialog() const { return m_login.form(); }
+
+    /// The menu of the user's button and of F10.
+    [[nodiscard]] QMenu &menu() const { return *m_menu; }
 
     [[nodiscard]] const IdleLock &idleLock() const { return m_idle; }
 
@@ -80,12 +81,15 @@ private:
     /// An entry of the navigation. It has the id of its first page.
     struct SectionPlace
     {
+        QString title = {};
         QStringList pageIds = {};
         /// Otherwise the entry appears only while one of its pages is open.
         bool isListed = true;
+        bool isManaging = false;
     };
 
-    void makeMenus();
+    void makeMenu();
+    void addFrameKeys();
     [[nodiscard]] QWidget *makeWorkArea();
     void makeCentral();
     void followState(Session::State state);
@@ -102,19 +106,20 @@ private:
     [[nodiscard]] bool mayOpen(const PageInfo &info) const;
     /// Shows the entries that the user has, and the tabs of the current one.
     void updateNavigation();
-    void showTabs(const QStringList &pageIds, const QString &currentId);
+    void showTabs(const QString &title, const QStringList &pageIds);
+    /// Moves the focus from the sidebar to the list, to the detail, and back.
+    void focusNextPart(bool isForward);
     void startAt(const QString &id);
     void makePage(PagePlace &place);
     /// Leads into the page of the current entry in the navigation.
     void enterChosenPage();
-    void updateStrip();
+    void showPlace();
     void refreshPages(const HeardEvents &events);
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
     void offerNewRequest();
     void setCount(const QString &pageId, int count);
     void setLook(LookChoice look);
     void showPalette();
-    void showAbout();
     void showSettings();
     void applySettings();
     void askWhetherToStay();
@@ -125,14 +130,14 @@ private:
     Theme &m_theme;
     IdleLock m_idle;
     DesktopInput m_desktopInput;
-    EnvironmentStrip *m_strip;
+    QMenu *m_menu;
+    Sidebar *m_sidebar;
     OfflineBanner *m_offline;
     Banner *m_expired;
     NavigationList *m_navigation;
     /// By id.
     std::map<QString, PagePlace> m_places;
     std::vector<SectionPlace> m_sections;
-    QTabBar *m_tabs;
     QStackedWidget *m_pages;
     Cover *m_cover;
     LoginFlow m_login;

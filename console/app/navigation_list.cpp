@@ -1,8 +1,8 @@
 #include "console/app/navigation_list.h"
 
+#include "console/parts/row.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
-#include "console/widgets/accent_bar.h"
 
 #include <QPainter>
 #include <QResizeEvent>
@@ -14,25 +14,44 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum NavigationRole { IdRole = Qt::UserRole + 1, TitleRole, CountRole };
+enum NavigationRole { IdRole = Qt::UserRole + 1, IconRole, CountRole };
 
-/// Draws the bar of the current page, and a frame while the list has the focus.
-void markPage(QPainter &painter, const QStyleOptionViewItem &option)
+void drawCount(QPainter &painter, const QRect &entry, int count)
 {
-    // The margin and the radius are those of console.qss.
-    const QRect page = option.rect.adjusted(0, 1, 0, -1);
-    constexpr qreal radius = 6;
-    drawAccentBar(painter, page.adjusted(0, spacing::half, 0, -spacing::half));
-    if (!option.widget->hasFocus())
-        return;
-    painter.save();
+    const Colours &colours = coloursFor(currentPalette());
+    const QString text = count > 999 ? u"999+"_s : QString::number(count);
+    painter.setFont(fontOf(TextRole::Chip));
+    const int height = scaled(20);
+    const int width = std::max(height, painter.fontMetrics().horizontalAdvance(text) + 14);
+    const QRect pill(entry.right() - width - 9, entry.top() + (entry.height() - height) / 2, width,
+                     height);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(coloursFor(currentPalette()).accent);
-    painter.drawRoundedRect(QRectF(page).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-    painter.restore();
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colours.accent);
+    painter.drawRoundedRect(pill, height / 2.0, height / 2.0);
+    painter.setPen(colours.accentText);
+    painter.drawText(pill, Qt::AlignCenter, text);
 }
 
-class CountDelegate final : public QStyledItemDelegate
+void drawEntry(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    const Colours &colours = coloursFor(currentPalette());
+    const QRect entry = option.rect.adjusted(0, 0, 0, -2);
+    const bool isCurrent = option.state.testFlag(QStyle::State_Selected);
+    if (isCurrent || option.state.testFlag(QStyle::State_MouseOver))
+        drawSelection(painter, entry, colours.hover, isCurrent && option.widget->hasFocus());
+    const int side = scaled(spacing::two);
+    icon(index.data(IconRole).toString(), isCurrent ? Tone::Info : Tone::Muted)
+        .paint(&painter, entry.left() + 10, entry.top() + (entry.height() - side) / 2, side, side);
+    painter.setFont(fontOf(isCurrent ? TextRole::Strong : TextRole::Body));
+    painter.setPen(colours.text);
+    painter.drawText(entry.adjusted(20 + side, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
+                     index.data().toString());
+    if (const int count = index.data(CountRole).toInt(); count > 0)
+        drawCount(painter, entry, count);
+}
+
+class EntryDelegate final : public QStyledItemDelegate
 {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -40,32 +59,22 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override
     {
-        QStyledItemDelegate::paint(painter, option, index);
-        if (option.state & QStyle::State_Selected)
-            markPage(*painter, option);
-        const int count = index.data(CountRole).toInt();
-        if (count <= 0)
-            return;
-        const QString text = count > 999 ? u"999+"_s : QString::number(count);
         painter->save();
-        painter->setRenderHint(QPainter::Antialiasing);
-        QFont font = option.font;
-        font.setPointSizeF(font.pointSizeF() * 0.85);
-        font.setWeight(QFont::DemiBold);
-        painter->setFont(font);
-        const QFontMetrics metrics(font);
-        const int height = metrics.height() + 2;
-        const int width = std::max(height, metrics.horizontalAdvance(text) + spacing::one + 4);
-        QRect pill(option.rect.right() - width - spacing::one, 0, width, height);
-        pill.moveTop(option.rect.center().y() - height / 2);
-        const QPalette palette = currentPalette();
-        const Colours &colours = coloursFor(palette);
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(colours.accent);
-        painter->drawRoundedRect(pill, height / 2.0, height / 2.0);
-        painter->setPen(colours.accentText);
-        painter->drawText(pill, Qt::AlignCenter, text);
+        if (index.flags().testFlag(Qt::ItemIsEnabled)) {
+            drawEntry(*painter, option, index);
+        } else {
+            painter->setFont(fontOf(TextRole::Section));
+            painter->setPen(coloursFor(currentPalette()).muted);
+            painter->drawText(option.rect.adjusted(10, spacing::one, 0, 0),
+                              Qt::AlignLeft | Qt::AlignVCenter, index.data().toString());
+        }
         painter->restore();
+    }
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &,
+                                 const QModelIndex &index) const override
+    {
+        return {0, scaled(index.flags().testFlag(Qt::ItemIsEnabled) ? 34 : 42)};
     }
 };
 
@@ -76,13 +85,13 @@ NavigationList::NavigationList(QWidget *parent) : QListWidget(parent)
     setObjectName(u"navigation"_s);
     setAccessibleName(tr("Pages"));
     setAccessibleDescription(tr("The selected page is shown next to this list."));
-    setIconSize(QSize(18, 18));
+    viewport()->setAttribute(Qt::WA_Hover);
     // A click leads to the page, not to the list.
     setFocusPolicy(Qt::TabFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     // Scrolling by entries miscounts the hidden ones, and leaves the selected entry cut off.
     setVerticalScrollMode(ScrollPerPixel);
-    setItemDelegate(new CountDelegate(this));
+    setItemDelegate(new EntryDelegate(this));
     setUniformItemSizes(false);
     connect(this, &QListWidget::currentItemChanged, this, [this](QListWidgetItem *current) {
         if (current)
@@ -93,11 +102,18 @@ NavigationList::NavigationList(QWidget *parent) : QListWidget(parent)
 void NavigationList::addPage(const QString &id, const QString &title, const QString &iconName,
                              const QString &shortcut)
 {
-    auto *item = new QListWidgetItem(icon(iconName), title, this);
+    auto *item = new QListWidgetItem(title, this);
     item->setData(IdRole, id);
-    item->setData(TitleRole, title);
+    item->setData(IconRole, iconName);
     item->setData(Qt::AccessibleTextRole, title);
     item->setToolTip(shortcut.isEmpty() ? title : u"%1 (%2)"_s.arg(title, shortcut));
+}
+
+void NavigationList::addHeading(const QString &id, const QString &title)
+{
+    auto *item = new QListWidgetItem(title, this);
+    item->setData(IdRole, id);
+    item->setFlags(Qt::NoItemFlags);
 }
 
 void NavigationList::setCount(const QString &id, int count)
@@ -106,7 +122,7 @@ void NavigationList::setCount(const QString &id, int count)
     if (!item)
         return;
     item->setData(CountRole, count);
-    const QString title = item->data(TitleRole).toString();
+    const QString title = item->text();
     item->setData(Qt::AccessibleTextRole,
                   count > 0 ? tr("%1, %2 waiting").arg(title).arg(count) : title);
 }

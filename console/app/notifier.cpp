@@ -1,7 +1,7 @@
 #include "console/app/notifier.h"
 
 #include "console/locks/known_locks.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -60,7 +60,7 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
     if (request.isPending() && request.mayDecide) {
         notice.title = request.isPatch()
                            ? tr("%1 requests a change").arg(plain(requesterText(request)))
-                           : tr("%1 requests access").arg(plain(requesterText(request)));
+                           : tr("%1 requests a read").arg(plain(requesterText(request)));
         notice.text =
             placeOf(request) + u'\n' + tr("Expires %1").arg(relativeText(request.expiresAt));
         return notice;

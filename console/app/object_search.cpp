@@ -1,7 +1,7 @@
 #include "console/app/object_search.h"
 
 #include "console/app/main_window.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/session/error_text.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
@@ -151,7 +151,7 @@ void ObjectSearch::collectLinked(std::vector<PaletteCommand> &found) const
         return;
     const bool isSecret = linked.contains("/secrets/"_L1);
     collect(
-        isSecret ? u"secret"_s : u"requests"_s, std::array{*id},
+        isSecret ? u"secret"_s : u"inbox"_s, std::array{*id},
         [&](const QUuid &) {
             return resultTitle(isSecret ? tr("Secret") : tr("Request"), {words});
         },
@@ -184,7 +184,7 @@ void ObjectSearch::offer()
         },
         found);
     collect(
-        u"requests"_s, m_requests,
+        u"inbox"_s, m_requests,
         [](const api::AccessRequest &request) {
             return resultTitle(tr("Request"),
                                {request.shownName(), wordOfRequestStatus(request.status),

@@ -15,6 +15,8 @@ struct PageSection
     std::vector<PageEntry> pages = {};
     /// Other users find its pages in the menu and the search.
     bool isForOverseers = false;
+    /// It stands below the heading “Manage”. Such entries come last.
+    bool isManaging = false;
 };
 
 [[nodiscard]] const std::vector<PageSection> &allSections();

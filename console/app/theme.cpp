@@ -3,9 +3,13 @@
 #include "console/app/desktop.h"
 #include "console/style/colours.h"
 #include "console/style/icon.h"
+#include "console/style/text_style.h"
 
 #include <QApplication>
 #include <QFile>
+#include <QFontInfo>
+#include <QKeyEvent>
+#include <QMenu>
 #include <QPixmapCache>
 #include <QProxyStyle>
 #include <QRegularExpression>
@@ -16,11 +20,34 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Gives message boxes, also those of Qt itself, the icons of the console.
+/// Gives message boxes, also those of Qt itself, the icons of the console. Underlines access keys
+/// only in menus, and while Alt is held.
 class ConsoleStyle final : public QProxyStyle
 {
 public:
-    ConsoleStyle() : QProxyStyle(u"Fusion"_s) {}
+    ConsoleStyle() : QProxyStyle(u"Fusion"_s) { qApp->installEventFilter(this); }
+
+    int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
+                  QStyleHintReturn *more) const override
+    {
+        if (hint == SH_UnderlineShortcut)
+            return m_isAltHeld || qobject_cast<const QMenu *>(widget) ? 1 : 0;
+        return QProxyStyle::styleHint(hint, option, widget, more);
+    }
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const QEvent::Type type = event->type();
+        const bool isAlt = (type == QEvent::KeyPress || type == QEvent::KeyRelease) &&
+                           static_cast<QKeyEvent *>(event)->key() == Qt::Key_Alt;
+        const bool isHeld = type == QEvent::KeyPress;
+        if ((isAlt || type == QEvent::WindowDeactivate) &&
+            std::exchange(m_isAltHeld, isHeld) != isHeld) {
+            for (QWidget *window : QApplication::topLevelWidgets())
+                window->update();
+        }
+        return QProxyStyle::eventFilter(watched, event);
+    }
 
     QIcon standardIcon(StandardPixmap which, const QStyleOption *option,
                        const QWidget *widget) const override
@@ -41,6 +68,9 @@ public:
         return metric == PM_MessageBoxIconSize ? messageIconSize
                                                : QProxyStyle::pixelMetric(metric, option, widget);
     }
+
+private:
+    bool m_isAltHeld = false;
 };
 
 QPalette paletteOf(const Colours &colours)
@@ -73,7 +103,6 @@ QString styleSheetOf(const Colours &colours, bool isDark)
 {
     const std::pair<QString, QColor> words[] = {
         {u"window"_s, colours.window},
-        {u"sidebar"_s, colours.sidebar},
         {u"surface"_s, colours.surface},
         {u"alternate"_s, colours.alternate},
         {u"hover"_s, colours.hover},
@@ -88,8 +117,6 @@ QString styleSheetOf(const Colours &colours, bool isDark)
         {u"selection"_s, colours.selection},
         {u"good"_s, colours.good},
         {u"goodBack"_s, colours.goodBack},
-        {u"warning"_s, colours.warning},
-        {u"warningBack"_s, colours.warningBack},
         {u"production"_s, colours.production},
         {u"productionBack"_s, colours.productionBack},
         {u"bad"_s, colours.bad},
@@ -114,6 +141,11 @@ Theme::Theme(QObject *parent)
     : QObject(parent), m_systemIsDark(console::isDark(QApplication::palette()))
 {
     QApplication::setStyle(new ConsoleStyle);
+    QFont font = QApplication::font();
+    if (const int pixels = QFontInfo(font).pixelSize(); pixels < bodyPixels) {
+        font.setPointSizeF(QFontInfo(font).pointSizeF() * bodyPixels / pixels);
+        QApplication::setFont(font);
+    }
     // Loads the resources, which include the style sheet.
     QApplication::setWindowIcon(icon(u"app"_s, Tone::Info));
     watchDesktopTheme(this, [this] {

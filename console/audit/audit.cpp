@@ -88,7 +88,7 @@ Record<AuditEvent> AuditPage::record()
               .what = tr("Shows it in the list of requests, with its timeline"),
               .run =
                   [this](const AuditEvent &event) {
-                      Q_EMIT pageWanted(u"requests"_s, accessRequestOf(event));
+                      Q_EMIT pageWanted(u"inbox"_s, accessRequestOf(event));
                   },
               .isShown =
                   [](const AuditEvent &event) { return !accessRequestOf(event).isEmpty(); }}}};
@@ -129,7 +129,7 @@ void AuditPage::makeBars()
     m_saved->setObjectName(u"savedSearches"_s);
     m_saved->setPlaceholderText(tr("Saved searches"));
     panel().bar().insertWidget(0, m_saved);
-    column().insertWidget(1, m_filter);
+    column().insertWidget(0, m_filter);
     fillSearches();
     connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
     connect(m_saved, &QComboBox::activated, this, [this](int index) {

@@ -1,6 +1,6 @@
 #include "console/audit/audit_event_text.h"
 
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/workflow_text.h"
@@ -68,7 +68,7 @@ QString labelOf(const QString &member)
         {u"public_key_sha"_s, tr("Fingerprint of the public key")},
         {u"request_ttl_seconds"_s, tr("Requests expire after")},
         {u"request_type"_s, tr("Action")},
-        {u"require_justification"_s, tr("Justification required")},
+        {u"require_justification"_s, tr("Reason required")},
         {u"reveal_ttl_seconds"_s, tr("Reveal within")},
         {u"scim_can_enable"_s, tr("SCIM can enable the user")},
         {u"seconds"_s, tr("Blocked for")},

@@ -95,7 +95,7 @@ std::vector<Fact> requestReportFacts(const RequestReportRow &row)
     const auto said = [](const QString &who, const QString &text) {
         return who.isEmpty() ? QString() : u"%1: %2"_s.arg(who, text);
     };
-    return {{tr("Justification"), row.justification},
+    return {{tr("Reason"), row.justification},
             {tr("Votes"), reportedVotes(row)},
             {tr("Remarks"), reportedRemarks(row)},
             {tr("Emergency"), said(row.emergencyBy, row.emergencyReason)},
@@ -151,8 +151,8 @@ protected:
         this->start(std::move(record));
         m_note->setObjectName(u"reportNote"_s);
         m_note->hide();
-        this->column().insertWidget(1, m_note);
-        this->column().insertLayout(1, m_filters);
+        this->column().insertWidget(0, m_note);
+        this->column().insertLayout(0, m_filters);
         m_filters->addStretch();
         m_project->setMinimumContentsLength(16);
         place(*m_project, u"project"_s, tr("Project"), tr("Shows only what concerns this project"));
@@ -252,7 +252,7 @@ public:
                           .what = tr("Shows it in the list of requests, with its timeline"),
                           .run =
                               [this](const RequestReportRow &row) {
-                                  Q_EMIT pageWanted(u"requests"_s, core::toText(row.id));
+                                  Q_EMIT pageWanted(u"inbox"_s, core::toText(row.id));
                               }}}},
             &client::ReportApi::requests);
         m_type->addItem(tr("Any environment"));

@@ -55,7 +55,7 @@ DashboardPage::DashboardPage(const PageContext &context, QWidget *parent)
     m_reviews->setObjectName(u"reviews"_s);
     rows->addWidget(m_reviews);
     connect(m_reviews, &Banner::actionTriggered, this,
-            [this] { Q_EMIT pageWanted(u"requests"_s, u"status=review"_s); });
+            [this] { Q_EMIT pageWanted(u"inbox"_s, u"status=review"_s); });
     m_stores->setObjectName(u"storeWarning"_s);
     rows->addWidget(m_stores);
     connect(m_stores, &Banner::actionTriggered, this,

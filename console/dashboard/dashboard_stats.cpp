@@ -67,7 +67,7 @@ DashboardTask pendingTask(const api::PendingStats &pending, core::Timestamp now)
                        .tone = Tone::Good,
                        .text = tr("No pending requests"),
                        .detail = tr("Show requests"),
-                       .page = u"requests"_s,
+                       .page = u"inbox"_s,
                        .argument = anyStatus};
     if (pending.count == 0)
         return task;
@@ -94,14 +94,14 @@ DashboardTask failedTask(const std::vector<DayStats> &days)
                 .tone = Tone::Good,
                 .text = tr("No failed requests"),
                 .detail = period,
-                .page = u"requests"_s,
+                .page = u"inbox"_s,
                 .argument = anyStatus};
     return {.id = u"failed"_s,
             .icon = u"error"_s,
             .tone = Tone::Bad,
             .text = counted(failed, tr("failed request"), tr("failed requests")),
             .detail = period,
-            .page = u"requests"_s,
+            .page = u"inbox"_s,
             .argument = u"status=failed&days=%1"_s.arg(daysOfFailures)};
 }
 

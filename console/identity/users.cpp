@@ -273,7 +273,7 @@ public:
         Record<User> record = users(context, names());
         record.creation.run = [this](const User &) { create(); };
         start(std::move(record));
-        auto *invite = new QPushButton(tr("Invite &colleagues…"), this);
+        auto *invite = new QPushButton(tr("In&vite people…"), this);
         invite->setObjectName(u"invitePeople"_s);
         invite->setToolTip(tr("Each colleague gets a link with which to sign in"));
         connect(invite, &QPushButton::clicked, this,

@@ -2,7 +2,8 @@
 #include "console/inventory/secret_page_columns.h"
 #include "console/locks/known_locks.h"
 #include "console/pages/records.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/request_columns.h"
 #include "console/requests/submit/key_choice_dialog.h"
 #include "console/style/icon.h"
 #include "console/tables/columns.h"
@@ -137,7 +138,7 @@ std::vector<Column<SecretHistoryEntry>> historyColumns()
              .icon = historyIcon},
             requester,
             approval,
-            textColumn(u"justification"_s, tr("Justification"), 160, &Entry::justification)};
+            textColumn(u"justification"_s, tr("Reason"), 160, &Entry::justification)};
 }
 
 std::vector<Column<SecretKey>> secretKeyColumns()
@@ -244,6 +245,8 @@ private:
     void makeHistory()
     {
         showTable(m_history);
+        heading().makePlain();
+        column().insertWidget(0, &heading());
         heading().title().setText(tr("History"));
         panel().view().setAccessibleName(tr("History"));
         panel().setRowName(tr("entry"), tr("entries"));
@@ -470,16 +473,16 @@ private:
         m_undo->setEnabled(entry().mayUndo);
     }
 
-    void showRequest(const QUuid &id) { Q_EMIT pageWanted(u"requests"_s, core::toText(id)); }
+    void showRequest(const QUuid &id) { Q_EMIT pageWanted(u"inbox"_s, core::toText(id)); }
 
     /// It shows a new request, and what that waits for.
-    RequestsPage &requestsPage() { return *window()->findChild<RequestsPage *>(); }
+    InboxPage &inbox() { return *window()->findChild<InboxPage *>(); }
 
     void request(const api::AccessRequest &wanted)
     {
         auto *dialog = new SubmitRequestDialog(session(), store(), window());
         dialog->startWith(wanted);
-        requestsPage().openSubmit(dialog);
+        inbox().openSubmit(dialog);
     }
 
     void chooseKeysToRotate()
@@ -513,8 +516,8 @@ private:
                 [this](const client::ApiResult<api::AccessRequest> &change) {
                     if (!change)
                         return tell({.text = problemText(change.error()), .tone = Tone::Bad});
-                    requestsPage().openUndo(new UndoDialog(
-                        session(), *change, UndoDialog::Start::FromChange, window()));
+                    inbox().openUndo(new UndoDialog(session(), *change,
+                                                    UndoDialog::Start::FromChange, window()));
                 }));
     }
 

@@ -1,7 +1,7 @@
 // Secrets that agents have discovered, without their values.
 #include "console/agents/discovery_watch.h"
 #include "console/pages/records.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/session/call_slot.h"
@@ -225,9 +225,9 @@ private:
         m_gap->setObjectName(u"searchGap"_s);
         m_gap->setWordWrap(true);
         m_gap->hide();
-        column().insertWidget(1, m_gap);
+        column().insertWidget(0, m_gap);
         m_alarms->setObjectName(u"alarms"_s);
-        column().insertWidget(1, m_alarms);
+        column().insertWidget(0, m_alarms);
         connect(m_alarms, &Banner::actionTriggered, this, [this] { showOnly(m_offeredStatus); });
         connect(m_status, &QComboBox::currentIndexChanged, this, [this] {
             // The server's order is that of the work.
@@ -292,8 +292,7 @@ private:
                      tr("Opens its keys, its open requests and its history"),
                      [this] { showSecret(model().at(currentRow())); });
         openWith(*m_show);
-        m_request = add(u"requestAccess"_s, tr("&Request access…"),
-                        tr("Opens a new request for this secret"),
+        m_request = add(u"requestAccess"_s, tr("&Read…"), tr("Opens a new request for this secret"),
                         [this] { openDialog(requestFor(model().at(currentRow()), window())); });
         m_change = add(u"changeSelected"_s, tr("&Change…"),
                        tr("Opens one form for the selected secrets. Shift or Ctrl selects several"),
@@ -398,7 +397,7 @@ private:
         m_problem->setProperty("tone", u"bad"_s);
         m_problem->setWordWrap(true);
         m_problem->hide();
-        column().insertWidget(1, m_problem);
+        column().insertWidget(0, m_problem);
         panel().bar().insertWidget(0, m_labels);
         m_status->addItem(tr("Any status"));
         m_status->addItem(tr("present"), u"present"_s);
@@ -465,7 +464,7 @@ private:
         auto *dialog = new SubmitRequestDialog(session(), store(), parent);
         dialog->startWith(secret);
         // The requests page shows the request, and what it waits for.
-        if (auto *requests = window()->findChild<RequestsPage *>())
+        if (auto *requests = window()->findChild<InboxPage *>())
             requests->expectRequestOf(*dialog);
         return dialog;
     }

@@ -4,7 +4,7 @@
 #include "console/forms/form_dialog.h"
 #include "console/inventory/secret_page_columns.h"
 #include "console/pages/records.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/tables/columns.h"
 #include "console/texts/workflow_text.h"
 #include "shared/client/trial_calls.h"

@@ -72,8 +72,9 @@ Fact lockFact(const api::Location &secret, bool isLockedOnServer)
     if (locked && *locked)
         fact.value = tr("Locked. The agent acts only on signed orders.");
     else if (isLockedOnServer)
-        fact.value = locked ? tr("Locked. To sign, add its lock file under “Session”, “Locks…”.")
-                            : tr("Locked. %1").arg(locked.error().message);
+        fact.value =
+            locked ? tr("Locked. To sign, add its lock file under “Locks…” in the menu (F10).")
+                   : tr("Locked. %1").arg(locked.error().message);
     return fact;
 }
 

@@ -148,7 +148,7 @@ FoundLock RequestSender::lockOf(const AccessRequest &draft) const
     if (locked && !*locked && needsFile)
         return lock::notInLock(
             tr("Locked. You need the lock file for this secret. Get it from its operator, never "
-               "from the server, and add it under “Session”, “Locks…”."));
+               "from the server, and add it under “Locks…” in the menu (F10)."));
     return locked;
 }
 

@@ -67,8 +67,8 @@ Result<lock::SshKey> ownKey()
     if (const auto &key = *found)
         return *key;
     return failure(ErrorCode::NotInLock,
-                   tr("This console has no signing key yet. Choose “Copy my key” under “Session”, "
-                      "“Locks…”, and send it to the operator of the lock file."));
+                   tr("This console has no signing key yet. Choose “Copy my key” under “Locks…” "
+                      "in the menu (F10), and send it to the operator of the lock file."));
 }
 
 void readSigningKey(QObject *context, const SigningKeyCallback &done)

@@ -10,12 +10,12 @@ Page::Page(PageInfo info, QWidget *parent)
 {
     setObjectName(m_info.id);
     setAccessibleName(m_info.title);
-    m_column->setContentsMargins(spacing::three, spacing::half, spacing::three, 0);
+    m_column->setContentsMargins(20, spacing::one, 20, 0);
     m_column->setSpacing(spacing::one);
-    m_column->addWidget(m_heading);
     auto *whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->setSpacing(0);
+    whole->addWidget(m_heading);
     whole->addLayout(m_column, 1);
     whole->addWidget(m_notices);
 }

@@ -63,6 +63,9 @@ public:
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }
 
+    /// Returns the part that describes the selected object, if the page has one. F6 leads there.
+    [[nodiscard]] virtual QWidget *detailPart() const { return nullptr; }
+
     /// Fetches current data and keeps the old data until it arrives. Called when the page is shown.
     virtual void refresh() = 0;
 
@@ -93,7 +96,7 @@ Q_SIGNALS:
     void pageWanted(const QString &pageId, const QString &argument);
 
 protected:
-    /// Layout of the page. It begins with the heading.
+    /// Layout of the page below its heading.
     [[nodiscard]] QVBoxLayout &column() { return *m_column; }
 
 private:

@@ -3,6 +3,7 @@
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
 #include "console/style/text_style.h"
+#include "console/widgets/tab_order.h"
 
 #include <algorithm>
 
@@ -19,10 +20,8 @@ constexpr int pageSize = 100;
 } // namespace
 
 TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *parent)
-    : Page(info, parent), m_session(context.session), m_store(context.store),
-      m_splitter(new DetailSplitter(this))
+    : Page(info, parent), m_session(context.session), m_store(context.store)
 {
-    column().addWidget(m_splitter, 1);
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, [this] {
         if (m_session.isSignedIn())
@@ -34,9 +33,10 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
 
 void TablePage::showTable(RowTableModelBase &model)
 {
-    m_model = &model;
+    m_splitter = new DetailSplitter(this);
+    column().addWidget(m_splitter, 1);
     // With its final parent, since Qt styles all widgets in it again when that changes.
-    m_panel = new TablePanel(model, info().title, m_splitter);
+    makePanel(model, m_splitter);
     m_splitter->setList(*m_panel);
     heading().setTools(m_panel->takeTools());
     connect(m_panel, &TablePanel::countChanged, &heading(), &PageHeading::setCount);
@@ -44,6 +44,33 @@ void TablePage::showTable(RowTableModelBase &model)
     m_panel->view().restoreLayout(m_store.layout(view));
     connect(&m_panel->view(), &TableView::layoutChangedByUser, this,
             [this, view] { m_store.setLayout(view, m_panel->view().saveLayout()); });
+}
+
+void TablePage::showSplit(RowTableModelBase &model, QWidget &detail)
+{
+    makePanel(model, this);
+    m_detailPart = &detail;
+    layout()->removeWidget(&notices());
+    notices().wrapText();
+    m_split = new Split(*m_panel, detail, notices(), this);
+    column().setContentsMargins(0, 0, 0, 0);
+    column().addWidget(m_split, 1);
+    connect(m_split, &Split::returned, m_panel, &TablePanel::takeFocus);
+    connect(&m_panel->view(), &TableView::clicked, m_split, &Split::openDetail);
+}
+
+void TablePage::takeFocus()
+{
+    if (m_split && !m_split->showsList())
+        focusFirstIn(*m_detailPart);
+    else
+        m_panel->takeFocus();
+}
+
+void TablePage::makePanel(RowTableModelBase &model, QWidget *parent)
+{
+    m_model = &model;
+    m_panel = new TablePanel(model, info().title, parent);
     connect(m_panel, &TablePanel::refreshWanted, this, &TablePage::reload);
     connect(m_panel, &TablePanel::moreWanted, this, &TablePage::fetchMore);
     connect(m_panel, &TablePanel::noticeRaised, this, &Page::noticeRaised);
@@ -59,6 +86,7 @@ void TablePage::clearFilters()
 void TablePage::setDetail(QWidget *detail)
 {
     const QString view = info().id + u"/split"_s;
+    m_detailPart = detail;
     m_splitter->setDetail(*detail, m_store.layout(view));
     connect(m_splitter, &QSplitter::splitterMoved, this,
             [this, view] { m_store.setLayout(view, m_splitter->saveState()); });
@@ -175,17 +203,18 @@ client::PeopleCallback<QString> TablePage::showingCollected()
         if (!nextCursor)
             return fail(nextCursor.error());
         forgetProblem();
-        if (isFurther) {
-            m_model->appendCollected();
-        } else {
-            const int missing = m_rowsWanted - m_model->collectedCount();
-            if (missing > 0 && !nextCursor->isEmpty())
-                return fetch({.limit = limitFor(missing), .cursor = *nextCursor});
-            m_model->showCollected();
-        }
-        m_nextCursor = *nextCursor;
-        m_model->setHasMore(!m_nextCursor.isEmpty());
-        received();
+        const int missing = m_rowsWanted - m_model->collectedCount();
+        if (!isFurther && missing > 0 && !nextCursor->isEmpty())
+            return fetch({.limit = limitFor(missing), .cursor = *nextCursor});
+        m_panel->view().keepPlaceDuring([&] {
+            if (isFurther)
+                m_model->appendCollected();
+            else
+                m_model->showCollected();
+            m_nextCursor = *nextCursor;
+            m_model->setHasMore(!m_nextCursor.isEmpty());
+            received();
+        });
         refreshIfAsked();
     };
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/pages/page.h"
+#include "console/parts/split.h"
 #include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/error_text.h"
@@ -42,7 +43,9 @@ public:
 
     void followChange(const HeardEvents & /*events*/) override { m_changes.noteChange(); }
 
-    void takeFocus() override { m_panel->takeFocus(); }
+    void takeFocus() override;
+
+    [[nodiscard]] QWidget *detailPart() const override { return m_detailPart; }
 
     [[nodiscard]] TablePanel &panel() { return *m_panel; }
 
@@ -58,6 +61,8 @@ protected:
 
     /// Called once, by the constructor of the derived class. `model` must be a child of the page.
     void showTable(RowTableModelBase &model);
+    /// The same for a list of rows, with `detail` beside it. `panel().showAsRows` must follow.
+    void showSplit(RowTableModelBase &model, QWidget &detail);
     /// Adds a widget below the table with a splitter. The table gets all height that the widget
     /// does not need. Call it after showTable.
     void setDetail(QWidget *detail);
@@ -114,13 +119,14 @@ protected:
     /// Layout to the right of the heading, for the main actions.
     [[nodiscard]] QHBoxLayout &headingBar() { return heading().actions(); }
 
-    [[nodiscard]] DetailSplitter &splitter() { return *m_splitter; }
+    [[nodiscard]] Split &split() { return *m_split; }
 
     [[nodiscard]] Session &session() const { return m_session; }
 
     [[nodiscard]] ProfileStore &store() { return m_store; }
 
 private:
+    void makePanel(RowTableModelBase &model, QWidget *parent);
     /// Returns the page size for that many rows, up to the largest page.
     [[nodiscard]] static int limitFor(int rows);
     void fail(const client::ApiError &error);
@@ -137,7 +143,10 @@ private:
     RowTableModelBase *m_model = nullptr;
     CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { refreshAfterChange(); }};
-    DetailSplitter *m_splitter;
+    /// A page has one of these two.
+    DetailSplitter *m_splitter = nullptr;
+    Split *m_split = nullptr;
+    QWidget *m_detailPart = nullptr;
     QSplitter *m_across = nullptr;
     TablePanel *m_panel = nullptr;
     QString m_nextCursor;

@@ -55,7 +55,7 @@ public:
     {
         start(record());
         m_gaps->setObjectName(u"gaps"_s);
-        column().insertWidget(1, m_gaps);
+        column().insertWidget(0, m_gaps);
         connect(m_gaps, &Banner::actionTriggered, this, &CoveragePage::showAllGaps);
         auto *save = new QPushButton(tr("E&xport CSV…"), this);
         save->setObjectName(u"exportCoverage"_s);

@@ -65,7 +65,7 @@ public:
         setObjectName(u"protectDialog"_s);
         addFolder();
         words(u"approvers"_s, tr("&Approvers"), &ProtectionInput::approvers,
-              {.hint = tr("Addresses of users. Invite new colleagues first. They replace the "
+              {.hint = tr("Addresses of users. Invite new people first. They replace the "
                           "approvers that you have named here before.")});
         // The name of a group may have spaces.
         line(u"approver_groups"_s, tr("Or &groups"),

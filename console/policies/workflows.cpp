@@ -80,10 +80,9 @@ std::vector<Fact> workflowFacts(const Workflow &workflow, const NameDirectory &n
         {tr("Used by"), areKnown && users.isEmpty() ? tr("No policy") : users.join(u", "_s)},
         {tr("Description"), workflow.description},
         {tr("Status"), workflow.enabled ? tr("Enabled") : tr("Disabled")},
-        {tr("Justification"),
-         workflow.requireJustification || !workflow.justificationPattern.isEmpty()
-             ? tr("Required")
-             : tr("Optional")},
+        {tr("Reason"), workflow.requireJustification || !workflow.justificationPattern.isEmpty()
+                           ? tr("Required")
+                           : tr("Optional")},
         {tr("Ticket pattern"), workflow.justificationPattern, true},
         {tr("Hint for requesters"), workflow.justificationHint},
         {tr("Values deleted"),
@@ -132,13 +131,12 @@ Choices maxAccessChoices(const QVariant &chosen)
 void addTicketRule(RecordForm<Workflow> &form)
 {
     form.line(u"justification_pattern"_s, tr("Ticket pattern"), &Workflow::justificationPattern,
-              {.tip = tr("A regular expression. A request is refused unless its justification "
+              {.tip = tr("A regular expression. A request is refused unless its reason "
                          "contains a match"),
                .placeholder = tr("Optional, like \\bOPS-[0-9]+\\b. Leave empty for any text.")});
-    form.line(
-        u"justification_hint"_s, tr("Hint for requesters"), &Workflow::justificationHint,
-        {.tip = tr("Requesters see it at the justification, and when a ticket number is missing"),
-         .placeholder = tr("Optional, such as: Name the ticket, like OPS-123")});
+    form.line(u"justification_hint"_s, tr("Hint for requesters"), &Workflow::justificationHint,
+              {.tip = tr("Requesters see it at the reason, and when a ticket number is missing"),
+               .placeholder = tr("Optional, such as: Name the ticket, like OPS-123")});
 }
 
 void addLongestAccess(RecordForm<Workflow> &form)
@@ -369,8 +367,8 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
     form->check(u"allow_self_approval"_s, tr("&Own requests"),
                 tr("Approvers can approve their own requests"), &Workflow::allowSelfApproval,
                 {.name = tr("Approvers can approve their own requests")});
-    form->check(u"require_justification"_s, tr("&Justification"), tr("Required"),
-                &Workflow::requireJustification, {.name = tr("Justification required")});
+    form->check(u"require_justification"_s, tr("Reason"), tr("Re&quired"),
+                &Workflow::requireJustification, {.name = tr("Reason required")});
     form->choice(
         u"fresh_login_seconds"_s, tr("&Last sign-in"),
         {[](const Workflow &each) { return QVariant(qint64{each.freshLoginSeconds}); },

@@ -2,7 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
@@ -107,10 +107,12 @@ QString actionOfSet(const std::vector<AccessRequest> &requests)
 
 QString environmentOf(const AccessRequest &request, const NameOf &projectName)
 {
-    const QUuid id = request.projectId.value_or(QUuid());
-    const QString project = projectName(id);
-    return u"%1/%2"_s.arg(project == core::toText(id) ? u"…"_s : project,
-                          request.environment.value_or(QString()));
+    const QString project = projectText(request, projectName);
+    const QString environment = request.environment.value_or(QString());
+    if (project.isEmpty())
+        return environment;
+    return u"%1/%2"_s.arg(project == core::toText(*request.projectId) ? u"…"_s : project,
+                          environment);
 }
 
 QStringList reasonsOf(const std::vector<AccessRequest> &requests)

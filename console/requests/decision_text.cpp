@@ -1,7 +1,7 @@
 #include "console/requests/decision_text.h"
 
 #include "console/locks/known_locks.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"

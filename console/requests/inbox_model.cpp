@@ -1,6 +1,7 @@
 #include "console/requests/inbox_model.h"
 
 #include "console/requests/batch_text.h"
+#include "console/requests/request_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -26,19 +27,20 @@ bool isMoreUrgent(const AccessRequest &left, const AccessRequest &right)
 }
 
 /// Its text is what the filter searches and Ctrl+C copies.
-Column<AccessRequest> wholeRequestColumn()
+Column<AccessRequest> wholeRequestColumn(const NameOf &projectName)
 {
     return {.id = u"request"_s,
             .title = tr("Request"),
             .text =
-                [](const AccessRequest &request) {
+                [projectName](const AccessRequest &request) {
                     const api::RequestSummary summary = summaryOf(request);
                     QStringList parts{requesterText(request), summary.action, summary.place,
                                       keysText(request), request.justification};
                     for (const api::RequestTag &tag : summary.tags)
                         parts.append(tag.text);
-                    parts << request.environment.value_or(QString()) << statusOf(request).text
-                          << core::toText(request.id);
+                    parts << projectText(request, projectName)
+                          << request.environment.value_or(QString()) << storeText(request)
+                          << statusOf(request).text << core::toText(request.id);
                     return parts.join(u'\t');
                 },
             .isName = true,
@@ -46,39 +48,49 @@ Column<AccessRequest> wholeRequestColumn()
             .less = isMoreUrgent};
 }
 
-void addTags(const AccessRequest &request, std::vector<InboxTag> &tags)
+std::vector<Column<AccessRequest>> inboxColumns(const NameOf &projectName)
 {
-    const auto add = [&tags](const QString &text, Tone tone) {
-        if (std::ranges::none_of(tags, [&](const InboxTag &tag) {
-                return tag.text.compare(text, Qt::CaseInsensitive) == 0;
+    std::vector<Column<AccessRequest>> columns{wholeRequestColumn(projectName)};
+    for (Column<AccessRequest> &column : requestColumns(projectName)) {
+        column.isHidden = true;
+        columns.push_back(std::move(column));
+    }
+    return columns;
+}
+
+void addChips(const AccessRequest &request, std::vector<Chip> &chips)
+{
+    const auto add = [&chips](const QString &text, Tone tone) {
+        if (std::ranges::none_of(chips, [&](const Chip &chip) {
+                return chip.text.compare(text, Qt::CaseInsensitive) == 0;
             }))
-            tags.push_back({.text = text, .tone = tone});
+            chips.push_back({.text = text, .tone = tone});
     };
     if (request.isProduction())
         add(tr("Production"), Tone::Production);
-    if (request.isSigned())
-        add(tr("Locked"), Tone::Info);
-    for (const api::RequestTag &tag : summaryOf(request).tags)
-        add(oneLine(tag.text), tag.level == "danger"_L1    ? Tone::Bad
-                               : tag.level == "warning"_L1 ? Tone::Warning
-                                                           : Tone::Info);
     const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
-    if (!request.isPending())
-        add(statusOf(request).text, statusOf(request).tone);
+    if (const ShownStatus status = statusOf(request); !request.isPending())
+        add(status.text, status.tone);
     else if (left < std::chrono::hours(1))
         add(tr("expires in %1").arg(spanText(left)), Tone::Warning);
-}
-
-QString voteCountText(const AccessRequest &request)
-{
-    return request.isPending() ? u"%1/%2"_s.arg(request.approveCount).arg(request.requiredApprovals)
-                               : QString();
+    // The gravest come first, because the last ones may have no room.
+    const std::vector<api::RequestTag> tags = summaryOf(request).tags;
+    for (const Tone tone : {Tone::Bad, Tone::Info, Tone::Neutral}) {
+        for (const api::RequestTag &tag : tags) {
+            if (tone == (tag.level == "danger"_L1    ? Tone::Bad
+                         : tag.level == "warning"_L1 ? Tone::Info
+                                                     : Tone::Neutral))
+                add(oneLine(tag.text), tone);
+        }
+    }
+    if (request.isSigned())
+        add(tr("Locked"), Tone::Neutral);
 }
 
 } // namespace
 
 InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
-    : RowTableModel({wholeRequestColumn()}, parent), m_projectName(projectName)
+    : RowTableModel(inboxColumns(projectName), parent), m_projectName(projectName)
 {
     // The sets have numbers of rows.
     connect(this, &InboxModel::rowsAboutToBeInserted, this, &InboxModel::dropSets);
@@ -136,54 +148,58 @@ int InboxModel::firstOfSet(int row) const
     return row;
 }
 
-InboxRow InboxModel::rowAt(int row) const
+ListRow InboxModel::rowAt(int row) const
+{
+    return describe(row, false);
+}
+
+ListRow InboxModel::describe(int row, bool isSpoken) const
 {
     constexpr int maxShown = 400;
     const AccessRequest &first = at(row);
     const api::RequestSummary summary = summaryOf(first);
-    InboxRow shown{
-        .person = oneLine(requesterNameText(first)),
-        .action = oneLine(summary.action),
-        .place = oneLine(summary.place),
-        .reason = oneLine(first.justification.left(maxShown)),
-        .votes = voteCountText(first),
-        .age = spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()))};
-    addTags(first, shown.tags);
     const RequestSet set = setAt(row);
-    if (set.requests.empty())
-        return shown;
-    shown.action = actionOfSet(set.requests);
-    shown.place = oneLine(environmentOf(first, m_projectName));
-    shown.reason = oneLine(reasonsOf(set.requests).join(u"  ·  "_s).left(maxShown));
+    const bool isSet = !set.requests.empty();
+    // Spoken with the address, because some people can choose their name.
+    const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
+    const QString reason = isSet ? reasonsOf(set.requests).join(u" · "_s) : first.justification;
+    ListRow shown{.person = requesterNameText(first),
+                  .title = oneLine(isSet ? environmentOf(first, m_projectName) : summary.place),
+                  .line =
+                      (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
+                          .arg(person, isSet ? actionOfSet(set.requests) : oneLine(summary.action)),
+                  .note = oneLine(reason.left(maxShown))};
+    addChips(first, shown.chips);
+    bool hasVotes = first.isPending();
     for (const AccessRequest &request : set.requests) {
-        addTags(request, shown.tags);
-        if (voteCountText(request) != shown.votes)
-            shown.votes.clear();
+        addChips(request, shown.chips);
+        hasVotes = hasVotes && voteCountText(request) == voteCountText(first);
     }
     if (set.different > 0)
-        shown.tags.push_back(
-            {.text = counted(set.different, tr("is different"), tr("are different")),
-             .tone = Tone::Warning});
+        shown.chips.push_back(
+            {counted(set.different, tr("is different"), tr("are different")), Tone::Info});
+    const QString age =
+        spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
+    shown.aside = isSpoken ? tr("%1 old").arg(age) : age;
+    if (hasVotes)
+        shown.aside = (isSpoken ? tr("%1 approvals, %2") : u"%1 · %2"_s)
+                          .arg(voteCountText(first), shown.aside);
     return shown;
 }
 
 QVariant InboxModel::data(const QModelIndex &index, int role) const
 {
-    if ((role != Qt::AccessibleTextRole && role != Qt::ToolTipRole) ||
+    if ((role != Qt::AccessibleTextRole && role != Qt::ToolTipRole) || index.column() > 0 ||
         !checkIndex(index, CheckIndexOption::IndexIsValid))
         return RowTableModel::data(index, role);
-    const InboxRow row = rowAt(index.row());
-    // With the address, because some people can choose their name.
-    QStringList parts{oneLine(requesterText(at(index.row()))), row.action, row.place};
-    for (const InboxTag &tag : row.tags)
-        parts.append(tag.text);
-    if (!row.votes.isEmpty())
-        parts.append(tr("%1 of %2 approvals")
-                         .arg(row.votes.section(u'/', 0, 0), row.votes.section(u'/', 1)));
-    parts << tr("%1 old").arg(row.age) << row.reason;
-    const QString text = parts.join(u", "_s);
+    const QString text = spokenText(describe(index.row(), true));
     // As markup, a tool tip has several lines.
     return role == Qt::ToolTipRole ? u"<p>%1</p>"_s.arg(text.toHtmlEscaped()) : text;
+}
+
+QString InboxModel::cellSearchText(int row, int column) const
+{
+    return column == 0 ? RowTableModel::cellSearchText(row, column) : QString();
 }
 
 } // namespace sb::console

@@ -1,30 +1,13 @@
 // The requests of the inbox as its rows tell them. Alike requests share a row.
 #pragma once
 
-#include "console/requests/request_columns.h"
+#include "console/parts/row.h"
+#include "console/requests/request_words.h"
+#include "console/tables/row_table_model.h"
 
 namespace sb::console {
 
-struct InboxTag
-{
-    QString text = {};
-    Tone tone = Tone::Info;
-
-    bool operator==(const InboxTag &) const = default;
-};
-
-struct InboxRow
-{
-    QString person = {};
-    QString action = {};
-    QString place = {};
-    QString reason = {};
-    std::vector<InboxTag> tags = {};
-    /// Such as `1/2`. Empty unless the request is pending.
-    QString votes = {};
-    QString age = {};
-};
-
+/// The first column has the whole request. The others are for exported files.
 class InboxModel final : public RowTableModel<api::AccessRequest>
 {
 public:
@@ -40,10 +23,13 @@ public:
     [[nodiscard]] RequestSet setAt(int row) const;
     /// Returns the row that stands for this one.
     [[nodiscard]] int firstOfSet(int row) const;
-    [[nodiscard]] InboxRow rowAt(int row) const;
+    [[nodiscard]] ListRow rowAt(int row) const;
 
     /// Tells screen readers and tool tips all that the row shows.
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+
+    /// Only the first column has one, so that a long list is searched quickly.
+    [[nodiscard]] QString cellSearchText(int row, int column) const override;
 
 private:
     struct Set
@@ -52,6 +38,8 @@ private:
         std::vector<int> rows = {};
         int different = 0;
     };
+
+    [[nodiscard]] ListRow describe(int row, bool isSpoken) const;
 
     NameOf m_projectName;
     /// By their first row.

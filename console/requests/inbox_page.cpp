@@ -2,8 +2,8 @@
 
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/inbox_delegate.h"
 #include "console/requests/timeline_text.h"
+#include "console/style/icon.h"
 #include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -14,98 +14,158 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+QString idOfView(InboxPage::View view)
+{
+    return QString::number(static_cast<int>(view));
+}
+
+} // namespace
+
 PageInfo InboxPage::pageInfo()
 {
-    return {.id = u"inbox"_s,
-            .title = tr("Inbox"),
-            .icon = u"inbox"_s,
-            .permission = model::permissions::secretApprove,
-            .isMadeAtOnce = true};
+    return {.id = u"inbox"_s, .title = tr("Inbox"), .icon = u"inbox"_s, .isMadeAtOnce = true};
 }
 
 InboxPage::InboxPage(const PageContext &context, QWidget *parent)
-    : RequestListPage(
-          pageInfo(), context,
-          [](const NameOf &projectName, QObject *owner) {
-              return new InboxModel(projectName, owner);
-          },
-          parent),
-      m_rows(static_cast<InboxModel &>(model())), m_views(new QTabBar(this))
+    : RequestListPage(pageInfo(), context, parent),
+      m_mayApprove(session().may(model::permissions::secretApprove)),
+      m_maySubmit(session().may(model::permissions::secretRequest)),
+      m_view(m_mayApprove  ? View::Waiting
+             : m_maySubmit ? View::Mine
+                           : View::All),
+      m_filters(new RequestFilters(session(), this)), m_export(new QPushButton(tr("Export…"), this))
 {
+    panel().showAsRows(std::bind_front(&InboxModel::rowAt, &model()),
+                       tr("Secret, key, person or reason"), *m_filters);
     TableView &list = panel().view();
-    new InboxDelegate(m_rows, list);
     list.setAccessibleDescription(tr("A approves, and R rejects. The right arrow key shows each of "
                                      "alike requests. The menu key shows more actions."));
-    panel().hideOptions();
-    // The longest row and the request both have room then.
-    constexpr int charactersOfBoth = 220;
-    splitter().placeBesideFrom(fontMetrics().averageCharWidth() * charactersOfBoth);
-    makeViews();
+    makeHeading();
+    followView();
+    connect(m_filters, &RequestFilters::changed, this, [this] { startView(View::All); });
+    connect(&panel(), &TablePanel::emptyActionTriggered, this, &InboxPage::submit);
     connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formSets);
     connect(&list, &TableView::contextMenuWanted, this,
             [this](QMenu *menu) { addSetActions(*menu); });
-    connect(&list, &TableView::rowActivated, this, &InboxPage::showEach);
+    connect(&list, &TableView::rowActivated, this, &InboxPage::activateRow);
     connect(&detail(), &RequestDetail::eachWanted, this, &InboxPage::showEach);
     addKey(Qt::Key_Right, [this] { showEach(); });
     addKey(Qt::Key_Left, [this] { foldAgain(); });
     // What was pulled out of a set must not pass with it.
     const auto decideAlike = [this](api::Decision decision) {
         const std::vector<api::AccessRequest> &set = detail().set().requests;
-        decideSeveral(set.empty() ? alike() : set, decision);
+        if (!detail().isSettling())
+            decideSeveral(set.empty() ? alike() : set, decision);
     };
     addKey(Qt::SHIFT | Qt::Key_A, [decideAlike] { decideAlike(api::Decision::Approve); });
     addKey(Qt::SHIFT | Qt::Key_R, [decideAlike] { decideAlike(api::Decision::Reject); });
 }
 
-void InboxPage::makeViews()
+void InboxPage::makeHeading()
 {
-    m_views->setObjectName(u"views"_s);
-    m_views->setAccessibleName(tr("Views of the inbox"));
-    m_views->setExpanding(false);
-    m_views->setUsesScrollButtons(false);
-    for (const auto &[title, tip] :
-         {std::pair(tr("Wai&ting"), tr("Requests that you can decide or review now")),
-          std::pair(tr("Emergen&cy"), tr("Requests that you can approve without votes")),
-          std::pair(tr("M&ine"), tr("Your own requests")),
-          std::pair(tr("&Decided"), tr("Requests that you have approved or rejected"))})
-        m_views->setTabToolTip(m_views->addTab(title), tip);
-    offerEmergencies(false);
-    panel().bar().insertWidget(0, m_views);
-    followView();
-    connect(m_views, &QTabBar::currentChanged, this, [this] {
-        m_selected.clear();
-        m_apart.clear();
-        detail().clear();
-        detail().hide();
-        m_rows.clear();
-        followView();
-        startOver();
+    connect(&heading(), &PageHeading::tabChosen, this, [this](const QString &id) {
+        showView(static_cast<View>(id.toInt()));
         // The arrow keys of the tabs lead from view to view.
-        if (!m_views->hasFocus())
+        if (!heading().tabs().hasFocus())
             takeFocus();
     });
+    m_export->setObjectName(u"export"_s);
+    m_export->setToolTip(tr("Saves the requests of this list as CSV or JSON lines"));
+    headingBar().addWidget(m_export);
+    connect(m_export, &QPushButton::clicked, &panel(), &TablePanel::chooseExport);
+    if (!m_maySubmit)
+        return;
+    auto *add = new QPushButton(icon(u"add"_s), tr("New request…"), this);
+    add->setObjectName(u"newRequest"_s);
+    add->setToolTip(tr("Asks to change or read a secret (Ctrl+N)"));
+    headingBar().addWidget(add);
+    connect(add, &QPushButton::clicked, this, &InboxPage::submit);
+}
+
+void InboxPage::showTabs()
+{
+    std::vector<HeadingTab> tabs;
+    const auto add = [&](View each, bool isOffered, const QString &title, const QString &tip) {
+        if (isOffered || each == m_view)
+            tabs.push_back({.id = idOfView(each), .title = title, .tip = tip});
+    };
+    add(View::Waiting, m_mayApprove,
+        m_waiting > 0 ? tr("Wai&ting %1").arg(m_waiting) : tr("Wai&ting"),
+        tr("Requests that you can decide or review now"));
+    add(View::Emergency, m_hasEmergencies, tr("Emergen&cy"),
+        tr("Requests that you can approve without votes"));
+    add(View::Mine, m_maySubmit || m_mayApprove, tr("M&ine"), tr("Your own requests"));
+    add(View::Decided, m_mayApprove, tr("&Decided"),
+        tr("Requests that you have approved or rejected"));
+    add(View::All, true, tr("All"), tr("All requests that you may see, with filters"));
+    heading().setTabs(tabs, idOfView(m_view));
+}
+
+void InboxPage::showView(View view)
+{
+    if (view != m_view)
+        startView(view);
+}
+
+void InboxPage::startView(View view)
+{
+    m_view = view;
+    m_selected.clear();
+    m_apart.clear();
+    detail().clear();
+    detail().hide();
+    model().clear();
+    followView();
+    startOver();
 }
 
 void InboxPage::followView()
 {
     const QStringList titles{tr("No requests to decide"), tr("No requests for an emergency"),
-                             tr("You have no requests"), tr("You have decided no requests")};
+                             tr("You have no requests"), tr("You have decided no requests"),
+                             tr("No requests")};
+    const bool offersNew = m_view == View::Mine && m_maySubmit;
     panel().setEmptyText({.icon = isQueue() ? u"done"_s : u"requests"_s,
-                          .title = titles.at(m_views->currentIndex()),
-                          .detail = tr("New requests appear here automatically.")});
+                          .title = titles.at(static_cast<int>(m_view)),
+                          .detail = offersNew ? tr("Ask to change or read a secret.")
+                                              : tr("New requests appear here automatically."),
+                          .action = offersNew ? tr("New request…") : QString()});
+    m_filters->setVisible(m_view == View::All);
+    m_export->setVisible(m_view == View::All);
+    showTabs();
 }
 
 void InboxPage::offerEmergencies(bool areThere)
 {
-    const auto tab = static_cast<int>(View::Emergency);
-    const bool isOffered = areThere || view() == View::Emergency;
-    if (m_views->isTabVisible(tab) == isOffered)
-        return;
-    m_views->setTabVisible(tab, isOffered);
-    // Qt does not tell the layout that the tabs need another width.
-    m_views->updateGeometry();
+    m_hasEmergencies = areThere;
+    showTabs();
+}
+
+void InboxPage::showOwn()
+{
+    clearFilters();
+    m_filters->set({});
+    if (m_view != View::All)
+        showView(View::Mine);
+}
+
+void InboxPage::submit()
+{
+    openSubmit(new SubmitRequestDialog(session(), store(), window()));
+}
+
+void InboxPage::activateRow()
+{
+    if (!split().showsDetail())
+        split().openDetail();
+    else if (detail().set().requests.empty())
+        detail().reveal();
+    else
+        showEach();
 }
 
 void InboxPage::addSetActions(QMenu &menu)
@@ -131,22 +191,22 @@ void InboxPage::addSetActions(QMenu &menu)
 void InboxPage::formSets()
 {
     TableView &list = panel().view();
-    const int selected = m_rows.rowOf(core::toText(detail().shownId()));
+    const int selected = model().rowOf(core::toText(detail().shownId()));
     // Sorting and folding more rows would stop the window. They keep the server's order, with the
     // newest first, as the other views do.
     constexpr int mostSorted = 5000;
-    const bool isSorted = isQueue() && m_rows.rowCount() <= mostSorted;
+    const bool isSorted = isQueue() && model().rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
     // Whoever searches wants to see the requests that match.
     const bool hasSets = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
-    m_rows.dropSets();
-    panel().filter().setFolded(hasSets ? m_rows.formSets(m_apart) : QSet<QString>());
+    model().dropSets();
+    panel().filter().setFolded(hasSets ? model().formSets(m_apart) : QSet<QString>());
     list.viewport()->update();
     if (selected < 0)
         return;
-    const int row = m_rows.firstOfSet(selected);
+    const int row = model().firstOfSet(selected);
     list.selectSourceRow(row);
-    detail().showSet(setAt(row));
+    detail().showSet(model().setAt(row));
 }
 
 void InboxPage::showEach()
@@ -163,11 +223,25 @@ void InboxPage::foldAgain()
     formSets();
 }
 
-void InboxPage::open(const QString &requestId)
+void InboxPage::open(const QString &argument)
 {
-    m_apart.insert(QUuid(requestId));
+    if (argument == "new"_L1)
+        return submit();
+    const auto id = core::uuidFromText(argument);
+    if (!id || model().rowOf(core::toText(*id)) < 0) {
+        clearFilters();
+        m_filters->set(argument);
+        startView(View::All);
+    }
+    if (id)
+        showRequest(*id);
+}
+
+void InboxPage::showRequest(const QUuid &id)
+{
+    m_apart.insert(id);
     formSets();
-    RequestListPage::open(requestId);
+    RequestListPage::showRequest(id);
 }
 
 std::vector<api::AccessRequest> InboxPage::alike()
@@ -205,7 +279,7 @@ void InboxPage::decideSeveral(const std::vector<api::AccessRequest> &requests,
         m_hasVoted = !voted.empty();
         if (m_hasVoted)
             tellAndFollow(voted, noticeOfVotes);
-        panel().takeFocus();
+        takeFocus();
         reload();
         detail().refresh();
     });
@@ -221,6 +295,8 @@ client::RequestFilter InboxPage::filter() const
 {
     if (view() == View::Waiting)
         return waiting();
+    if (view() == View::All)
+        return m_filters->filter();
     return {.requesterId = view() == View::Mine ? core::toText(session().user().id) : QString(),
             .decidedByMe = view() == View::Decided,
             .mayUseEmergency = view() == View::Emergency};
@@ -241,7 +317,18 @@ void InboxPage::fetch(const client::PageRequest &page)
 
 void InboxPage::received()
 {
+    const std::vector<api::AccessRequest> before = detail().set().requests;
+    const QUuid chosen = detail().shownId();
     formSets();
+    // The selected row now stands for a request that the user has not seen in it.
+    if (std::ranges::any_of(detail().set().requests,
+                            [&](const api::AccessRequest &each) {
+                                return each.id != chosen &&
+                                       std::ranges::find(before, each.id,
+                                                         &api::AccessRequest::id) == before.end();
+                            }) &&
+        !chosen.isNull())
+        detail().settle();
     const QUuid shown = detail().shownId();
     const bool isGone = core::toText(shown) == m_selected && model().rowOf(m_selected) < 0;
     const bool hasVoted = std::exchange(m_hasVoted, false);
@@ -264,22 +351,29 @@ void InboxPage::received()
 bool InboxPage::mayChangeRows(const HeardEvents &events) const
 {
     // A running call may bring other rows.
-    return isQueue() && !isFetching() ? mayChangeQueue(events, m_rows.rows())
+    return isQueue() && !isFetching() ? mayChangeQueue(events, model().rows())
                                       : mayChangeList(events);
 }
 
 void InboxPage::countWaiting()
 {
+    const auto show = [this](int count) {
+        m_waiting = count;
+        showTabs();
+        Q_EMIT countChanged(count);
+    };
     m_counting.cancel();
+    if (!m_mayApprove)
+        return;
     if (view() == View::Waiting)
-        return Q_EMIT countChanged(model().rowCount());
+        return show(model().rowCount());
     QObject *context = m_counting.start();
     session().requests().list(
         waiting(), {.limit = largestPage}, context,
-        m_counting.ending<Requests>([this](const client::ApiResult<Requests> &answer) {
+        m_counting.ending<Requests>([show](const client::ApiResult<Requests> &answer) {
             // The list reports errors, and the next refresh counts again.
             if (answer)
-                Q_EMIT countChanged(static_cast<int>(answer->items.size()));
+                show(static_cast<int>(answer->items.size()));
         }));
 }
 
@@ -287,7 +381,7 @@ void InboxPage::decided(const api::AccessRequest &request)
 {
     if (isQueue() && core::toText(request.id) == m_selected)
         selectNext();
-    panel().takeFocus();
+    takeFocus();
 }
 
 void InboxPage::notePlace()

@@ -1,11 +1,9 @@
-// What waits for the user, what they could approve in an emergency, their own requests, and those
-// that they have decided.
+// What waits for the user, what they could approve in an emergency, their own requests, those that
+// they have decided, and all that they may see.
 #pragma once
 
-#include "console/requests/inbox_model.h"
+#include "console/requests/request_filters.h"
 #include "console/requests/request_list_page.h"
-
-#include <QTabBar>
 
 namespace sb::console {
 
@@ -14,14 +12,23 @@ class InboxPage final : public RequestListPage
     Q_OBJECT
 
 public:
+    /// In the order of the tabs.
+    enum class View { Waiting, Emergency, Mine, Decided, All };
+
     static PageInfo pageInfo();
 
     explicit InboxPage(const PageContext &context, QWidget *parent = nullptr);
 
-    [[nodiscard]] bool refreshesInBackground() const override { return true; }
+    [[nodiscard]] bool refreshesInBackground() const override { return m_mayApprove; }
 
-    /// Gives the request a row of its own.
-    void open(const QString &requestId) override;
+    /// Shows the request with that id in a row of its own. `new` opens the form for a request, and
+    /// filters such as `status=failed&days=7` lead to the tab “All”.
+    void open(const QString &argument) override;
+    void submit();
+
+    [[nodiscard]] View view() const { return m_view; }
+
+    void showView(View view);
 
 protected:
     [[nodiscard]] client::RequestFilter filter() const override;
@@ -33,23 +40,22 @@ protected:
     /// Selects the next request.
     void decided(const api::AccessRequest &request) override;
     void offerEmergencies(bool areThere) override;
-
-    [[nodiscard]] RequestSet setAt(int row) const override { return m_rows.setAt(row); }
+    void showOwn() override;
+    void showRequest(const QUuid &id) override;
 
     /// A full page, so that the counter includes all waiting requests.
     [[nodiscard]] int minRows() const override { return isQueue() ? largestPage : 0; }
 
 private:
-    /// In the order of the tabs.
-    enum class View { Waiting, Emergency, Mine, Decided };
-
-    [[nodiscard]] View view() const { return static_cast<View>(m_views->currentIndex()); }
-
     /// True if requests leave the view when they are decided.
     [[nodiscard]] bool isQueue() const { return view() <= View::Emergency; }
 
     [[nodiscard]] client::RequestFilter waiting() const;
-    void makeViews();
+    void makeHeading();
+    void showTabs();
+    /// Empties the list, and fetches that view with its present filters.
+    void startView(View view);
+    void activateRow();
     void followView();
     void addSetActions(QMenu &menu);
     void formSets();
@@ -67,8 +73,13 @@ private:
     void tellWhyGone(const QUuid &id);
     void countWaiting();
 
-    InboxModel &m_rows;
-    QTabBar *m_views;
+    bool m_mayApprove;
+    bool m_maySubmit;
+    View m_view;
+    RequestFilters *m_filters;
+    QPushButton *m_export;
+    int m_waiting = 0;
+    bool m_hasEmergencies = false;
     /// Requests that the user has taken out of their set.
     QSet<QUuid> m_apart;
     /// The request that was selected last, and its row on the screen.

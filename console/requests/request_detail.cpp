@@ -1,31 +1,24 @@
 #include "console/requests/request_detail.h"
 
-#include "console/locks/known_locks.h"
 #include "console/requests/batch_text.h"
-#include "console/requests/decide/facts_to_decide.h"
+#include "console/requests/decision_text.h"
 #include "console/requests/explanation_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_access.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
-#include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "console/widgets/reading_area.h"
 #include "shared/api/access_text.h"
-#include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/lock/order_request.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include <QAccessible>
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -35,30 +28,9 @@ using client::ApiResult;
 
 namespace {
 
-QPushButton *makeAction(const QString &text, const QString &what, const QString &iconName,
-                        const QString &name, const QString &tone, QWidget *parent)
-{
-    auto *button = new QPushButton(text, parent);
-    button->setObjectName(name);
-    button->setToolTip(what);
-    setTone(*button, tone);
-    if (tone.isEmpty())
-        button->setIcon(icon(iconName));
-    button->setAutoDefault(false);
-    return button;
-}
-
 bool isFinished(const api::AccessRequest &request)
 {
     return !request.isPending() && request.status != api::RequestStatus::Approved;
-}
-
-/// Notices at once a kept order that the server has left out.
-ShownStatus checkedStatusOf(const api::AccessRequest &request)
-{
-    if (!request.isSigned() && lacksReceipt(request))
-        return {.icon = u"warning"_s, .tone = Tone::Bad};
-    return statusOf(request);
 }
 
 QString rejectTip(bool isPending)
@@ -70,67 +42,24 @@ QString rejectTip(bool isPending)
 } // namespace
 
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
-    : QWidget(parent), m_session(session), m_projectName(projectName),
-      m_icon(new IconLabel(20, this)), m_title(new TextBlock(tr("Request"), this)),
-      m_production(makeLabel(TextRole::Body, tr("Production"), this)),
-      m_deadline(new CountdownLabel(tr("Expires in %1"), tr("Expired"), this)),
-      m_withdraw(makeAction(tr("&Withdraw…"), tr("Ends your request, if it is not too late"),
-                            u"cancel"_s, u"withdraw"_s, {}, this)),
-      m_again(makeAction(tr("Re&quest again…"), tr("Opens a new request for the same secret"),
-                         u"submit"_s, u"again"_s, {}, this)),
-      m_emergency(makeAction(tr("Emerge&ncy…"), {}, u"warning"_s, u"emergency"_s, {}, this)),
-      m_reveal(makeAction(tr("&Reveal values…"),
-                          tr("Lists the values. You can see each one once (Enter in the list)"),
-                          u"reveal"_s, u"reveal"_s, u"primary"_s, this)),
-      m_reject(
-          makeAction(tr("&Reject…"), rejectTip(true), u"reject"_s, u"reject"_s, u"danger"_s, this)),
-      m_approve(makeAction(tr("&Approve…"), tr("Shows what your approval causes (A in the list)"),
-                           u"approve"_s, u"approve"_s, u"primary"_s, this)),
-      m_history(new LineLabel(this)), m_outcome(new Banner(this)),
-      m_link(makeAction(tr("Copy link"), tr("Copies a link that opens this request"), {},
-                        u"copyLink"_s, u"link"_s, this)),
-      m_details(makeAction(tr("Detai&ls"), tr("Shows or hides IDs, all events and the policy"), {},
-                           u"details"_s, u"link"_s, this)),
-      m_each(makeAction(tr("Show each"), tr("Gives each request its own row (Enter in the list)"),
-                        {}, u"showEach"_s, u"link"_s, this)),
-      m_body(new QStackedWidget(this)), m_facts(new FactList(this)),
-      m_thread(new RequestThread(session, this)), m_further(new FactList(this)),
-      m_timeline(new StateTimeline(this)), m_policy(new RequestPolicy(session, projectName, this)),
-      m_rollout(new RequestRollout(session, this)), m_later(makeLabel(TextRole::Section, {}, this)),
-      m_comment(makeAction(tr("Co&mment…"), tr("Asks or answers without a vote (C in the list)"),
-                           {}, u"comment"_s, u"link"_s, this)),
-      m_other(makeAction(tr("Show correction"), tr("One of the two requests replaces the other"),
-                         {}, u"otherRequest"_s, u"link"_s, this))
+    : Detail(tr("Request"), parent), m_session(session), m_projectName(projectName),
+      m_next(new Banner(this)), m_outcome(new Banner(this)),
+      m_valueLink(new ValueLinkBanner(session, this)), m_story(new RequestStory(this)),
+      m_relatedLinks(new QVBoxLayout), m_threadNote(new Banner(this)),
+      m_thread(new RequestThread(session, this)), m_tabs(new QTabWidget(this)),
+      m_further(new FactList(this)), m_timeline(new Timeline(this)),
+      m_policy(new RequestPolicy(session, projectName, this)),
+      m_rollout(new RequestRollout(session, this))
 {
     setObjectName(u"requestDetail"_s);
-    m_outcome->setObjectName(u"outcome"_s);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing::half);
-    makeUndo();
-    makeHead();
-    m_later->setObjectName(u"later"_s);
-    m_later->setWordWrap(true);
-    column->addWidget(m_later);
-    column->addWidget(m_access);
-    connect(m_access, &RequestAccess::changed, this, &RequestDetail::refresh);
-    connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
-    column->addWidget(m_history);
-    column->addWidget(m_outcome);
-    m_valueLink = new ValueLinkBanner(session, this);
-    column->addWidget(m_valueLink);
-    makeOverview();
+    makeSections();
     makeDetails();
-    // In a low window, the outcome takes its room from the rest.
-    m_body->setMinimumHeight(fontMetrics().height() * 3);
-    column->addWidget(m_body, 1);
-    makeButtons();
-    connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
-    connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
-    connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
-    connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
-    connect(m_emergency, &QPushButton::clicked, this, &RequestDetail::emergency);
-    connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
+    makeFooter();
+    connect(&m_get, &CallSlot::slowChanged, this, [this](bool isSlow) {
+        m_isFetchSlow = isSlow;
+        if (isSlow && m_fetched != m_request.id)
+            refresh();
+    });
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &RequestDetail::render);
@@ -139,34 +68,18 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
         if (isVisible())
             refresh();
     });
-    renewEachMinute(this, [this] { renewTimes(); });
+    renewEachMinute(this, [this] { render(); });
     clear();
 }
 
-QSize RequestDetail::sizeHint() const
+bool RequestDetail::isReachable() const
 {
-    // The sentence, the facts of a usual request, and the buttons.
-    constexpr int lines = 13;
-    return {QWidget::sizeHint().width(), (fontMetrics().height() + spacing::one) * lines};
+    return m_session.isSignedIn() && !m_session.offlineSince();
 }
 
-QSize RequestDetail::minimumSizeHint() const
+bool RequestDetail::offers(const QPushButton &button) const
 {
-    constexpr int lines = 7;
-    return QWidget::minimumSizeHint().expandedTo(
-        {0, (fontMetrics().height() + spacing::one) * lines});
-}
-
-void RequestDetail::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    constexpr int charactersOfBoth = 130;
-    m_halves->setDirection(width() >= fontMetrics().averageCharWidth() * charactersOfBoth
-                               ? QBoxLayout::LeftToRight
-                               : QBoxLayout::TopToBottom);
-    const bool isWide = m_halves->direction() == QBoxLayout::LeftToRight;
-    m_halves->setStretch(0, isWide ? 1 : 0);
-    m_halves->setSpacing(isWide ? spacing::four : spacing::two);
+    return !isHidden() && !button.isHidden() && button.isEnabled();
 }
 
 void RequestDetail::settle()
@@ -184,19 +97,19 @@ void RequestDetail::copyLink(const api::AccessRequest &request)
 
 void RequestDetail::approve()
 {
-    if (m_approve->isVisible() && m_approve->isEnabled())
+    if (offers(*m_approve))
         Q_EMIT approveWanted(m_request);
 }
 
 void RequestDetail::reject()
 {
-    if (m_reject->isVisible() && m_reject->isEnabled())
+    if (offers(*m_reject))
         Q_EMIT rejectWanted(m_request);
 }
 
 void RequestDetail::reveal()
 {
-    if (!m_reveal->isVisible() || !m_reveal->isEnabled())
+    if (!offers(*m_reveal))
         return;
     if (m_revealsAgain)
         Q_EMIT revealAgainWanted(m_request);
@@ -206,13 +119,13 @@ void RequestDetail::reveal()
 
 void RequestDetail::comment()
 {
-    if (m_comment->isVisible() && m_comment->isEnabled())
+    if (offers(*m_comment))
         Q_EMIT commentWanted(m_request);
 }
 
 void RequestDetail::emergency()
 {
-    if (m_emergency->isVisible() && m_emergency->isEnabled())
+    if (offers(*m_emergency))
         Q_EMIT emergencyWanted(m_request);
 }
 
@@ -222,109 +135,118 @@ void RequestDetail::showSecret()
         Q_EMIT secretWanted(m_request);
 }
 
-void RequestDetail::makeUndo()
+void RequestDetail::makeFooter()
 {
-    m_undo = makeAction(tr("&Undo…"), tr("Requests the keys as they were before this change"),
-                        u"undo"_s, u"undo"_s, {}, this);
-    m_undone = makeAction(tr("Show the change that this undoes"), tr("Opens that request"), {},
-                          u"undoneRequest"_s, u"link"_s, this);
-    m_itsUndo = makeAction(tr("Show the undo"), tr("Opens the request that has undone this change"),
-                           {}, u"itsUndo"_s, u"link"_s, this);
-    connect(m_itsUndo, &QPushButton::clicked, this, [this] {
-        Q_EMIT otherWanted(m_request.undo.value_or(api::Undo()).requestId.value_or(QUuid()));
-    });
-    connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
-    connect(m_undone, &QPushButton::clicked, this,
-            [this] { Q_EMIT otherWanted(m_request.undoesId.value_or(QUuid())); });
-}
-
-void RequestDetail::makeHead()
-{
-    auto *head = new QHBoxLayout;
-    head->setSpacing(spacing::one);
-    head->addWidget(m_icon, 0, Qt::AlignTop);
-    m_production->setObjectName(u"production"_s);
-    m_production->setProperty("role", u"production"_s);
-    head->addWidget(m_production, 0, Qt::AlignTop);
-    m_title->setFont(fontOf(TextRole::Heading));
-    m_title->setIsName(true);
-    head->addWidget(m_title, 1);
-    m_history->setObjectName(u"history"_s);
-    applyRole(*m_history, TextRole::Muted);
-    // Its letters stand on the line of the sentence.
-    m_deadline->setContentsMargins(0, 3, 0, 0);
-    head->addWidget(m_deadline, 0, Qt::AlignTop);
-    static_cast<QVBoxLayout *>(layout())->addLayout(head);
-}
-
-void RequestDetail::makeButtons()
-{
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(0, 0, 0, spacing::half);
-    row->setSpacing(spacing::one);
-    for (QPushButton *button :
-         {m_approve, m_reveal, m_reject, m_emergency, m_again, m_undo, m_withdraw})
-        row->addWidget(button);
-    row->addStretch(1);
-    for (QPushButton *button : {m_each, m_comment, m_link, m_details})
-        row->addWidget(button);
-    static_cast<QVBoxLayout *>(layout())->addLayout(row);
+    m_each = addLink(u"showEach"_s, tr("Show each"),
+                     tr("Gives each request its own row (Right in the list)"));
+    m_comment = addLink(u"comment"_s, tr("Co&mment…"),
+                        tr("Asks or answers without a vote (C in the list)"));
+    m_link = addLink(u"copyLink"_s, tr("Copy link"), tr("Copies a link that opens this request"));
+    m_details =
+        addLink(u"details"_s, tr("Detai&ls"), tr("Shows or hides IDs, all events and the policy"));
+    m_withdraw =
+        addButton(u"withdraw"_s, tr("&Withdraw…"), tr("Ends your request, if it is not too late"));
+    m_endAccess =
+        addButton(u"endAccess"_s, tr("End access…"), tr("Ends the access before its time"));
+    m_undo =
+        addButton(u"undo"_s, tr("&Undo…"), tr("Requests the keys as they were before this change"));
+    m_again = addButton(u"again"_s, {}, {});
+    m_emergency = addButton(u"emergency"_s, {}, {});
+    m_reject = addButton(u"reject"_s, {}, {});
+    m_reveal = addButton(u"reveal"_s, {},
+                         tr("Lists the values. You can see each one once (Enter in the list)"));
+    m_approve = addButton(u"approve"_s, {}, tr("Shows what your approval causes (A in the list)"));
+    setTone(*m_reveal, u"primary"_s);
+    setTone(*m_approve, u"primary"_s);
     m_details->setCheckable(true);
     connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
         m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
         m_policy->follow(m_request, isShown);
-        renderFacts();
+        renderStory();
+        scrollToTop();
     });
     connect(m_each, &QPushButton::clicked, this, &RequestDetail::eachWanted);
     connect(m_comment, &QPushButton::clicked, this, &RequestDetail::comment);
-    connect(m_other, &QPushButton::clicked, this, [this] {
-        Q_EMIT otherWanted(
-            m_request.correctedById.value_or(m_request.correctsId.value_or(QUuid())));
-    });
     connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
+    connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
+    connect(m_endAccess, &QPushButton::clicked, this, [this] {
+        // It may have succeeded even if its reply was lost.
+        connect(askToEndAccess(m_session, m_request, window()), &QDialog::finished, this,
+                &RequestDetail::refresh);
+    });
+    connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
+    connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
+    connect(m_emergency, &QPushButton::clicked, this, &RequestDetail::emergency);
+    connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
+    connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
+    connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
 }
 
-void RequestDetail::makeOverview()
+void RequestDetail::addRelated(const QString &name, const QString &text, const QString &what,
+                               const std::function<std::optional<QUuid>()> &other)
 {
-    auto *content = new QWidget;
-    m_halves = new QBoxLayout(QBoxLayout::LeftToRight, content);
-    m_halves->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
-    auto *change = new QVBoxLayout;
-    change->setSpacing(spacing::half);
-    change->addWidget(m_facts);
-    for (QPushButton *link : {m_other, m_undone, m_itsUndo})
-        change->addWidget(link, 0, Qt::AlignLeft);
-    change->addStretch();
-    auto *thread = new QVBoxLayout;
-    thread->addWidget(m_thread);
-    thread->addStretch(1);
-    m_halves->addLayout(change, 1);
-    m_halves->addLayout(thread, 1);
-    m_body->addWidget(new ReadingArea(tr("Change and thread"), content, this));
+    auto *link = new QPushButton(text, this);
+    link->setObjectName(name);
+    link->setToolTip(what);
+    setTone(*link, u"link"_s);
+    m_relatedLinks->addWidget(link, 0, Qt::AlignLeft);
+    m_related.emplace_back(link, other);
+    connect(link, &QPushButton::clicked, this,
+            [this, other] { Q_EMIT otherWanted(other().value_or(QUuid())); });
+}
+
+void RequestDetail::makeSections()
+{
+    m_next->setObjectName(u"next"_s);
+    m_outcome->setObjectName(u"outcome"_s);
+    m_relatedLinks->setSpacing(0);
+    addRelated(u"warnedRequest"_s, tr("Show the other request"),
+               tr("Opens the request of which the warning speaks"),
+               [this] { return m_request.otherRequestId; });
+    addRelated(u"correction"_s, tr("Show correction"),
+               tr("Opens the request that has replaced this one"),
+               [this] { return m_request.correctedById; });
+    addRelated(u"corrected"_s, tr("Show the request that this corrects"),
+               tr("Opens the request that this one has replaced"),
+               [this] { return m_request.correctsId; });
+    addRelated(u"undoneRequest"_s, tr("Show the change that this undoes"), tr("Opens that request"),
+               [this] { return m_request.undoesId; });
+    addRelated(u"itsUndo"_s, tr("Show the undo"),
+               tr("Opens the request that has undone this change"),
+               [this] { return m_request.undo.value_or(api::Undo()).requestId; });
+    addRelated(u"firstRequest"_s, tr("Show first request"),
+               tr("Shows the request whose approval allows this one"),
+               [this] { return m_request.accessRequestId; });
+    m_thread->setContentsMargins(0, 6, 0, 0);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_next, m_outcome, m_valueLink, m_story})
+        sections().addWidget(part);
+    sections().addLayout(m_relatedLinks);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_threadNote, m_thread, m_tabs})
+        sections().addWidget(part);
+    connect(m_outcome, &Banner::actionTriggered, this, &RequestDetail::refresh);
     connect(m_thread, &RequestThread::changed, this, &RequestDetail::refresh);
     connect(m_thread, &RequestThread::told, this, &RequestDetail::told);
 }
 
 void RequestDetail::makeDetails()
 {
-    auto *tabs = new QTabWidget(this);
-    tabs->setAccessibleName(tr("Details of the request"));
+    m_tabs->setAccessibleName(tr("Details of the request"));
+    m_tabs->setFixedHeight(scaled(420));
     const auto addScrolled = [&](QWidget *part, const QString &name) {
         auto *content = new QWidget;
         auto *column = new QVBoxLayout(content);
-        column->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
+        column->setContentsMargins(0, spacing::two, spacing::one, spacing::one);
         column->addWidget(part);
         column->addStretch(1);
-        tabs->addTab(new ReadingArea(name, content, this), name);
+        m_tabs->addTab(new ReadingArea(name, content, this), name);
     };
     addScrolled(m_further, tr("Facts"));
     addScrolled(m_timeline, tr("All events"));
-    tabs->addTab(m_policy, tr("Polic&y"));
-    connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderFacts);
-    const int rollout = tabs->addTab(m_rollout, tr("R&ollout"));
+    m_tabs->addTab(m_policy, tr("Polic&y"));
+    connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderStory);
+    const int rollout = m_tabs->addTab(m_rollout, tr("R&ollout"));
     connect(m_rollout, &RequestRollout::offered, this,
-            [tabs, rollout](bool isOffered) { tabs->setTabVisible(rollout, isOffered); });
-    m_body->addWidget(tabs);
+            [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
 }
 
 void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
@@ -345,6 +267,8 @@ void RequestDetail::show(const api::AccessRequest &request, const RequestSet &se
         m_request.otherRequestId = fetched.otherRequestId;
         if (m_request.status.text() == fetched.status.text())
             m_request.progressText = std::move(fetched.progressText);
+        if (m_request.approveCount == fetched.approveCount)
+            m_request.approvalEffect = std::move(fetched.approvalEffect);
         m_request.mayCancel = fetched.mayCancel;
         m_request.mayReject = fetched.mayReject;
         m_request.mayCorrect = fetched.mayCorrect;
@@ -375,12 +299,14 @@ void RequestDetail::showId(const QUuid &id)
 {
     clear();
     m_request.id = id;
+    render();
     refresh();
 }
 
 void RequestDetail::refresh()
 {
-    m_isAskedAgain = m_get.isRunning();
+    // A held arrow key asks for one request after the other. Only a slow call is given up.
+    m_isAskedAgain = m_get.isRunning() && (m_fetched == m_request.id || !m_isFetchSlow);
     if (!m_isAskedAgain && !m_request.id.isNull() && m_session.isSignedIn())
         fetch();
 }
@@ -399,6 +325,7 @@ void RequestDetail::followChange(const HeardEvents &events)
 
 void RequestDetail::fetch()
 {
+    m_fetched = m_request.id;
     QObject *context = m_get.start();
     m_session.requests().get(
         m_request.id, context,
@@ -407,9 +334,14 @@ void RequestDetail::fetch()
                 take(*answer);
             if (std::exchange(m_isAskedAgain, false))
                 return refresh();
-            if (!answer && answer.error().kind == client::ApiError::Kind::Refused &&
-                answer.error().status != 401)
-                m_outcome->show(Tone::Bad, problemText(answer.error()));
+            if (answer || m_fetched != m_request.id || answer.error().status == 401 ||
+                answer.error().kind == client::ApiError::Kind::Cancelled)
+                return;
+            // The offline banner explains why a shown request gets no news.
+            if (answer.error().kind == client::ApiError::Kind::Refused || !hasArrived()) {
+                m_problem = problemText(answer.error());
+                render();
+            }
         }));
     fetchTimeline();
 }
@@ -433,6 +365,7 @@ void RequestDetail::take(const api::AccessRequest &request)
     if (request.id != m_request.id)
         return;
     const QString before = outcome();
+    m_problem.clear();
     m_request = request;
     if (!request.mayDecide)
         m_set = {};
@@ -452,13 +385,15 @@ void RequestDetail::take(const api::AccessRequest &request)
 void RequestDetail::clear()
 {
     m_isAskedAgain = false;
-    m_get.cancel();
     m_timelineCall.cancel();
     m_request = {};
     m_row = {};
     m_set = {};
     m_events.clear();
+    m_problem.clear();
     m_threadProblem.clear();
+    m_story->card().setUnfolded(false);
+    scrollToTop();
     m_policy->clear();
     m_rollout->clear();
     render();
@@ -469,46 +404,15 @@ QString RequestDetail::outcome() const
     return m_outcome->isHidden() ? QString() : m_outcome->text();
 }
 
-void RequestDetail::renderHead()
+void RequestDetail::renderLinks()
 {
-    const bool isShown = !m_request.requesterId.isNull();
-    constexpr int maxShown = 400;
-    const QString sentence =
-        isSet() ? tr("%1 asks to %2 in %3.")
-                      .arg(requesterNameText(m_request), actionOfSet(m_set.requests),
-                           environmentOf(m_request, m_projectName))
-                : summaryOf(m_request).sentence;
-    m_title->show(isShown ? oneLine(sentence.left(maxShown)) : QString());
-    const ShownStatus status = checkedStatusOf(m_request);
-    m_icon->showIcon(isShown ? status.icon : QString(), status.tone);
-    m_production->setVisible(m_request.isProduction());
-    m_deadline->setEnd(isShown && m_request.isPending() ? std::optional(m_request.expiresAt)
-                                                        : std::nullopt);
     m_each->setVisible(isSet());
+    m_comment->setVisible(!isSet() && m_request.mayComment.value_or(false));
+    m_comment->setEnabled(isReachable());
     for (QPushButton *button : {m_link, m_details}) {
         button->setVisible(!isSet());
-        button->setEnabled(isShown);
+        button->setEnabled(hasArrived());
     }
-    // The line keeps its room, because its text arrives after the rest.
-    m_history->setVisible(!isSet() && m_request.isPending() && m_request.mayDecide);
-    m_history->setText(historyText(m_request));
-    m_history->setToolTip(m_history->text().toHtmlEscaped());
-    const bool isUnusual = m_request.history && m_request.history->isFirstForProject;
-    QFont font = fontOf(TextRole::Body);
-    font.setWeight(isUnusual ? QFont::DemiBold : QFont::Normal);
-    m_history->setFont(font);
-}
-
-void RequestDetail::renderTalk()
-{
-    m_later->setVisible(!isSet() && m_request.isPending() && m_request.notBefore);
-    m_later->setText(tr("Not before %1").arg(api::notBeforeText(m_request, currentTime())));
-    m_comment->setVisible(!isSet() && m_request.mayComment.value_or(false));
-    m_comment->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
-    m_other->setVisible(!isSet() && (m_request.correctsId || m_request.correctedById));
-    m_other->setText(m_request.correctedById ? tr("Show correction")
-                                             : tr("Show the request that this corrects"));
-    m_valueLink->follow(m_request);
 }
 
 void RequestDetail::renderEmergency()
@@ -516,8 +420,7 @@ void RequestDetail::renderEmergency()
     const bool mayReview = m_request.mayReview.value_or(false);
     m_emergency->setVisible(mayReview || (!isSet() && m_request.isPending() &&
                                           m_request.mayUseEmergency.value_or(false)));
-    m_emergency->setEnabled(m_session.isSignedIn() && !m_session.offlineSince() &&
-                            !m_settling.isActive());
+    m_emergency->setEnabled(isReachable() && !m_settling.isActive());
     m_emergency->setText(mayReview ? tr("Revie&w…") : tr("Emerge&ncy…"));
     m_emergency->setToolTip(
         mayReview ? tr("Closes the review of this emergency with your comment (E in the list)")
@@ -526,12 +429,10 @@ void RequestDetail::renderEmergency()
 
 void RequestDetail::render()
 {
-    const bool isShown = !m_request.requesterId.isNull();
-    const bool isReachable = m_session.isSignedIn() && !m_session.offlineSince();
+    const bool isShown = hasArrived();
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
-    renderHead();
-    renderTalk();
-    m_access->follow(m_request);
+    renderLinks();
+    m_valueLink->follow(m_request);
     renderEmergency();
     const bool mayDecide = m_request.isPending() && m_request.mayDecide;
     m_approve->setVisible(mayDecide);
@@ -541,31 +442,25 @@ void RequestDetail::render()
     m_approve->setText(tr("&Approve%1…").arg(count));
     m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject%1…").arg(count));
     m_reject->setToolTip(rejectTip(!isStop));
-    m_approve->setEnabled(isReachable && !m_settling.isActive());
-    m_reject->setEnabled(isReachable && !m_settling.isActive());
+    m_approve->setEnabled(isReachable() && !m_settling.isActive());
+    m_reject->setEnabled(isReachable() && !m_settling.isActive());
     m_withdraw->setVisible(isOwn && !isSet() &&
                            (m_request.isPending() || m_request.mayCancel.value_or(false)));
-    m_withdraw->setEnabled(isReachable);
-    m_reveal->setEnabled(isReachable);
+    m_withdraw->setEnabled(isReachable());
+    m_reveal->setEnabled(isReachable());
     m_undo->setVisible(m_request.mayUndo.value_or(false));
-    m_undo->setEnabled(isReachable);
-    m_undone->setVisible(!isSet() && m_request.undoesId);
-    m_itsUndo->setVisible(m_request.undo && m_request.undo->requestId);
+    m_undo->setEnabled(isReachable());
+    m_endAccess->setVisible(m_request.mayEndAccess.value_or(false) &&
+                            api::hasRunningAccess(m_request, currentTime()));
+    m_endAccess->setEnabled(isReachable());
+    renderNext();
     renderOutcome();
-    renderFacts();
-}
-
-void RequestDetail::renewTimes()
-{
-    if (m_reveal->isHidden() && !m_request.notBefore && !m_request.accessEndsAt)
-        renderFacts();
-    else
-        render();
+    renderStory();
 }
 
 void RequestDetail::renderOutcome()
 {
-    const bool isShown = !m_request.requesterId.isNull();
+    const bool isShown = hasArrived();
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
     const bool hadValues =
         isOwn && !m_request.isPatch() && m_request.status == api::RequestStatus::Executed;
@@ -593,6 +488,8 @@ void RequestDetail::renderOutcome()
     // If the outcome is unknown, the text already says what to check.
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
         outcome += u'\n' + tr("Request it again after the cause has been corrected.");
+    if (!m_problem.isEmpty())
+        return m_outcome->show(Tone::Bad, m_problem, tr("Try again"));
     if (outcome.isEmpty())
         return m_outcome->hide();
     m_outcome->show(checkedStatusOf(m_request).tone, outcome);
@@ -610,63 +507,67 @@ void RequestDetail::renderAgain(bool mayRepeat)
                                    : tr("Opens a new request for the same secret"));
 }
 
-void RequestDetail::renderFacts()
+void RequestDetail::renderStory()
 {
-    const bool isShown = !m_request.requesterId.isNull();
-    m_body->setCurrentIndex(isShown && !isSet() && m_details->isChecked() ? 1 : 0);
-    if (isSet())
-        return renderSet();
-    m_thread->show(m_request, m_events, m_policy->explanation());
-    if (!isShown)
-        return m_facts->show({});
-    // Warnings come first, because the last lines are below the edge of a small window.
-    std::vector<Fact> facts{
-        warningsFact(m_request),
-        otherRequestFact(m_request, [this](const QUuid &id) { Q_EMIT otherWanted(id); }),
-        {.name = tr("Thread"), .value = m_threadProblem, .isWarning = true},
-        lockFact(lock::shownLocationOf(m_request), m_request.isSigned())};
-    std::ranges::move(changeFacts(m_request), std::back_inserter(facts));
-    Fact secret{
-        .name = tr("Secret"), .value = summaryOf(m_request).place, .isMono = true, .isBare = true};
-    if (m_request.maySeeSecret.value_or(false))
-        secret.open = [this] { showSecret(); };
-    facts.insert(facts.end(),
-                 {{tr("Version"), versionText(m_request)},
-                  {.name = tr("Justification"), .value = m_request.justification, .hasLinks = true},
-                  {tr("Ticket"), m_request.ticket},
-                  requesterFact(m_request),
-                  {tr("Pipeline"), m_request.pipelineText},
-                  secret});
-    m_facts->show(facts);
-    if (m_details->isChecked())
+    const bool isSingle = hasArrived() && !isSet();
+    const bool showsDetails = isSingle && m_details->isChecked();
+    if (isSet()) {
+        showHeadlineOfSet(headline(), m_set, m_projectName);
+        m_story->showSet(m_set);
+    } else if (isSingle) {
+        const std::function<void()> open = [this] { showSecret(); };
+        showHeadline(headline(), m_request, m_projectName,
+                     m_request.maySeeSecret.value_or(false) ? open : nullptr);
+        m_story->show(m_request);
+        m_thread->show(m_request, m_events, m_policy->explanation());
+    } else {
+        headline().title().show(m_problem.isEmpty() ? tr("Loading…")
+                                                    : tr("The request could not be loaded"));
+        headline().showLine({}, {});
+    }
+    m_story->setVisible(hasArrived() && !showsDetails);
+    m_thread->setVisible(isSingle && !showsDetails);
+    for (const auto &[link, other] : m_related)
+        link->setVisible(isSingle && !showsDetails && other());
+    if (isSingle && !m_threadProblem.isEmpty())
+        m_threadNote->show(Tone::Bad, tr("The events did not arrive. %1").arg(m_threadProblem));
+    else
+        m_threadNote->hide();
+    m_tabs->setVisible(showsDetails);
+    if (showsDetails)
         renderDetails();
 }
 
-void RequestDetail::renderSet()
+void RequestDetail::renderNext()
 {
-    const QString different =
-        counted(m_set.different, tr("request has its own row"), tr("requests have their own rows"));
-    QStringList reasons = reasonsOf(m_set.requests);
-    for (QString &reason : reasons)
-        reason = oneLine(reason);
-    m_facts->show({{.name = tr("Justification"), .value = reasons.join(u'\n'), .hasLinks = true},
-                   requesterFact(m_request),
-                   {tr("Different"), m_set.different > 0 ? different : QString()}});
-    m_thread->showSet(m_set.requests);
+    QString next;
+    if (isSet())
+        next = effectOfVotes(m_set.requests, api::Decision::Approve);
+    else if (hasArrived() && m_request.isPending() && m_request.mayDecide)
+        next = approvalEffect(m_request);
+    else if (m_request.isPending() && !m_request.progressText.isEmpty())
+        next = progressOf(m_request);
+    if (next.isEmpty())
+        m_next->hide();
+    else
+        m_next->show(Tone::Info, withBoldStart(next));
 }
 
 void RequestDetail::renderDetails()
 {
-    const QUuid project = m_request.projectId.value_or(QUuid());
     const auto &explanation = m_policy->explanation();
     m_further->show(
         {{tr("ID"), core::toText(m_request.id), true},
          {tr("Requested"), exactText(m_request.createdAt)},
-         {tr("Not before"), api::notBeforeText(m_request, currentTime())},
-         {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
+         {tr("Expires"), isFinished(m_request) ? QString() : exactText(m_request.expiresAt)},
+         {tr("Project"), projectText(m_request, m_projectName)},
          {tr("Environment"), m_request.environment.value_or(QString())},
          {tr("Store"), storeText(m_request)},
-         // After the end of a request, its agents no longer matter.
+         // After the end of a request, its approvers and agents no longer matter.
+         {tr("Can approve"),
+          explanation && m_request.isPending() ? approversText(*explanation) : QString()},
+         {tr("In an emergency"),
+          explanation && m_request.isPending() ? emergencyApproversText(*explanation) : QString()},
          {tr("Agents"),
           explanation && !isFinished(m_request) ? agentsText(explanation->agents) : QString()}});
     std::vector<TimelineEntry> entries;

@@ -1,30 +1,23 @@
-// A request: one sentence, the change, one thread, and the actions that are possible now. IDs,
-// policy and raw object are behind “Details”.
+// A request: its sentence, what happens next, the change, one thread, and the actions that are
+// possible now. IDs, all events and the policy are behind “Details”.
 #pragma once
 
+#include "console/parts/detail.h"
 #include "console/requests/asked_value_banners.h"
-#include "console/requests/request_access.h"
-#include "console/requests/request_columns.h"
 #include "console/requests/request_policy.h"
 #include "console/requests/request_rollout.h"
+#include "console/requests/request_story.h"
 #include "console/requests/request_thread.h"
 #include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/session.h"
-#include "console/widgets/banner.h"
-#include "console/widgets/countdown_label.h"
 #include "console/widgets/fact_list.h"
-#include "console/widgets/icon_label.h"
-#include "console/widgets/line_label.h"
 
-#include <QBoxLayout>
-#include <QPushButton>
-#include <QStackedWidget>
 #include <QTabWidget>
 
 namespace sb::console {
 
-class RequestDetail : public QWidget
+class RequestDetail : public Detail
 {
     Q_OBJECT
 
@@ -49,6 +42,9 @@ public:
     void clear();
     /// Disables the decisions for a moment, because the user has not chosen this request.
     void settle();
+
+    [[nodiscard]] bool isSettling() const { return m_settling.isActive(); }
+
     void copyLink(const api::AccessRequest &request);
 
     /// Shows the names again after they have changed.
@@ -63,10 +59,6 @@ public:
 
     /// Returns the displayed outcome of a finished request, for tests and screen readers.
     [[nodiscard]] QString outcome() const;
-
-    /// The height is the same for all requests, so that the buttons never move. The rest scrolls.
-    [[nodiscard]] QSize sizeHint() const override;
-    [[nodiscard]] QSize minimumSizeHint() const override;
 
 public Q_SLOTS:
     /// Ask the page for the dialog if the user may do this with the request now.
@@ -99,30 +91,30 @@ Q_SIGNALS:
     void eachWanted();
     void told(const sb::console::Notice &notice);
 
-protected:
-    void resizeEvent(QResizeEvent *event) override;
-
 private:
     [[nodiscard]] bool isSet() const { return !m_set.requests.empty(); }
 
-    void makeHead();
-    void makeUndo();
-    void makeButtons();
-    void makeOverview();
+    [[nodiscard]] bool hasArrived() const { return !m_request.requesterId.isNull(); }
+
+    [[nodiscard]] bool isReachable() const;
+    /// True if a click on the button would work, also while a narrow window shows only the list.
+    [[nodiscard]] bool offers(const QPushButton &button) const;
+    void makeFooter();
+    void makeSections();
     void makeDetails();
+    /// Adds a link to another request. `other` returns its id.
+    void addRelated(const QString &name, const QString &text, const QString &what,
+                    const std::function<std::optional<QUuid>()> &other);
     void render();
-    void renderHead();
-    /// Shows the named time and the link to a correction.
-    void renderTalk();
+    void renderStory();
+    /// Says what a pending request waits for, or what the user's approval causes.
+    void renderNext();
+    void renderLinks();
     void renderEmergency();
     /// Shows how the request has ended, and offers the next step.
     void renderOutcome();
     /// Offers to correct the request, or to send it again.
     void renderAgain(bool mayRepeat);
-    /// Updates relative times, and what depends on the time.
-    void renewTimes();
-    void renderFacts();
-    void renderSet();
     void renderDetails();
     void fetch();
     void fetchTimeline();
@@ -144,40 +136,39 @@ private:
     QTimer m_settling;
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;
-    IconLabel *m_icon;
-    TextBlock *m_title;
-    QLabel *m_production;
-    CountdownLabel *m_deadline;
-    QPushButton *m_withdraw;
-    QPushButton *m_again;
-    QPushButton *m_emergency;
-    QPushButton *m_reveal;
-    QPushButton *m_reject;
-    QPushButton *m_approve;
-    LineLabel *m_history;
+    /// Why the request did not arrive.
+    QString m_problem;
+    /// The request of the running call, which may no longer be the shown one.
+    QUuid m_fetched;
+    bool m_isFetchSlow = false;
+    Banner *m_next;
     Banner *m_outcome;
-    ValueLinkBanner *m_valueLink = nullptr;
-    QPushButton *m_link;
-    QPushButton *m_details;
-    QPushButton *m_each;
-    QStackedWidget *m_body;
-    /// The change and the thread, side by side if there is room.
-    QBoxLayout *m_halves = nullptr;
-    FactList *m_facts;
+    ValueLinkBanner *m_valueLink;
+    RequestStory *m_story;
+    /// Links to other requests, each with the function that returns its id.
+    QVBoxLayout *m_relatedLinks;
+    std::vector<std::pair<QPushButton *, std::function<std::optional<QUuid>()>>> m_related;
+    Banner *m_threadNote;
     RequestThread *m_thread;
+    QTabWidget *m_tabs;
     FactList *m_further;
-    StateTimeline *m_timeline;
+    Timeline *m_timeline;
     RequestPolicy *m_policy;
     RequestRollout *m_rollout;
-    QLabel *m_later;
-    QPushButton *m_comment;
-    QPushButton *m_other;
-    RequestAccess *m_access = new RequestAccess(m_session, this);
+    QPushButton *m_each = nullptr;
+    QPushButton *m_comment = nullptr;
+    QPushButton *m_link = nullptr;
+    QPushButton *m_details = nullptr;
+    QPushButton *m_withdraw = nullptr;
+    QPushButton *m_endAccess = nullptr;
+    QPushButton *m_undo = nullptr;
+    QPushButton *m_again = nullptr;
+    QPushButton *m_emergency = nullptr;
+    QPushButton *m_reject = nullptr;
+    QPushButton *m_reveal = nullptr;
+    QPushButton *m_approve = nullptr;
     /// The button to reveal asks for a repeat reveal.
     bool m_revealsAgain = false;
-    QPushButton *m_undo = nullptr;
-    QPushButton *m_undone = nullptr;
-    QPushButton *m_itsUndo = nullptr;
 };
 
 } // namespace sb::console

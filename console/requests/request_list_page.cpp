@@ -5,13 +5,12 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/session/error_text.h"
 #include "console/session/session.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
-#include "console/texts/link_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/lock/order_request.h"
@@ -47,16 +46,14 @@ QString whatWithdrawingDoes(const api::AccessRequest &request)
 
 } // namespace
 
-RequestListPage::RequestListPage(const PageInfo &info, const PageContext &context,
-                                 const MakeModel &makeModel, QWidget *parent)
+RequestListPage::RequestListPage(const PageInfo &info, const PageContext &context, QWidget *parent)
     : TablePage(info, context, parent), m_names(context.session),
-      m_model(*makeModel(projectName(), this)),
+      m_model(*new InboxModel(projectName(), this)),
       m_detail(new RequestDetail(context.session, projectName(), this)), m_watch(context.session)
 {
     using Decision = DecideRequestDialog::Decision;
-    showTable(m_model);
+    showSplit(m_model, *m_detail);
     panel().setRowName(tr("request"), tr("requests"));
-    setDetail(m_detail);
     m_detail->hide();
     addKeys();
     connect(&panel().view(), &TableView::currentSourceRowChanged, this,
@@ -81,8 +78,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
     connect(m_detail, &RequestDetail::emergencyWanted, this, &RequestListPage::openEmergency);
     connect(m_detail, &RequestDetail::told, this, &Page::tell);
-    connect(m_detail, &RequestDetail::otherWanted, this,
-            [this](const QUuid &id) { open(core::toText(id)); });
+    connect(m_detail, &RequestDetail::otherWanted, this, &RequestListPage::showRequest);
     connect(&m_names, &NameDirectory::changed, this, [this] {
         m_model.refreshTexts();
         m_detail->refreshNames();
@@ -92,7 +88,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(&panel(), &TablePanel::refreshWanted, m_detail, &RequestDetail::refreshAll);
     connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
     connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
-        if (!m_detail->isHidden())
+        if (isInDetail(id))
             notices().remove(core::toText(id));
     });
 }
@@ -112,15 +108,6 @@ void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
                        [this, request] { showSecretOf(request); });
     menu.addAction(icon(u"copy"_s), tr("Copy link"), this,
                    [this, request] { m_detail->copyLink(request); });
-    // The keyboard cannot reach the links in the details.
-    constexpr std::size_t maxLinks = 5;
-    std::vector<TextLink> links = linksIn(request.justification);
-    links.resize(std::min(links.size(), maxLinks));
-    for (const TextLink &link : links) {
-        const QString host = link.url.host(QUrl::FullyEncoded);
-        menu.addAction(tr("Open link to %1").arg(host), this,
-                       [this, url = link.url] { openLink(url, *m_detail); });
-    }
 }
 
 void RequestListPage::showSecretOf(const api::AccessRequest &request)
@@ -136,11 +123,16 @@ NameOf RequestListPage::projectName()
 
 void RequestListPage::addKey(const QKeySequence &key, const std::function<void()> &action)
 {
-    auto *shortcut = new QShortcut(key, &panel().view());
-    // Other widgets need these letters. A key that is held down opens one dialog.
-    shortcut->setContext(Qt::WidgetShortcut);
-    shortcut->setAutoRepeat(false);
-    connect(shortcut, &QShortcut::activated, this, action);
+    for (QWidget *part : std::initializer_list<QWidget *>{&panel().view(), m_detail}) {
+        // The detail scrolls with the arrow keys.
+        if (part == m_detail && (key == Qt::Key_Left || key == Qt::Key_Right))
+            continue;
+        auto *shortcut = new QShortcut(key, part);
+        // The search field needs these letters. A key that is held down opens one dialog.
+        shortcut->setContext(Qt::WidgetWithChildrenShortcut);
+        shortcut->setAutoRepeat(false);
+        connect(shortcut, &QShortcut::activated, this, action);
+    }
 }
 
 void RequestListPage::addKeys()
@@ -153,20 +145,27 @@ void RequestListPage::addKeys()
     add(Qt::Key_C, &RequestDetail::comment);
     add(Qt::Key_E, &RequestDetail::emergency);
     add(Qt::Key_S, &RequestDetail::showSecret);
-    connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
 }
 
-void RequestListPage::open(const QString &requestId)
+void RequestListPage::showRequest(const QUuid &id)
 {
-    const auto id = core::uuidFromText(requestId);
-    if (!id)
-        return;
-    const int row = m_model.rowOf(core::toText(*id));
+    const int row = m_model.rowOf(core::toText(id));
     if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
         clearFilters();
-    m_detail->showId(*id);
+    if (row < 0) {
+        m_detail->showId(id);
+    } else {
+        m_detail->clear();
+        m_detail->show(m_model.at(row), m_model.setAt(row));
+    }
     m_detail->setVisible(true);
     panel().view().selectSourceRow(row);
+    split().openDetail();
+}
+
+bool RequestListPage::isInDetail(const QUuid &id)
+{
+    return !m_detail->isHidden() && split().showsDetail() && m_detail->shownId() == id;
 }
 
 void RequestListPage::refresh()
@@ -229,7 +228,7 @@ void RequestListPage::received()
     if (row >= 0) {
         panel().view().selectSourceRow(row);
         if (!isHidden())
-            m_detail->show(m_model.at(row), setAt(row));
+            m_detail->show(m_model.at(row), m_model.setAt(row));
     } else if (m_detail->shownId().isNull()) {
         chooseFirst();
     } else if (const api::AccessRequest &shown = m_detail->request();
@@ -278,7 +277,7 @@ void RequestListPage::rowChosen(int row)
                 m_detail->hide();
         });
     m_detail->setVisible(true);
-    m_detail->show(m_model.at(row), setAt(row));
+    m_detail->show(m_model.at(row), m_model.setAt(row));
 }
 
 void RequestListPage::decide(const api::AccessRequest &request,
@@ -378,13 +377,14 @@ void RequestListPage::showSent(const api::AccessRequest &request)
 {
     if (!isVisible())
         Q_EMIT pageWanted(info().id, {});
-    showAll();
+    showOwn();
     m_detail->setVisible(true);
     m_detail->show(request);
     // Its row arrives later.
     panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
     tellAndFollow(request, submissionNotice(request));
     warnOfShownValue(request);
+    split().openDetail();
     takeFocus();
     reload();
 }
@@ -494,13 +494,12 @@ void RequestListPage::tellAbout(const api::AccessRequest &request, const Progres
                                 Notice::Stay stay)
 {
     const QString id = core::toText(request.id);
-    const bool isInDetails = !m_detail->isHidden() && m_detail->shownId() == request.id;
-    if (isInDetails && !request.isPending())
+    if (isInDetail(request.id) && !request.isPending())
         return notices().remove(id);
     const Notice notice{.text = news.text,
                         .tone = news.tone,
                         .action = tr("Show request"),
-                        .run = [this, id] { open(id); },
+                        .run = [this, wanted = request.id] { showRequest(wanted); },
                         .subject = id,
                         .stay = stay};
     tell(notice);

@@ -1,12 +1,12 @@
-// List of requests with details and actions for the selected one. Base of the inbox and the
-// requests page.
+// List of requests with details and actions for the selected one. The inbox adds its tabs, and
+// decides several requests at once.
 #pragma once
 
 #include "console/pages/table_page.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/inbox_model.h"
 #include "console/requests/request_detail.h"
 #include "console/requests/request_watch.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -20,8 +20,6 @@ class RequestListPage : public TablePage
     Q_OBJECT
 
 public:
-    /// Shows the request with that id, even if the list does not contain it.
-    void open(const QString &requestId) override;
     void refresh() override;
     void refreshAll() override;
     void followChange(const HeardEvents &events) override;
@@ -36,11 +34,8 @@ public:
 
 protected:
     using Requests = client::Page<api::AccessRequest>;
-    using MakeModel = std::function<RowTableModel<api::AccessRequest> *(const NameOf &projectName,
-                                                                        QObject *owner)>;
 
-    RequestListPage(const PageInfo &info, const PageContext &context, const MakeModel &makeModel,
-                    QWidget *parent);
+    RequestListPage(const PageInfo &info, const PageContext &context, QWidget *parent);
 
     [[nodiscard]] virtual client::RequestFilter filter() const = 0;
 
@@ -53,23 +48,18 @@ protected:
     /// The details follow changes by themselves.
     void refreshAfterChange() override { TablePage::refresh(); }
 
-    [[nodiscard]] virtual bool mayChangeRows(const HeardEvents &events) const
-    {
-        return mayChangeList(events);
-    }
-
-    /// Returns the requests for which that row stands, if it is not only its own.
-    [[nodiscard]] virtual RequestSet setAt(int /*row*/) const { return {}; }
-
+    [[nodiscard]] virtual bool mayChangeRows(const HeardEvents &events) const = 0;
     /// Told whether the user could approve any request in an emergency.
     virtual void offerEmergencies(bool areThere) = 0;
     virtual void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
 
     /// Called after the user has decided the request, before the list is fetched again.
-    virtual void decided(const api::AccessRequest & /*request*/) {}
+    virtual void decided(const api::AccessRequest &request) = 0;
 
-    /// Removes the filters that could hide a request of the user.
-    virtual void showAll() { clearFilters(); }
+    /// Leads to a list that has the user's own requests, without filters.
+    virtual void showOwn() = 0;
+    /// Shows the request with that id, even if the list does not contain it.
+    virtual void showRequest(const QUuid &id);
 
     /// True while a dialog asks for a decision.
     [[nodiscard]] bool isDeciding() const { return m_decision && m_decision->isVisible(); }
@@ -77,9 +67,9 @@ protected:
     /// Tells a notice that leads to the request, unless the details say the same.
     void tellAbout(const api::AccessRequest &request, const ProgressText &news, Notice::Stay stay);
 
-    [[nodiscard]] RowTableModel<api::AccessRequest> &model() { return m_model; }
+    [[nodiscard]] InboxModel &model() const { return m_model; }
 
-    /// The key works while the list has the focus.
+    /// The key works while the list or the detail has the focus.
     void addKey(const QKeySequence &key, const std::function<void()> &action);
     /// Opens a dialog that asks for a decision.
     void openDecision(QDialog *dialog);
@@ -91,6 +81,8 @@ protected:
 private:
     void addKeys();
     void chooseFirst();
+    /// True if the user can see the detail of that request.
+    [[nodiscard]] bool isInDetail(const QUuid &id);
     void fillMenu(QMenu &menu, const api::AccessRequest &request);
     /// Tells what the user has done, and then what becomes of the request.
     void tellAndFollow(const api::AccessRequest &request, const QString &text);
@@ -112,7 +104,7 @@ private:
     void rowChosen(int row);
 
     NameDirectory m_names;
-    RowTableModel<api::AccessRequest> &m_model;
+    InboxModel &m_model;
     RequestDetail *m_detail;
     RequestWatch m_watch;
     /// Those that the user has last decided or created at once.

@@ -1,8 +1,7 @@
 #include "console/requests/request_thread.h"
 
 #include "console/forms/confirm_dialog.h"
-#include "console/requests/explanation_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -18,44 +17,108 @@ using client::ApiResult;
 
 namespace {
 
-QString approvalsText(const api::AccessRequest &request)
+/// Makes the actor's name bold, and the address grey.
+Sentence withActor(const QString &text, const QString &actor)
 {
-    QStringList lines{tr("%1 of %2").arg(request.approveCount).arg(request.requiredApprovals)};
-    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
-        if (!vote.counts)
-            lines.append(tr("The vote of %1 does not count, because they may no longer vote.")
-                             .arg(oneLine(approverText(vote))));
-    }
-    return lines.join(u'\n');
+    if (actor.isEmpty() || !text.startsWith(actor + u' '))
+        return text;
+    const QString rest = text.sliced(actor.size());
+    const qsizetype address = rest.startsWith(" ("_L1) ? rest.indexOf(") "_L1) + 1 : 0;
+    return Sentence()
+        .add(actor, Stress::Bold)
+        .add(rest.first(address), Stress::Muted)
+        .add(rest.sliced(address));
 }
 
-/// Says whom the request waits for.
-std::vector<Fact> waitingFacts(const api::AccessRequest &request,
-                               const std::optional<api::Explanation> &explanation)
+TimelineEntry openStep(const QString &title, const QStringList &people)
 {
-    std::vector<Fact> facts;
+    return {.kind = TimelineEntry::Kind::Open,
+            .title = Sentence().add(title, Stress::Bold),
+            .people = people};
+}
+
+QString neededText(int count, const QString &role)
+{
+    return role.isEmpty() ? tr("Needs %1").arg(counted(count, tr("approval"), tr("approvals")))
+                          : tr("Needs %1 from %2").arg(QString::number(count), role);
+}
+
+TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
+{
+    TimelineEntry step = openStep(neededText(group.minApprovers, group.roleName), group.approvers);
+    // A group has only names, which are not unique.
+    if (group.includesCaller && step.people.count(voter) == 1)
+        step.people[step.people.indexOf(voter)] = tr("%1 (you)").arg(voter);
+    if (group.approvers.isEmpty())
+        step.title.addItem(tr("Nobody can approve"), Stress::Alarm);
+    else if (group.hasMoreApprovers)
+        step.title.addItem(tr("Others can approve, too"), Stress::Muted);
+    return step;
+}
+
+TimelineEntry stepOfVotes(const api::AccessRequest &request,
+                          const std::optional<api::Explanation> &explanation, const QUuid &userId)
+{
+    constexpr qsizetype maxNamed = 8;
+    const api::Explanation rule = explanation.value_or(api::Explanation());
+    QStringList people;
+    for (const api::EligibleApprover &each : rule.eligibleApprovers) {
+        if (each.userId == userId)
+            people.prepend(tr("%1 (you)").arg(each.displayName));
+        else
+            people.append(each.displayName);
+    }
+    TimelineEntry step =
+        openStep(neededText(request.requiredApprovals - request.approveCount,
+                            rule.workflow.value_or(api::AppliedWorkflow()).approverRoleName),
+                 people.mid(0, maxNamed));
+    if (request.approveCount > 0)
+        step.title.addItem(tr("%1 given").arg(voteCountText(request)), Stress::Muted);
+    if (explanation && people.isEmpty())
+        step.title.addItem(tr("Nobody can approve"), Stress::Alarm);
+    else if (people.size() > maxNamed)
+        step.title.addItem(tr("Others can approve, too"), Stress::Muted);
+    return step;
+}
+
+QString workOfAgent(const api::AccessRequest &request)
+{
+    if (!request.isPatch())
+        return tr("An agent reads the values.");
+    return request.removedKeys.isEmpty() && !request.undoesId ? tr("An agent writes the values.")
+                                                              : tr("An agent changes the secret.");
+}
+
+/// Says whom the request waits for, and what follows.
+std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
+                                       const std::optional<api::Explanation> &explanation,
+                                       const api::SignedInUser &user)
+{
+    std::vector<TimelineEntry> steps;
     if (request.isPending()) {
-        const api::Reminders reminders = request.reminders.value_or(api::Reminders());
-        facts = {{tr("Approvals"), approvalsText(request)},
-                 {tr("Groups"),
-                  request.quorum ? api::groupLines(*request.quorum, true).join(u'\n') : QString()},
-                 {tr("Can approve"),
-                  explanation && !request.quorum ? approversText(*explanation) : QString()},
-                 {tr("Reminder"), api::withLocalTimes(reminders.remindText)},
-                 {tr("In an emergency"), explanation && reminders.emergencyText.isEmpty()
-                                             ? emergencyApproversText(*explanation)
-                                             : api::withLocalTimes(reminders.emergencyText)}};
+        for (const api::GroupVotes &group : request.quorum.value_or(api::Quorum()).groups) {
+            if (group.isOpen)
+                steps.push_back(stepOfGroup(group, request.mayDecide ? user.name() : QString()));
+        }
+        if (!request.quorum && request.approveCount < request.requiredApprovals)
+            steps.push_back(stepOfVotes(request, explanation, user.id));
+        steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});
+    } else if (request.status == api::RequestStatus::Approved) {
+        steps.push_back(openStep(workOfAgent(request), {}));
     }
     if (request.isToReview())
-        facts.push_back({tr("Review"), api::reviewText(request.emergency.value())});
-    return facts;
+        steps.push_back({.kind = TimelineEntry::Kind::Open,
+                         .title = withBoldStart(api::reviewText(request.emergency.value()))});
+    return steps;
 }
 
 } // namespace
 
 RequestThread::RequestThread(Session &session, QWidget *parent)
-    : QWidget(parent), m_session(session), m_entries(new StateTimeline(this)),
-      m_next(new FactList(this)), m_remind(new QPushButton(tr("Remind approvers"), this)),
+    : QWidget(parent), m_session(session), m_entries(new Timeline(this)),
+      m_reminder(new TextBlock(tr("Reminder"), this)),
+      m_onCall(new TextBlock(tr("In an emergency"), this)),
+      m_remind(new QPushButton(tr("Remind approvers"), this)),
       m_call(new QPushButton(tr("This is urgent…"), this))
 {
     m_entries->setObjectName(u"thread"_s);
@@ -75,7 +138,11 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
     column->addWidget(m_entries);
-    column->addWidget(m_next);
+    column->addSpacing(spacing::half);
+    for (TextBlock *line : {m_reminder, m_onCall}) {
+        setTone(*line, u"muted"_s);
+        column->addWidget(line);
+    }
     column->addLayout(buttons);
     connect(m_remind, &QPushButton::clicked, this, &RequestThread::remind);
     connect(m_call, &QPushButton::clicked, this, &RequestThread::confirmCall);
@@ -91,29 +158,18 @@ void RequestThread::show(const api::AccessRequest &request,
     }
     m_request = request;
     m_events = events;
+    m_coming = comingSteps(request, explanation, m_session.user());
     renderEvents();
-    m_next->show(request.requesterId.isNull() ? std::vector<Fact>()
-                                              : waitingFacts(request, explanation));
     const api::Reminders reminders = request.reminders.value_or(api::Reminders());
+    for (const auto &[line, text] : {std::pair(m_reminder, reminders.remindText),
+                                     std::pair(m_onCall, reminders.emergencyText)}) {
+        line->show(api::withLocalTimes(text));
+        line->setVisible(request.isPending() && !text.isEmpty());
+    }
     m_remind->setVisible(request.isPending() && reminders.mayRemind);
     m_call->setVisible(request.isPending() && reminders.mayCallEmergency);
     if (!request.summary && request.commentCount > std::ssize(m_comments))
         fetchComments();
-}
-
-void RequestThread::showSet(const std::vector<api::AccessRequest> &requests)
-{
-    m_commentCall.cancel();
-    std::vector<TimelineEntry> entries;
-    entries.reserve(requests.size());
-    for (const api::AccessRequest &request : requests)
-        entries.push_back({.icon = u"patch"_s,
-                           .title = u"%1: %2"_s.arg(summaryOf(request).place, keysText(request)),
-                           .at = request.createdAt});
-    m_entries->show(entries);
-    m_next->show({});
-    m_remind->hide();
-    m_call->hide();
 }
 
 void RequestThread::renderEvents()
@@ -122,17 +178,18 @@ void RequestThread::renderEvents()
     for (const api::TimelineEvent &event : m_events) {
         TimelineEntry entry = timelineEntry(event, m_request);
         if (m_request.summary) {
-            entry.title = event.text;
-            // The justification stands beside the change.
+            entry.title = withActor(event.text, event.actorDisplay);
+            // The card has the reason.
             entry.detail = event.type == "request.submit"_L1 ? QString() : event.quote;
         }
         for (const api::Comment &comment : m_comments) {
             if (comment.id == QUuid(event.data.value("comment_id"_L1).toString()))
                 entry.detail = comment.text;
         }
-        if (!entry.title.isEmpty())
+        if (!entry.title.text.isEmpty())
             entries.push_back(entry);
     }
+    entries.insert(entries.end(), m_coming.begin(), m_coming.end());
     m_entries->show(entries);
 }
 

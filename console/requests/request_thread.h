@@ -1,11 +1,11 @@
 // What has happened to a request and what people have said, and whom it still waits for.
 #pragma once
 
-#include "console/requests/state_timeline.h"
+#include "console/parts/timeline.h"
 #include "console/session/call_slot.h"
 #include "console/session/session.h"
-#include "console/widgets/fact_list.h"
 #include "console/widgets/notice_bar.h"
+#include "console/widgets/text_block.h"
 
 #include <QPushButton>
 
@@ -22,8 +22,6 @@ public:
     /// `explanation` is empty until it has arrived.
     void show(const api::AccessRequest &request, const std::vector<api::TimelineEvent> &events,
               const std::optional<api::Explanation> &explanation);
-    /// Lists the requests of a set instead.
-    void showSet(const std::vector<api::AccessRequest> &requests);
 
 Q_SIGNALS:
     /// The user has tried to reach the approvers or those on call.
@@ -40,11 +38,14 @@ private:
     Session &m_session;
     api::AccessRequest m_request;
     std::vector<api::TimelineEvent> m_events;
+    /// The steps that have not happened yet.
+    std::vector<TimelineEntry> m_coming;
     std::vector<api::Comment> m_comments;
     CallSlot m_commentCall{this};
     CallSlot m_remindCall{this};
-    StateTimeline *m_entries;
-    FactList *m_next;
+    Timeline *m_entries;
+    TextBlock *m_reminder;
+    TextBlock *m_onCall;
     QPushButton *m_remind;
     QPushButton *m_call;
 };

@@ -2,7 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/rollout_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
@@ -30,8 +30,8 @@ struct ActionText
 const QMap<QString, ActionText> &actions()
 {
     static const QMap<QString, ActionText> table{
-        {u"request.submit"_s, {"%1 created the request", "submit", Tone::Info}},
-        {u"request.approve"_s, {"%1 approved", "approve", Tone::Good}},
+        {u"request.submit"_s, {"%1 created the request", "submit"}},
+        {u"request.approve"_s, {"%1 approved", "done", Tone::Good}},
         {u"request.reject"_s, {"%1 rejected the request", "reject", Tone::Bad}},
         {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
         {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},

@@ -1,7 +1,7 @@
 // Text for the events of a request.
 #pragma once
 
-#include "console/requests/state_timeline.h"
+#include "console/parts/timeline.h"
 #include "shared/api/access_request.h"
 
 #include <optional>

@@ -10,7 +10,6 @@ const Colours &lightColours()
 {
     static const Colours colours{
         .window = QColor(0xf5, 0xf6, 0xf8),
-        .sidebar = QColor(0xed, 0xef, 0xf3),
         .surface = QColor(0xff, 0xff, 0xff),
         .alternate = QColor(0xf8, 0xf9, 0xfb),
         .hover = QColor(0xe6, 0xe9, 0xef),
@@ -22,13 +21,11 @@ const Colours &lightColours()
         .accent = QColor(0x2a, 0x5b, 0xc7),
         .accentHover = QColor(0x21, 0x4b, 0xa8),
         .accentText = QColor(0xff, 0xff, 0xff),
-        .selection = QColor(0xd9, 0xe4, 0xfa),
+        .selection = QColor(0xe2, 0xeb, 0xfb),
         .good = QColor(0x1a, 0x73, 0x45),
         .goodBack = QColor(0xe0, 0xf3, 0xe8),
-        .warning = QColor(0x1c, 0x23, 0x2d),
-        .warningBack = QColor(0xe3, 0xe6, 0xec),
-        .production = QColor(0x80, 0x4a, 0x00),
-        .productionBack = QColor(0xfd, 0xe7, 0xb8),
+        .production = QColor(0x8a, 0x51, 0x00),
+        .productionBack = QColor(0xfd, 0xf0, 0xd6),
         .bad = QColor(0xb0, 0x22, 0x1b),
         .badBack = QColor(0xfb, 0xe4, 0xe2),
         .info = QColor(0x2a, 0x5b, 0xc7),
@@ -41,7 +38,6 @@ const Colours &darkColours()
 {
     static const Colours colours{
         .window = QColor(0x17, 0x1a, 0x1f),
-        .sidebar = QColor(0x12, 0x15, 0x19),
         .surface = QColor(0x1e, 0x22, 0x29),
         .alternate = QColor(0x22, 0x27, 0x2e),
         .hover = QColor(0x2b, 0x31, 0x3a),
@@ -53,13 +49,11 @@ const Colours &darkColours()
         .accent = QColor(0x7a, 0xa5, 0xff),
         .accentHover = QColor(0x9a, 0xbb, 0xff),
         .accentText = QColor(0x0e, 0x16, 0x2b),
-        .selection = QColor(0x28, 0x38, 0x5c),
+        .selection = QColor(0x1d, 0x2b, 0x49),
         .good = QColor(0x62, 0xcf, 0x97),
         .goodBack = QColor(0x18, 0x33, 0x26),
-        .warning = QColor(0xe6, 0xe9, 0xee),
-        .warningBack = QColor(0x2e, 0x34, 0x3e),
-        .production = QColor(0xf2, 0xc0, 0x62),
-        .productionBack = QColor(0x44, 0x32, 0x10),
+        .production = QColor(0xe9, 0xb8, 0x5c),
+        .productionBack = QColor(0x3a, 0x2e, 0x16),
         .bad = QColor(0xff, 0x8f, 0x86),
         .badBack = QColor(0x43, 0x20, 0x1f),
         .info = QColor(0x7a, 0xa5, 0xff),
@@ -97,7 +91,6 @@ QColor toneColour(Tone tone, const QPalette &palette)
     case Tone::Good:
         return colours.good;
     case Tone::Warning:
-        return colours.warning;
     case Tone::Bad:
         return colours.bad;
     case Tone::Production:
@@ -118,7 +111,6 @@ QColor toneBackground(Tone tone, const QPalette &palette)
     case Tone::Good:
         return colours.goodBack;
     case Tone::Warning:
-        return colours.warningBack;
     case Tone::Bad:
         return colours.badBack;
     case Tone::Production:

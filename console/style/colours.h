@@ -12,7 +12,6 @@ namespace sb::console {
 struct Colours
 {
     QColor window = {};
-    QColor sidebar = {};
     QColor surface = {};
     QColor alternate = {};
     QColor hover = {};
@@ -29,8 +28,6 @@ struct Colours
     QColor selection = {};
     QColor good = {};
     QColor goodBack = {};
-    QColor warning = {};
-    QColor warningBack = {};
     QColor production = {};
     QColor productionBack = {};
     QColor bad = {};
@@ -50,7 +47,8 @@ struct Colours
 /// Returns the palette that the application uses now.
 [[nodiscard]] QPalette currentPalette();
 
-/// Only Production is amber, so that it stands out. A warning has no colour, but a triangle.
+/// Only Production is amber, so that it stands out. Warning and Bad are both red, and
+/// differ in their icon.
 enum class Tone { Neutral, Muted, Info, Good, Warning, Bad, Production };
 
 [[nodiscard]] QColor toneColour(Tone tone, const QPalette &palette);

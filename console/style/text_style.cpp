@@ -8,6 +8,7 @@
 
 #include <QApplication>
 #include <QFontDatabase>
+#include <QFontInfo>
 #include <QLocale>
 #include <QStyle>
 
@@ -132,26 +133,38 @@ bool isOfUse(const QString &text, qsizetype at, char32_t character)
 
 } // namespace
 
+int scaled(int pixels)
+{
+    return pixels * std::max(bodyPixels, QFontInfo(QApplication::font()).pixelSize()) / bodyPixels;
+}
+
 QFont fontOf(TextRole role)
 {
     QFont font = QApplication::font();
     const qreal size = font.pointSizeF();
+    const auto sized = [&](qreal pixels, QFont::Weight weight) {
+        font.setPointSizeF(size * pixels / bodyPixels);
+        font.setWeight(weight);
+        return font;
+    };
     switch (role) {
     case TextRole::Title:
-        font.setPointSizeF(size * 1.5);
-        font.setWeight(QFont::DemiBold);
-        break;
+        return sized(20, QFont::DemiBold);
     case TextRole::Heading:
-        font.setPointSizeF(size * 1.15);
-        font.setWeight(QFont::DemiBold);
-        break;
+        return sized(16, QFont::DemiBold);
+    case TextRole::Quote:
+        return sized(15, QFont::Normal);
     case TextRole::Body:
     case TextRole::Muted:
         break;
+    case TextRole::Strong:
+        return sized(bodyPixels, QFont::DemiBold);
+    case TextRole::Small:
+        return sized(12, QFont::Normal);
     case TextRole::Section:
-        font.setPointSizeF(size * 0.9);
-        font.setWeight(QFont::DemiBold);
-        break;
+        return sized(12, QFont::DemiBold);
+    case TextRole::Chip:
+        return sized(11.4, QFont::DemiBold);
     case TextRole::Mono:
         font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
         // Qt's choice is Courier New, in which 0 and O, or 1 and l, look alike.
@@ -173,12 +186,16 @@ void applyRole(QLabel &label, TextRole role)
         name = u"title"_s;
         break;
     case TextRole::Muted:
+    case TextRole::Small:
         name = u"muted"_s;
         break;
     case TextRole::Section:
         name = u"section"_s;
         break;
+    case TextRole::Quote:
     case TextRole::Body:
+    case TextRole::Strong:
+    case TextRole::Chip:
     case TextRole::Mono:
         break;
     }

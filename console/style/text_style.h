@@ -1,4 +1,4 @@
-// Font sizes and spacing. Every distance is a multiple of 8 pixels, or 4 pixels.
+// Font sizes and spacing.
 #pragma once
 
 #include <QLabel>
@@ -17,19 +17,31 @@ inline constexpr int four = 32;
 } // namespace spacing
 
 enum class TextRole {
-    /// 1.5 times the body size, for the title of a page.
+    /// 20 pixels where the body has 13, for the title of an object.
     Title,
-    /// 1.15 times the body size, for the title of an object.
+    /// 16 pixels, for the title of a page or a dialog.
     Heading,
+    /// 15 pixels, for the words of a person.
+    Quote,
     Body,
+    /// Body size in bold.
+    Strong,
     /// Body size in a quieter colour.
     Muted,
-    /// 0.9 times the body size in a quieter colour, for the title of a group.
+    /// 12 pixels in a quieter colour.
+    Small,
+    /// The same in bold, for the title of a group.
     Section,
+    Chip,
     /// Monospaced.
     Mono,
 };
 
+/// Size of the body text in pixels, unless the system's font is larger.
+inline constexpr int bodyPixels = 13;
+
+/// Returns a length that grows with the system's font.
+[[nodiscard]] int scaled(int pixels);
 [[nodiscard]] QFont fontOf(TextRole role);
 /// Creates a label that never interprets its text as markup, because the text may come from other
 /// users.
@@ -38,8 +50,8 @@ void applyRole(QLabel &label, TextRole role);
 /// Applies the style sheet again after a property used by its selectors has changed.
 void restyle(QWidget &widget);
 
-/// Gives a button or field a look of the style sheet: `primary`, `danger`, `link`, `bad`; empty for
-/// the default.
+/// Gives a button or field a look of the style sheet: `primary`, `danger`, `link`, `quiet`, `bad`;
+/// empty for the default.
 void setTone(QWidget &widget, const QString &tone);
 
 /// Returns the number with the matching word form: `1 job`, `3 jobs`.

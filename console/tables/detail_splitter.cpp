@@ -57,13 +57,6 @@ bool DetailSplitter::eventFilter(QObject *watched, QEvent *event)
 
 void DetailSplitter::resizeEvent(QResizeEvent *event)
 {
-    const Qt::Orientation wanted = width() >= m_besideFrom ? Qt::Horizontal : Qt::Vertical;
-    if (wanted != orientation()) {
-        // Otherwise Qt would swap the two policies.
-        setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-        setOrientation(wanted);
-        m_isSetByUser = false;
-    }
     QSplitter::resizeEvent(event);
     fit();
     m_measuring.start();
@@ -96,8 +89,6 @@ void DetailSplitter::fit()
 {
     if (!m_detail || m_detail->isHidden() || m_isSetByUser || m_needed == 0)
         return;
-    if (orientation() == Qt::Horizontal)
-        return setSizes({width() * 3 / 5, width() * 2 / 5});
     const int room = height() - handleWidth();
     const int most = std::max(room / 2, room - m_list->heightFor(m_rows));
     const int kept = room - m_list->heightFor(std::min(m_rows, keptRows));

@@ -22,9 +22,6 @@ public:
     /// Adds the details below the list. `state` is a stored position, or empty.
     void setDetail(QWidget &detail, const QByteArray &state);
 
-    /// From that width on, the details stand beside the list.
-    void placeBesideFrom(int width) { m_besideFrom = width; }
-
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -37,7 +34,6 @@ private:
     TablePanel *m_list = nullptr;
     QWidget *m_detail = nullptr;
     bool m_isSetByUser = false;
-    int m_besideFrom = QWIDGETSIZE_MAX;
     /// Number of rows for which the list has room.
     int m_rows = 0;
     /// Largest height that the content has needed, so that the list does not move with every row.

@@ -3,6 +3,7 @@
 #include "console/style/icon.h"
 #include "console/tables/filter_chips.h"
 
+#include <numeric>
 #include <utility>
 
 #include <QLocale>
@@ -34,6 +35,9 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
       m_further(new QPushButton(tr("Search more"), this))
 {
     m_view->setTable(*m_filter);
+    // Without rows, a frame shows that the list has the focus.
+    m_emptyState->setAttribute(Qt::WA_StyledBackground);
+    m_emptyState->setProperty("role", u"emptyList"_s);
     m_view->setAccessibleName(name);
     m_view->setObjectName(u"table"_s);
     m_stack->addWidget(m_view);
@@ -137,6 +141,25 @@ QWidget &TablePanel::takeTools()
     return *m_tools;
 }
 
+void TablePanel::showAsRows(const std::function<ListRow(int row)> &rowAt,
+                            const QString &placeholder, QWidget &filters)
+{
+    m_showsRows = true;
+    m_view->showAsRows(rowAt);
+    m_options->hide();
+    m_quickFilter->setProperty("role", u"search"_s);
+    m_quickFilter->setMaximumWidth(QWIDGETSIZE_MAX);
+    m_quickFilter->setToolTip(tr("Shows the rows that contain all words (Ctrl+F)"));
+    showPlaceholder(placeholder);
+    // The empty space before the field.
+    delete m_bar->takeAt(0);
+    m_bar->setContentsMargins(12, 12, 12, 1);
+    m_count->setContentsMargins(20, spacing::half, 0, spacing::one);
+    auto *column = static_cast<QVBoxLayout *>(layout());
+    column->insertWidget(1, &filters);
+    column->setSpacing(3);
+}
+
 void TablePanel::shortenOptions()
 {
     delete std::exchange(m_findKey, nullptr);
@@ -178,12 +201,7 @@ void TablePanel::makeOptions()
         menu->addAction(icon(u"export"_s),
                         m_model.hasMore() ? tr("&Export loaded %1…").arg(m_rowsName)
                                           : tr("&Export…"),
-                        this, [this] {
-                            const QString title = m_model.hasMore() ? tr("Export the loaded %1")
-                                                                    : tr("Export the displayed %1");
-                            chooseExportFile(*this, title.arg(m_rowsName), m_name.toLower(),
-                                             [this](const QString &path) { exportTo(path); });
-                        });
+                        this, &TablePanel::chooseExport);
         menu->addAction(icon(u"refresh"_s), tr("&Refresh\tF5"), this, &TablePanel::refreshWanted);
         menu->addSeparator();
         m_view->fillColumnMenu(*menu);
@@ -347,9 +365,22 @@ void TablePanel::emptyActionPressed()
     }
 }
 
+void TablePanel::chooseExport()
+{
+    const QString title =
+        m_model.hasMore() ? tr("Export the loaded %1") : tr("Export the displayed %1");
+    chooseExportFile(*this, title.arg(m_rowsName), m_name.toLower(),
+                     [this](const QString &path) { exportTo(path); });
+}
+
 void TablePanel::exportTo(const QString &path)
 {
-    auto *writing = new TableExport(*m_filter, m_view->wantedColumns(), path, this);
+    std::vector<int> columns = m_view->wantedColumns();
+    if (m_showsRows) {
+        columns.resize(static_cast<std::size_t>(m_model.columnCount() - 1));
+        std::iota(columns.begin(), columns.end(), 1);
+    }
+    auto *writing = new TableExport(*m_filter, columns, path, this);
     connect(writing, &TableExport::finished, this,
             [this, writing, path](int rows, const QString &problem) {
                 writing->deleteLater();

@@ -45,8 +45,10 @@ public:
     /// list. Call it after setRowName.
     void shortenOptions();
 
-    /// For a list without columns to choose, sort or export.
-    void hideOptions() { m_options->hide(); }
+    /// Shows rows in place of columns, below a search field with that placeholder. Files then have
+    /// all columns but the first. `filters` stands below the search field.
+    void showAsRows(const std::function<ListRow(int row)> &rowAt, const QString &placeholder,
+                    QWidget &filters);
 
     /// Returns the height of the panel with that number of rows in the list.
     [[nodiscard]] int heightFor(int rows) const;
@@ -65,6 +67,8 @@ public:
     /// Returns the current view for tests and screen readers: `table`, `loading`, `empty`,
     /// `filtered` or `failed`.
     [[nodiscard]] QString shownState() const;
+    /// Asks for a file, and exports to it.
+    void chooseExport();
     /// Exports the loaded rows that match the filters. A notice reports the result.
     void exportTo(const QString &path);
 
@@ -122,6 +126,7 @@ private:
     QTimer m_searchPause;
     /// Number of rows to search before the user must confirm.
     int m_searchLimit = 0;
+    bool m_showsRows = false;
 };
 
 } // namespace sb::console

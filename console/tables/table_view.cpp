@@ -210,6 +210,42 @@ void TableView::setTable(TableFilterModel &model)
     });
 }
 
+void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
+{
+    setProperty("role", u"rows"_s);
+    setItemDelegate(new RowDelegate(
+        [this, rowAt](const QModelIndex &index) {
+            return rowAt(m_table->mapToSource(index).row());
+        },
+        this));
+    viewport()->setAttribute(Qt::WA_Hover);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    horizontalHeader()->hide();
+    verticalHeader()->setDefaultSectionSize(RowDelegate::rowHeight());
+}
+
+void TableView::keepPlaceDuring(const std::function<void()> &change)
+{
+    const auto idAt = [this](int row) {
+        return m_table->index(row, 0).data(TableModel::IdRole).toString();
+    };
+    // At the very top, the user wants to see new rows.
+    const bool isScrolled = verticalScrollBar()->value() > 0;
+    const QString upper = idAt(rowAt(0));
+    const int offset = rowViewportPosition(rowAt(0));
+    const QString selected = idAt(currentIndex().row());
+    change();
+    if (!isScrolled || idAt(currentIndex().row()) != selected)
+        return;
+    const TableModel &rows = m_table->table();
+    const QModelIndex now = m_table->mapFromSource(rows.index(rows.rowOf(upper), 0));
+    if (!now.isValid())
+        return;
+    executeDelayedItemsLayout();
+    updateGeometries();
+    verticalScrollBar()->setValue(verticalHeader()->sectionPosition(now.row()) - offset);
+}
+
 void TableView::followTexts()
 {
     if (m_table->table().rowCount() == 0)

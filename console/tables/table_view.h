@@ -2,6 +2,7 @@
 // layout can be saved and restored.
 #pragma once
 
+#include "console/parts/row.h"
 #include "console/tables/column_fitter.h"
 #include "console/tables/table_filter_model.h"
 
@@ -22,6 +23,13 @@ public:
     void setTable(TableFilterModel &model);
 
     [[nodiscard]] TableFilterModel *table() const { return m_table; }
+
+    /// Paints each row as a whole, in the place of the first column. `rowAt` gets a row of the
+    /// TableModel.
+    void showAsRows(const std::function<ListRow(int row)> &rowAt);
+
+    /// Calls `change`, which replaces rows. The row at the upper edge then stays where it was.
+    void keepPlaceDuring(const std::function<void()> &change);
 
     /// Returns the visible columns in display order.
     [[nodiscard]] std::vector<int> shownColumns() const;

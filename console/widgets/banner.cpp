@@ -9,30 +9,31 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 Banner::Banner(QWidget *parent)
-    : QFrame(parent), m_icon(new IconLabel(16, this)), m_text(makeLabel(TextRole::Body, {}, this)),
+    : QFrame(parent), m_icon(new IconLabel(16, this)), m_text(new TextBlock(tr("Note"), this)),
       m_action(new QPushButton(this))
 {
     setProperty("role", u"banner"_s);
-    m_text->setWordWrap(true);
+    m_text->setIsName(true);
+    m_icon->setFixedHeight(scaled(20));
     m_action->setProperty("tone", u"link"_s);
     // Enter in a dialog must not press this button.
     m_action->setAutoDefault(false);
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(spacing::two, spacing::half, spacing::two, spacing::half);
-    layout->setSpacing(spacing::one);
-    layout->addWidget(m_icon);
+    layout->setContentsMargins(14, scaled(10), 14, scaled(9));
+    layout->setSpacing(10);
+    layout->addWidget(m_icon, 0, Qt::AlignTop);
     layout->addWidget(m_text, 1);
-    layout->addWidget(m_action);
+    layout->addWidget(m_action, 0, Qt::AlignTop);
     connect(m_action, &QPushButton::clicked, this, &Banner::actionTriggered);
     hide();
 }
 
-void Banner::show(Tone tone, const QString &text, const QString &action)
+void Banner::show(Tone tone, const Sentence &text, const QString &action)
 {
     m_icon->showIcon(messageIcon(tone), tone);
-    m_text->setText(text);
+    m_text->show(text);
     m_action->setText(action);
-    m_action->setAccessibleDescription(text);
+    m_action->setAccessibleDescription(text.text);
     m_action->setVisible(!action.isEmpty());
     setTone(*this, toneName(tone));
     setVisible(true);

@@ -1,10 +1,11 @@
-// Message across a window or dialog, with at most one button.
+// A note: a sentence on a coloured ground, with at most one button. Red warns, blue informs, and
+// amber is production.
 #pragma once
 
 #include "console/widgets/icon_label.h"
+#include "console/widgets/text_block.h"
 
 #include <QFrame>
-#include <QLabel>
 #include <QPushButton>
 
 namespace sb::console {
@@ -17,7 +18,7 @@ public:
     explicit Banner(QWidget *parent = nullptr);
 
     /// Without an `action`, no button is shown.
-    void show(Tone tone, const QString &text, const QString &action = {});
+    void show(Tone tone, const Sentence &text, const QString &action = {});
 
     [[nodiscard]] QString text() const { return m_text->text(); }
 
@@ -26,7 +27,7 @@ Q_SIGNALS:
 
 private:
     IconLabel *m_icon;
-    QLabel *m_text;
+    TextBlock *m_text;
     QPushButton *m_action;
 };
 

@@ -11,20 +11,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int maxLines = 26;
+constexpr int maxLines = 25;
 
 } // namespace
 
-FactArea::FactArea(const QString &accessibleName, QWidget *parent)
-    : QScrollArea(parent), m_facts(new FactList)
+LimitedArea::LimitedArea(const QString &accessibleName, QWidget *content, QWidget *parent)
+    : QScrollArea(parent)
 {
     setAccessibleName(accessibleName);
     setWidgetResizable(true);
     setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::NoFocus);
-    m_facts->setProperty("role", u"scrolled"_s);
-    setWidget(m_facts);
+    content->setProperty("role", u"scrolled"_s);
+    setWidget(content);
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
@@ -34,26 +34,26 @@ FactArea::FactArea(const QString &accessibleName, QWidget *parent)
     });
 }
 
-int FactArea::heightForWidth(int width) const
+int LimitedArea::heightForWidth(int width) const
 {
-    return std::min(m_facts->heightForWidth(width), fontMetrics().height() * maxLines);
+    return std::min(widget()->heightForWidth(width), fontMetrics().height() * maxLines);
 }
 
-QSize FactArea::sizeHint() const
+QSize LimitedArea::sizeHint() const
 {
-    const int width = m_facts->sizeHint().width();
+    const int width = widget()->sizeHint().width();
     return {width, heightForWidth(width)};
 }
 
-QSize FactArea::minimumSizeHint() const
+QSize LimitedArea::minimumSizeHint() const
 {
-    return {m_facts->minimumSizeHint().width(), fontMetrics().height()};
+    return {widget()->minimumSizeHint().width(), fontMetrics().height()};
 }
 
-bool FactArea::eventFilter(QObject *watched, QEvent *event)
+bool LimitedArea::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPassedOn = QScrollArea::eventFilter(watched, event);
-    if (watched == m_facts && event->type() == QEvent::LayoutRequest)
+    if (watched == widget() && event->type() == QEvent::LayoutRequest)
         updateGeometry();
     return isPassedOn;
 }

@@ -1,4 +1,4 @@
-// Scroll area for facts. It is as high as its content, up to a part of the screen.
+// Scroll areas in dialogs. They are as high as their content, up to a part of the screen.
 #pragma once
 
 #include "console/widgets/fact_list.h"
@@ -7,22 +7,28 @@
 
 namespace sb::console {
 
-class FactArea : public QScrollArea
+class LimitedArea : public QScrollArea
 {
     Q_OBJECT
 
 public:
-    explicit FactArea(const QString &accessibleName, QWidget *parent = nullptr);
-
-    [[nodiscard]] FactList &facts() { return *m_facts; }
+    /// Takes ownership of `content`.
+    LimitedArea(const QString &accessibleName, QWidget *content, QWidget *parent);
 
     [[nodiscard]] int heightForWidth(int width) const override;
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
     [[nodiscard]] bool eventFilter(QObject *watched, QEvent *event) override;
+};
 
-private:
-    FactList *m_facts;
+class FactArea final : public LimitedArea
+{
+public:
+    FactArea(const QString &accessibleName, QWidget *parent)
+        : LimitedArea(accessibleName, new FactList, parent)
+    {}
+
+    [[nodiscard]] FactList &facts() { return *static_cast<FactList *>(widget()); }
 };
 
 } // namespace sb::console

@@ -19,8 +19,10 @@ QSize LineLabel::minimumSizeHint() const
     return {fontMetrics().averageCharWidth() * 8, QLabel::minimumSizeHint().height()};
 }
 
-void LineLabel::paintEvent(QPaintEvent *)
+void LineLabel::paintEvent(QPaintEvent *event)
 {
+    if (wordWrap())
+        return QLabel::paintEvent(event);
     QPainter painter(this);
     const QRect room = contentsRect();
     style()->drawItemText(&painter, room, static_cast<int>(alignment()), palette(), isEnabled(),

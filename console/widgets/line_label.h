@@ -1,4 +1,5 @@
-// One-line text, by default a heading, that ends with an ellipsis when it is too long.
+// One-line text, by default a heading, that ends with an ellipsis when it is too long. With
+// word wrap, it is a usual label.
 #pragma once
 
 #include <QLabel>

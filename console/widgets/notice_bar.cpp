@@ -58,6 +58,16 @@ NoticeBar::NoticeBar(QWidget *parent)
     connect(&m_end, &QTimer::timeout, this, &NoticeBar::removeLatest);
 }
 
+void NoticeBar::wrapText()
+{
+    m_text->setWordWrap(true);
+    m_text->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    layout()->setContentsMargins(20, 10, 12, 10);
+    setMinimumHeight(0);
+    setMaximumHeight(QWIDGETSIZE_MAX);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+}
+
 void NoticeBar::tell(const Notice &notice)
 {
     m_end.stop();

@@ -43,6 +43,10 @@ class NoticeBar final : public QFrame
 public:
     explicit NoticeBar(QWidget *parent = nullptr);
 
+    /// Lets the text have several lines, for a narrow place. The bar then takes room only while it
+    /// has a notice.
+    void wrapText();
+
     /// Replaces the previous notice.
     void tell(const Notice &notice);
     /// Removes the notice about that object.

@@ -1,12 +1,22 @@
-// Heading of a page: its title, the number of its objects, filters, and the main actions.
+// Header of a page: its title, its tabs, and the buttons that create.
 #pragma once
+
+#include <vector>
 
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QTabBar>
 
 namespace sb::console {
 
-class PageHeading : public QWidget
+struct HeadingTab
+{
+    QString id = {};
+    QString title = {};
+    QString tip = {};
+};
+
+class PageHeading : public QFrame
 {
     Q_OBJECT
 
@@ -15,24 +25,38 @@ public:
 
     [[nodiscard]] QLabel &title() { return *m_title; }
 
+    [[nodiscard]] QTabBar &tabs() { return *m_tabs; }
+
     /// Layout for the main actions, at the right.
     [[nodiscard]] QHBoxLayout &actions() { return *m_actions; }
 
+    /// Emits nothing. A single tab is not shown.
+    void setTabs(const std::vector<HeadingTab> &tabs, const QString &currentId);
     /// Adds filters and other tools next to the title, or below it if there is no room.
     void setTools(QWidget &tools);
-    /// Shows the number of objects, e.g. `25` or `100+`.
+    /// Shows the number of objects, e.g. `25` or `100+`, after the title or in the current tab.
     void setCount(const QString &count);
+    /// Removes the margins and the line, for a heading in the middle of a page.
+    void makePlain();
 
     [[nodiscard]] QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void tabChosen(const QString &id);
 
 protected:
     bool event(QEvent *event) override;
 
 private:
+    void showTitles();
     void placeTools();
+    /// Returns the width of the first line without the tools.
+    [[nodiscard]] int widthOfLine() const;
 
     QLabel *m_title;
     QLabel *m_count;
+    QTabBar *m_tabs;
+    std::vector<HeadingTab> m_shownTabs;
     /// Title, tools and actions. Tools without room there stand below it.
     QHBoxLayout *m_row;
     QHBoxLayout *m_actions;

@@ -85,6 +85,16 @@ QList<QWidget *> tabOrderIn(const QWidget &root)
     return found;
 }
 
+void focusFirstIn(const QWidget &root)
+{
+    const QList<QWidget *> order = tabOrderIn(root);
+    const auto first = std::ranges::find_if(order, [](const QWidget *each) {
+        return each->isEnabled() && (each->focusPolicy() & Qt::TabFocus);
+    });
+    if (first != order.end())
+        (*first)->setFocus(Qt::TabFocusReason);
+}
+
 bool moveFocusIn(const QWidget &root, bool isForward)
 {
     const QList<QWidget *> order = tabOrderIn(root);

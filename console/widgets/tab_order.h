@@ -14,4 +14,7 @@ namespace sb::console {
 /// false when there is no other widget. Call it from focusNextPrevChild().
 bool moveFocusIn(const QWidget &root, bool isForward);
 
+/// Sets the focus to the first widget below `root` that the Tab key reaches.
+void focusFirstIn(const QWidget &root);
+
 } // namespace sb::console

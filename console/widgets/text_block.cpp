@@ -30,15 +30,41 @@ qsizetype placeInText(const QString &text, int inDocument)
     return at;
 }
 
-} // namespace
+/// The address of a link that calls the function of the block.
+const QString ownLink = u"#open"_s;
 
-void openLink(const QUrl &url, QWidget &place)
+QTextCursor cursorAround(QTextDocument *document, const Sentence::Mark &mark)
 {
-    if (!QDesktopServices::openUrl(url))
-        QToolTip::showText(place.mapToGlobal(QPoint()),
-                           TextBlock::tr("No browser could be started. Copy the address instead."),
-                           &place);
+    const qsizetype end = document->characterCount() - 1;
+    QTextCursor cursor(document);
+    cursor.setPosition(static_cast<int>(std::min(mark.from, end)));
+    cursor.setPosition(static_cast<int>(std::min(mark.from + mark.size, end)),
+                       QTextCursor::KeepAnchor);
+    return cursor;
 }
+
+QTextCharFormat formatOf(Stress stress, const QString &address)
+{
+    const Colours &colours = coloursFor(currentPalette());
+    QTextCharFormat format;
+    if (stress == Stress::Bold || stress == Stress::Alarm)
+        format.setFontWeight(QFont::DemiBold);
+    if (stress == Stress::Muted || stress == Stress::Alarm)
+        format.setForeground(stress == Stress::Muted ? colours.muted : colours.bad);
+    if (address.isEmpty())
+        return format;
+    format.setAnchor(true);
+    format.setAnchorHref(address);
+    format.setForeground(colours.accent);
+    if (address != ownLink) {
+        format.setFontUnderline(true);
+        format.setToolTip(
+            TextBlock::tr("Opens %1 in your browser").arg(QUrl(address).host(QUrl::FullyEncoded)));
+    }
+    return format;
+}
+
+} // namespace
 
 TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit(parent)
 {
@@ -47,7 +73,6 @@ TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit
     setReadOnly(true);
     setAcceptRichText(false);
     setTabChangesFocus(true);
-    // The Tab key skips read-only text.
     setFocusPolicy(Qt::ClickFocus);
     setFrameShape(NoFrame);
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -61,16 +86,16 @@ TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit
     setSizePolicy(policy);
 }
 
-void TextBlock::show(const QString &text, bool hasLinks, const std::function<void()> &open)
+void TextBlock::show(const Sentence &sentence, bool hasLinks, const std::function<void()> &open)
 {
     const bool wasLink = static_cast<bool>(std::exchange(m_open, open));
     // An unchanged text keeps its selection.
-    if (m_text != text || m_hasLinks != hasLinks || wasLink != static_cast<bool>(open)) {
-        m_text = text;
+    if (m_sentence != sentence || m_hasLinks != hasLinks || wasLink != static_cast<bool>(open)) {
+        m_sentence = sentence;
         m_hasLinks = hasLinks;
         // QTextEdit would give the new text the format of a link that the cursor is in.
-        document()->setPlainText(unhidden(text));
-        markLinks();
+        document()->setPlainText(unhidden(sentence.text));
+        applyMarks();
         // The dots of a capital umlaut are higher than the line.
         QTextFrameFormat frame = document()->rootFrame()->frameFormat();
         frame.setTopMargin(1);
@@ -79,26 +104,80 @@ void TextBlock::show(const QString &text, bool hasLinks, const std::function<voi
     }
 }
 
-void TextBlock::markLinks()
+void TextBlock::applyMarks()
 {
-    if (!m_hasLinks && !m_open)
-        return;
-    const TextLink whole{.size = toPlainText().size(), .url = QUrl(u"#open"_s)};
-    for (const TextLink &link : m_open ? std::vector{whole} : linksIn(toPlainText())) {
-        QTextCharFormat format;
-        format.setAnchor(true);
-        format.setAnchorHref(link.url.toString(QUrl::FullyEncoded));
-        if (!m_open)
-            format.setToolTip(
-                tr("Opens %1 in your browser").arg(link.url.host(QUrl::FullyEncoded)));
-        format.setFontUnderline(true);
-        format.setForeground(toneColour(Tone::Info, currentPalette()));
-        QTextCursor cursor(document());
-        cursor.setPosition(static_cast<int>(link.from));
-        cursor.setPosition(static_cast<int>(link.from + link.size), QTextCursor::KeepAnchor);
-        cursor.setCharFormat(format);
-    }
+    std::vector<Sentence::Mark> marks = m_sentence.marks;
+    if (m_open && marks.empty())
+        marks.push_back({.size = m_sentence.text.size(), .stress = Stress::Link});
+    m_links.clear();
+    const auto apply = [this](const Sentence::Mark &mark, const QString &address) {
+        const QTextCursor range = cursorAround(document(), mark);
+        QTextCursor(range).setCharFormat(formatOf(mark.stress, address));
+        if (!address.isEmpty())
+            m_links.push_back({.range = range, .address = address});
+    };
+    for (const Sentence::Mark &mark : marks)
+        apply(mark, mark.stress == Stress::Link && m_open ? ownLink : QString());
+    for (const TextLink &link : m_hasLinks ? linksIn(toPlainText()) : std::vector<TextLink>())
+        apply({.from = link.from, .size = link.size}, link.url.toString(QUrl::FullyEncoded));
     viewport()->setMouseTracking(true);
+    // The Tab key skips text without a link.
+    setFocusPolicy(m_links.empty() ? Qt::ClickFocus : Qt::StrongFocus);
+    focusLink(m_focusedLink);
+}
+
+void TextBlock::focusLink(qsizetype number)
+{
+    m_focusedLink = number >= 0 && number < std::ssize(m_links) ? number : -1;
+    QList<ExtraSelection> marked;
+    if (m_focusedLink >= 0) {
+        const Colours &colours = coloursFor(currentPalette());
+        marked.append({m_links[static_cast<std::size_t>(number)].range, {}});
+        marked.back().format.setBackground(colours.accent);
+        marked.back().format.setForeground(colours.accentText);
+    }
+    setExtraSelections(marked);
+}
+
+void TextBlock::focusInEvent(QFocusEvent *event)
+{
+    QTextEdit::focusInEvent(event);
+    if (event->reason() != Qt::MouseFocusReason)
+        focusLink(event->reason() == Qt::BacktabFocusReason ? std::ssize(m_links) - 1 : 0);
+}
+
+void TextBlock::focusOutEvent(QFocusEvent *event)
+{
+    QTextEdit::focusOutEvent(event);
+    focusLink(-1);
+}
+
+bool TextBlock::focusNextPrevChild(bool next)
+{
+    if (m_focusedLink >= 0 && isVisible())
+        focusLink(m_focusedLink + (next ? 1 : -1));
+    return (m_focusedLink >= 0 && isVisible()) || QTextEdit::focusNextPrevChild(next);
+}
+
+void TextBlock::keyPressEvent(QKeyEvent *event)
+{
+    const bool opens = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (!opens || m_focusedLink < 0 || event->modifiers().testFlag(Qt::ControlModifier))
+        return QTextEdit::keyPressEvent(event);
+    if (!event->isAutoRepeat())
+        follow(m_links[static_cast<std::size_t>(m_focusedLink)].address);
+}
+
+void TextBlock::follow(const QString &address)
+{
+    if (address == ownLink) {
+        // A copy, because the call may show another text here.
+        const std::function<void()> open = m_open;
+        open();
+    } else if (!QDesktopServices::openUrl(QUrl(address))) {
+        QToolTip::showText(mapToGlobal(QPoint()),
+                           tr("No browser could be started. Copy the address instead."), this);
+    }
 }
 
 void TextBlock::mouseMoveEvent(QMouseEvent *event)
@@ -113,12 +192,8 @@ void TextBlock::mouseReleaseEvent(QMouseEvent *event)
     QTextEdit::mouseReleaseEvent(event);
     const QString address = anchorAt(event->position().toPoint());
     // Whoever selects an address wants to copy it.
-    if (event->button() != Qt::LeftButton || address.isEmpty() || textCursor().hasSelection())
-        return;
-    // A copy, because the call may show another text here.
-    if (const std::function<void()> open = m_open)
-        return open();
-    openLink(QUrl(address), *this);
+    if (event->button() == Qt::LeftButton && !address.isEmpty() && !textCursor().hasSelection())
+        follow(address);
 }
 
 void TextBlock::setIsName(bool isName)
@@ -131,10 +206,10 @@ void TextBlock::setIsName(bool isName)
 
 QMimeData *TextBlock::createMimeDataFromSelection() const
 {
-    const qsizetype from = placeInText(m_text, textCursor().selectionStart());
-    const qsizetype to = placeInText(m_text, textCursor().selectionEnd());
+    const qsizetype from = placeInText(text(), textCursor().selectionStart());
+    const qsizetype to = placeInText(text(), textCursor().selectionEnd());
     auto *copied = new QMimeData;
-    copied->setText(m_text.sliced(from, to - from));
+    copied->setText(text().sliced(from, to - from));
     return copied;
 }
 
@@ -145,7 +220,7 @@ void TextBlock::changeEvent(QEvent *event)
         forgetHeights();
     // The theme has changed.
     if (event->type() == QEvent::StyleChange)
-        markLinks();
+        applyMarks();
 }
 
 void TextBlock::forgetHeights()
@@ -161,8 +236,7 @@ int TextBlock::heightForWidth(int width) const
         return *known;
     // A copy, because the document itself keeps the width of the widget.
     const std::unique_ptr<QTextDocument> copy(document()->clone());
-    // A quotation has a margin.
-    copy->setTextWidth(width - contentsMargins().left() - contentsMargins().right());
+    copy->setTextWidth(width);
     const int height = std::max(qCeil(copy->size().height()), fontMetrics().height()) + 2;
     m_heights.insert(width, height);
     return height;

@@ -1,17 +1,15 @@
 // Selectable multi-line text from other users. It is never interpreted as markup and never cut off.
-// Invisible characters are displayed, but copied unchanged.
+// Invisible characters are displayed, but copied unchanged. The Tab key stops at each link.
 #pragma once
+
+#include "console/style/sentence.h"
 
 #include <functional>
 
 #include <QHash>
 #include <QTextEdit>
-#include <QUrl>
 
 namespace sb::console {
-
-/// Opens a link of `linksIn` in the browser. A tool tip at `place` tells a failure.
-void openLink(const QUrl &url, QWidget &place);
 
 class TextBlock : public QTextEdit
 {
@@ -20,9 +18,13 @@ class TextBlock : public QTextEdit
 public:
     explicit TextBlock(const QString &accessibleName, QWidget *parent = nullptr);
 
-    /// With `hasLinks`, a click on a web address in the text opens it. With `open`, the whole text
-    /// is a link that calls it. The keyboard reaches neither, so offer another way too.
-    void show(const QString &text, bool hasLinks = false, const std::function<void()> &open = {});
+    /// With `hasLinks`, web addresses in the text are links. `open` is called for the link of the
+    /// sentence. If the sentence has no marks, `open` makes the whole text a link.
+    void show(const Sentence &sentence, bool hasLinks = false,
+              const std::function<void()> &open = {});
+
+    [[nodiscard]] const QString &text() const { return m_sentence.text; }
+
     /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
     /// direction of its script.
     void setIsName(bool isName);
@@ -36,14 +38,29 @@ protected:
     void changeEvent(QEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+    void focusOutEvent(QFocusEvent *event) override;
+    bool focusNextPrevChild(bool next) override;
 
 private:
-    void markLinks();
+    struct Link
+    {
+        QTextCursor range = {};
+        QString address = {};
+    };
+
+    void applyMarks();
+    /// Highlights the link with that number. Any other number highlights none.
+    void focusLink(qsizetype number);
+    void follow(const QString &address);
     void forgetHeights();
 
-    QString m_text;
+    Sentence m_sentence;
     bool m_hasLinks = false;
     std::function<void()> m_open;
+    std::vector<Link> m_links;
+    qsizetype m_focusedLink = -1;
     /// Measured heights by width.
     mutable QHash<int, int> m_heights;
 };

@@ -37,8 +37,9 @@ const QMap<QString, QString> subjectOrders{
      u"providers < aws azure file google kubernetes vault < config < jobs < lock < app"_s},
     {u"cli"_s, u"terminal < core < locks < login requests conformance < audit inventory "
                "< admin < config < app"_s},
-    {u"console"_s, u"style < texts session < widgets < tables < forms < pages < login dashboard "
-                   "locks < requests < agents policies audit identity gitops < inventory < app"_s}};
+    {u"console"_s,
+     u"style < texts session < widgets < parts < tables < forms < pages < login "
+     "dashboard locks < requests < agents policies audit identity gitops < inventory < app"_s}};
 
 /// Maps each layer of the server to the others that it may include. A file's layer is its
 /// namespace.

@@ -130,7 +130,7 @@ class ConsoleKeys(programs.ProgramTest):
             keys.press("Return", "Tab")
             keys.type("customers cannot pay")
             keys.press("ctrl+Return")
-            keys.wait_at("Requests")
+            keys.wait_at("Inbox")
         request, = self.sbctl_json("admin", "request", "list", "--status", "pending")
         self.assertEqual((request["type"], request["target_provider_type"], request["target_secret_ref"], request["target_scope"]["environment"]),
                          ("read", "file", "shop/prod/payment", "prod"))
@@ -148,10 +148,10 @@ class ConsoleKeys(programs.ProgramTest):
         # The value itself is only drawn. A copy shows it to the test.
         # The first Esc hides it.
         keys.press("ctrl+c", "Escape", "Escape")
-        keys.wait_at("Requests")
+        keys.wait_at("Inbox")
         keys.press("ctrl+f", "ctrl+v")
-        desktop.wait_for(lambda: self.screen.text("Quick filter of Requests") == "rose",
-                         lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Requests')}”")
+        desktop.wait_for(lambda: self.screen.text("Quick filter of Inbox") == "rose",
+                         lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Inbox')}”")
 
     def see_who_may_approve_for_production(self):
         keys = self.keys

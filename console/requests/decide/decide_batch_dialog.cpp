@@ -1,9 +1,8 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 
 #include "console/requests/batch_text.h"
-#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -77,9 +76,8 @@ std::vector<Fact> longReasonsOf(const std::vector<AccessRequest> &requests, bool
             continue;
         const QString heading =
             hasOneReason ? QString() : tr("For %1:\n").arg(oneLine(request.shownName()));
-        facts.push_back({.name = tr("Justification"),
-                         .value = heading + request.justification,
-                         .hasLinks = true});
+        facts.push_back(
+            {.name = tr("Reason"), .value = heading + request.justification, .hasLinks = true});
     }
     return facts;
 }
@@ -240,7 +238,7 @@ bool DecideBatchDialog::showRequest(Row &row)
         oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s)),
         m_hasOneReason || request.justification.isEmpty()
             ? QString()
-            : tr("Justification: %1").arg(shortReasonOf(request)),
+            : tr("Reason: %1").arg(shortReasonOf(request)),
         request.history && request.history->isFirstForProject ? historyText(request) : QString(),
         isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
     facts.removeAll(QString());
@@ -261,7 +259,7 @@ void DecideBatchDialog::showCommon()
     const AccessRequest &first = m_rows.front().request;
     m_common->show({{tr("Requester"), requesterText(first)},
                     {tr("Environment"), environmentOf(first, m_projectName)},
-                    {.name = tr("Justification"),
+                    {.name = tr("Reason"),
                      .value = m_hasOneReason ? shortReasonOf(first) : QString(),
                      .hasLinks = true}});
 }

@@ -1,8 +1,7 @@
 #include "console/requests/decide/decide_request_dialog.h"
 
-#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -41,7 +40,7 @@ QString buttonOf(const api::AccessRequest &request, DecideRequestDialog::Decisio
 const QStringList &reasonTemplates()
 {
     static const QStringList templates{
-        tr("The justification does not explain what this is for."),
+        tr("The reason does not explain what this is for."),
         tr("Please try it in another environment first."),
         tr("This secret belongs to another team. Please ask them."),
         tr("Not now: changes are frozen."),
@@ -68,14 +67,13 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
                                          const NameOf &projectName)
     : FormDialog(titleOf(request, decision), buttonOf(request, decision), Enter::DoesNothing,
                  parent),
-      m_session(session), m_request(request), m_decision(decision), m_projectName(projectName),
-      m_facts(new FactArea(tr("Request"), this)), m_effect(new Banner(this)),
+      m_session(session), m_request(request), m_decision(decision),
+      m_brief(new RequestBrief(projectName, this)), m_effect(new Banner(this)),
       m_text(new QPlainTextEdit(this))
 {
     setObjectName(u"decideRequestDialog"_s);
-    m_facts->setObjectName(u"facts"_s);
     m_effect->setObjectName(u"effect"_s);
-    column().insertWidget(1, m_facts, 1);
+    column().insertWidget(1, m_brief, 1);
     column().insertWidget(2, m_effect);
     column().insertWidget(1, m_order);
     addBelowForm(m_order->summary());
@@ -107,15 +105,15 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
 
 void DecideRequestDialog::showFacts()
 {
-    m_facts->facts().show(factsToDecide(m_request, m_projectName));
+    m_brief->show(m_request);
     const bool isApproval = m_decision == Decision::Approve;
     if (isApproval)
         m_order->follow(m_request);
     const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
     if (m_request.isProduction())
-        m_effect->show(Tone::Production, tr("Production. %1").arg(effect));
+        m_effect->show(Tone::Production, withBoldStart(tr("Production. %1").arg(effect)));
     else
-        m_effect->show(!isApproval && isStop() ? Tone::Warning : Tone::Info, effect);
+        m_effect->show(!isApproval && isStop() ? Tone::Warning : Tone::Info, withBoldStart(effect));
     sendButton().setAccessibleDescription(m_effect->text());
 }
 

@@ -4,9 +4,8 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
+#include "console/requests/request_story.h"
 #include "console/session/session.h"
-#include "console/texts/scope_text.h"
-#include "console/widgets/fact_area.h"
 
 #include <QComboBox>
 #include <QPlainTextEdit>
@@ -50,8 +49,7 @@ private:
     Session &m_session;
     api::AccessRequest m_request;
     Decision m_decision;
-    NameOf m_projectName;
-    FactArea *m_facts;
+    RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
     CallSlot m_look{this};

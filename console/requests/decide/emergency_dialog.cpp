@@ -1,6 +1,5 @@
 #include "console/requests/decide/emergency_dialog.h"
 
-#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
@@ -16,13 +15,13 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
                  request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
                  Enter::DoesNothing, parent),
       m_session(session), m_requestId(request.id), m_isReview(request.emergency.has_value()),
-      m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s), m_projectName(projectName),
-      m_facts(new FactArea(tr("Request"), this)), m_effect(new Banner(this)),
+      m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s),
+      m_brief(new RequestBrief(projectName, this)), m_effect(new Banner(this)),
       m_text(new QPlainTextEdit(this))
 {
     setObjectName(u"emergencyDialog"_s);
     m_effect->setObjectName(u"effect"_s);
-    column().insertWidget(1, m_facts, 1);
+    column().insertWidget(1, m_brief, 1);
     column().insertWidget(2, m_effect);
     column().insertWidget(1, m_order);
     addBelowForm(m_order->summary());
@@ -42,14 +41,13 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
 
 void EmergencyDialog::showRequest(const api::AccessRequest &request)
 {
-    std::vector<Fact> facts = factsToDecide(request, m_projectName);
-    if (request.emergency)
-        facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
-    m_facts->facts().show(facts);
+    m_brief->show(request);
     if (!m_isReview)
         m_order->follow(request);
     if (m_isReview)
-        m_effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
+        m_effect->show(Tone::Info,
+                       tr("%1\nThe review ends for all approvers. Nothing is undone.")
+                           .arg(oneLine(api::emergencyText(request.emergency.value()))));
     else if (request.isProduction())
         m_effect->show(Tone::Production,
                        tr("Production. %1").arg(emergencyApprovalEffect(request)));

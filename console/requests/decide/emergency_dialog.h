@@ -3,9 +3,8 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_story.h"
 #include "console/session/session.h"
-#include "console/widgets/fact_area.h"
 
 #include <QPlainTextEdit>
 #include <QTimer>
@@ -33,8 +32,7 @@ private:
     QUuid m_requestId;
     bool m_isReview;
     QString m_pointer;
-    NameOf m_projectName;
-    FactArea *m_facts;
+    RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
     CallSlot m_look{this};

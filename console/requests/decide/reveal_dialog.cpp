@@ -1,7 +1,7 @@
 #include "console/requests/decide/reveal_dialog.h"
 
 #include "console/locks/plain_question.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/session/error_text.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"

@@ -19,7 +19,7 @@ AskFields::AskFields(QWidget *parent)
     m_note->setMaxLength(api::maxAskNoteLength);
     m_note->setPlaceholderText(tr("Optional. What to enter, for that person."));
     m_note->setAccessibleName(tr("Note for the person who enters the value"));
-    m_note->setToolTip(tr("That person does not see the justification"));
+    m_note->setToolTip(tr("That person does not see the reason"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);

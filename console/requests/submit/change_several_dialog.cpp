@@ -64,7 +64,7 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     m_reason->setTabChangesFocus(true);
     m_reason->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
     m_reason->setPlaceholderText(tr("Why you need this. Approvers read it."));
-    addField(u"/justification"_s, tr("&Justification"), m_reason, hint);
+    addField(u"/justification"_s, tr("&Reason"), m_reason, hint);
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
     column().addStretch(1);

@@ -51,7 +51,7 @@ SecretList::SecretList(CallSlot &call, QWidget *parent) : QWidget(parent), m_cal
     column->setSpacing(spacing::one);
     QLabel *hint = makeLabel(
         TextRole::Muted,
-        tr("Each secret gets a request of its own, with the same justification, keys and entered "
+        tr("Each secret gets a request of its own, with the same reason, keys and entered "
            "values. A random value is different for each secret."),
         this);
     hint->setWordWrap(true);

@@ -136,7 +136,7 @@ void SubmitRequestDialog::makeFields()
     m_justification->setToolTip(m_justification->placeholderText());
     addField(u"/target_secret_ref"_s, tr("Secre&t"), m_secret);
     form().addRow(QString(), m_placeText);
-    addField(u"/justification"_s, tr("&Justification"), m_justification);
+    addField(u"/justification"_s, tr("Re&ason"), m_justification);
     m_hint->setObjectName(u"justificationHint"_s);
     m_hint->setWordWrap(true);
     form().addRow(QString(), m_hint);

@@ -1,6 +1,6 @@
 #include "console/requests/submit/undo_dialog.h"
 
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/style/text_style.h"
 #include "console/widgets/fact_area.h"
 #include "shared/api/change_text.h"
@@ -49,7 +49,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     m_justification->setObjectName(u"justification"_s);
     m_justification->setTabChangesFocus(true);
     m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
-    addField(u"/justification"_s, tr("&Justification"), m_justification,
+    addField(u"/justification"_s, tr("Re&ason"), m_justification,
              tr("Approvers and the audit trail see it. Do not put a value here."));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
     setMinimumWidth(560);

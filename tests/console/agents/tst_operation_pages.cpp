@@ -204,7 +204,7 @@ private Q_SLOTS:
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return fixture.window().currentPage()->info().id == u"requests"_s; }));
+            [&] { return fixture.window().currentPage()->info().id == u"inbox"_s; }));
         QCOMPARE(fixture.broker.value("SELECT concat_ws(' ', type, target_provider_type, "
                                       "cluster_name, effective_ref) FROM access_requests"),
                  u"read file eu-1 shop/database"_s);

@@ -12,7 +12,6 @@
 #include "tests/console/support/settle.h"
 
 #include <QAccessible>
-#include <QMenuBar>
 #include <QScrollBar>
 #include <QTabWidget>
 #include <QTest>
@@ -128,10 +127,6 @@ QStringList doubledMnemonicsIn(QWidget *widget)
             if (bar->isTabVisible(at))
                 add(bar->tabText(at));
         }
-    }
-    if (auto *window = qobject_cast<QMainWindow *>(widget)) {
-        for (const QAction *menu : window->menuBar()->actions())
-            add(menu->text());
     }
     QStringList doubled;
     for (const QString &keys : meanings.uniqueKeys()) {
@@ -411,7 +406,7 @@ private Q_SLOTS:
         QCOMPARE(made.status, 201);
         fixture.signIn(u"approver"_s);
         auto *page = fixture.page<console::TablePage>(u"inbox"_s);
-        auto *area = page->findChild<console::ReadingArea *>();
+        auto *area = page->findChild<console::ReadingArea *>(u"story"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             return area->isVisible() && area->verticalScrollBar()->maximum() > 0 &&
                    area->verticalScrollBar()->pageStep() > 0;

@@ -5,7 +5,6 @@
 #include "console/dashboard/dashboard_page.h"
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/cut_texts.h"
@@ -180,7 +179,7 @@ private Q_SLOTS:
         fixture.broker.submitRead();
         fixture.console().follow(u"sbroker://request/"_s + id);
         fixture.signIn(u"approver"_s);
-        auto *shown = qobject_cast<console::RequestsPage *>(fixture.window().currentPage());
+        auto *shown = qobject_cast<console::InboxPage *>(fixture.window().currentPage());
         QVERIFY(shown);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return core::toText(shown->detail().shownId()) == id; }));
@@ -207,8 +206,9 @@ private Q_SLOTS:
         const QString next = fixture.broker.submitPatch();
         QVERIFY(ConsoleFixture::waitFor([&] { return told->size() > 1; }));
         QCOMPARE(core::toText(told->at(1).requestId), next);
+        fixture.window().showPage(u"secrets"_s);
         Q_EMIT fixture.console().tray().requestWanted(notice.requestId);
-        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
     }
 
     void theRequesterIsToldWhatBecameOfIt()
@@ -257,8 +257,8 @@ private Q_SLOTS:
         QVERIFY(list->count() < all);
         QCOMPARE(list->count(), 1);
         QTest::keyClick(words, Qt::Key_Return);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return fixture.window().currentPage()->info().id == u"requests"_s; }));
+        QTRY_COMPARE(fixture.window().findChild<console::InboxPage *>()->view(),
+                     console::InboxPage::View::All);
     }
 
     void theDashboardLeadsToWhatNeedsAction()
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(page->task(u"agents"_s)->shown().text, u"No agents"_s);
         ConsoleFixture::click(page->task(u"failed"_s));
         const auto *requests = qobject_cast<console::TablePage *>(fixture.window().currentPage());
-        QCOMPARE(requests->info().id, u"requests"_s);
+        QCOMPARE(requests->info().id, u"inbox"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             const auto &table =
                 const_cast<console::TablePage *>(requests)->panel().filter().table();
@@ -304,7 +304,7 @@ private Q_SLOTS:
         QVERIFY(reviews && ConsoleFixture::waitFor([&] { return reviews->isVisible(); }));
         QCOMPARE(reviews->text(), u"1 emergency waits for its review."_s);
         ConsoleFixture::click(reviews->findChild<QPushButton *>());
-        auto *list = qobject_cast<console::RequestsPage *>(fixture.window().currentPage());
+        auto *list = qobject_cast<console::InboxPage *>(fixture.window().currentPage());
         QVERIFY(list && ConsoleFixture::waitFor([&] {
                     return list->panel().filter().rowCount() == 1 &&
                            list->detail().outcome().contains(u"Nobody has reviewed it yet."_s);
@@ -313,11 +313,7 @@ private Q_SLOTS:
         QCOMPARE(outcome->property("tone").toString(), u"bad"_s);
         // The only row is selected.
         console::TableView &view = list->panel().view();
-        const QAbstractItemModel &rows = list->panel().filter();
-        QModelIndex votes = rows.index(0, 0);
-        while (votes.isValid() && votes.data() != u"To review"_s)
-            votes = votes.siblingAtColumn(votes.column() + 1);
-        const QImage cell = view.viewport()->grab(view.visualRect(votes)).toImage();
+        const QImage cell = view.viewport()->grab(view.visualRect(view.currentIndex())).toImage();
         bool hasRed = false;
         for (int at = 0; at < cell.width() * cell.height(); ++at) {
             const QColor colour = cell.pixelColor(at % cell.width(), at / cell.width());
@@ -341,7 +337,7 @@ private Q_SLOTS:
         agents->open(u"status=offline"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return agents->panel().shownState() == u"filtered"_s; }));
-        auto *requests = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *requests = fixture.allRequests();
         requests->open(u"status=failed&days=7"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return requests->panel().shownState() == u"empty"_s; }));

@@ -259,11 +259,6 @@ private Q_SLOTS:
         fixture.signIn(u"ann"_s);
         // A laptop with 1366×768 pixels at 150 %.
         fixture.window().resize(911, 500);
-        auto *requests = fixture.page<TablePage>(u"requests"_s);
-        chooseRow(requests, u"shop/database"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return shows(requests, {u"Status"_s, u"Secret"_s, u"Requester"_s, u"Approvals"_s});
-        }));
         auto *jobs = fixture.page<ObjectPage>(u"jobs"_s);
         chooseRow(jobs, u"sealed"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {

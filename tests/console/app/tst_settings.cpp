@@ -9,7 +9,6 @@
 
 #include <QCheckBox>
 #include <QMenu>
-#include <QMenuBar>
 #include <QMessageBox>
 #include <QTest>
 
@@ -23,11 +22,9 @@ namespace {
 
 QAction *actionOf(console::MainWindow &window, const QString &text)
 {
-    for (const QAction *menu : window.menuBar()->actions()) {
-        for (QAction *action : menu->menu()->actions()) {
-            if (QString(action->text()).remove(u'&').startsWith(text))
-                return action;
-        }
+    for (QAction *action : window.menu().findChildren<QAction *>()) {
+        if (QString(action->text()).remove(u'&').startsWith(text))
+            return action;
     }
     qFatal("there is no %s", qPrintable(text));
 }

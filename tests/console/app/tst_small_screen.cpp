@@ -169,7 +169,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         fixture.window().resize(911, 500);
-        for (const QString &id : {u"requests"_s, u"projects"_s, u"dashboard"_s}) {
+        for (const QString &id : {u"projects"_s, u"dashboard"_s}) {
             auto *page = fixture.page<console::Page>(id);
             QCoreApplication::processEvents();
             const auto places = [page] {
@@ -206,7 +206,7 @@ private Q_SLOTS:
                                       entry.info.id == u"secret"_s ? data.secret : QString());
             for (const QString &text : cutForGoodIn(fixture, &fixture.window()))
                 faults.append(entry.info.id + u": "_s + text);
-            // Room next to the navigation and below the menus.
+            // Room next to the navigation.
             const QSize least = fixture.window().currentPage()->minimumSizeHint();
             const QSize has =
                 room - fixture.window().size() + fixture.window().currentPage()->size();

@@ -1,6 +1,8 @@
 // The main window around its pages: sidebar, account menu, search, tray, and the texts of errors.
 #include "console/app/command_palette.h"
+#include "console/app/settings_dialog.h"
 #include "console/pages/object_page.h"
+#include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
@@ -69,17 +71,18 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
         const QRect page = pages->visualItemRect(pages->currentItem());
-        QCOMPARE(colourAt(*pages->viewport(), {page.left() + 1, page.center().y()}), accent());
-        const QPoint frame(page.center().x(), page.top() + 1);
+        QCOMPARE(colourAt(*pages->viewport(), {page.left() + 3, page.center().y()}),
+                 console::coloursFor(console::currentPalette()).hover);
+        const QPoint frame(page.center().x(), page.top());
         QVERIFY(colourAt(*pages->viewport(), frame) != accent());
         fixture.window().activateWindow();
         pages->setFocus();
         QVERIFY(ConsoleFixture::waitFor([&] { return pages->hasFocus(); }));
         QCOMPARE(colourAt(*pages->viewport(), frame), accent());
 
-        auto *requests = fixture.page<console::TablePage>(u"requests"_s);
+        auto *requests = fixture.allRequests();
         test::chooseRow(requests, u"app/db"_s);
-        QCOMPARE(colourAt(*requests->panel().view().viewport(), {1, 8}), accent());
+        QCOMPARE(colourAt(*requests->panel().view().viewport(), {9, 40}), accent());
     }
 
     void theSidebarIsShortAndTheSearchHasTheRest()
@@ -87,33 +90,40 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         QCOMPARE(sidebarOf(fixture),
-                 u"Inbox|Requests|Secrets|Dashboard|Stores|Rules|People|Audit|Get started"_s);
+                 u"Inbox|Secrets|Dashboard|Manage|Stores|Rules|People|Audit|Get started"_s);
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
-        auto *tabs = ConsoleFixture::child<QTabBar>(&fixture.window(), u"pageTabs"_s);
+        const auto tabs = [&] { return &fixture.window().currentPage()->heading().tabs(); };
         pages->setCurrentItem(pages->findItems(u"Rules"_s, Qt::MatchExactly).front());
         QCOMPARE(fixture.window().currentPage()->info().id, u"coverage"_s);
-        QCOMPARE(tabs->count(), 4);
-        tabs->setCurrentIndex(2);
+        QCOMPARE(tabs()->count(), 4);
+        tabs()->setFocus();
+        for (int step = 0; step < 2; ++step)
+            QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Right);
+        QCOMPARE(fixture.window().currentPage()->heading().title().text(), u"Rules"_s);
         QCOMPARE(fixture.window().currentPage()->info().id, u"workflows"_s);
         QCOMPARE(pages->currentItem()->text(), u"Rules"_s);
 
         fixture.session().signOut();
         fixture.broker.addUser(u"ida"_s, {u"auditor"_s});
         fixture.signIn(u"ida"_s);
-        QCOMPARE(sidebarOf(fixture), u"Requests|Secrets|Dashboard|Stores|Rules|Audit"_s);
+        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets|Dashboard|Manage|Stores|Rules|Audit"_s);
+
+        fixture.session().signOut();
+        fixture.signIn(u"approver"_s);
+        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
 
         fixture.session().signOut();
         fixture.signIn(u"developer"_s);
-        QCOMPARE(sidebarOf(fixture), u"Requests|Secrets"_s);
-        QVERIFY(!tabs->isVisible());
+        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
+        QVERIFY(!tabs()->isVisible());
         for (const QString &title :
              {u"Dashboard"_s, u"Coverage"_s, u"Stores"_s, u"Agents"_s, u"Jobs"_s}) {
             openResult(fixture, title, u"Go: "_s + title);
             QTRY_COMPARE(fixture.window().currentPage()->info().title, title);
         }
-        QCOMPARE(sidebarOf(fixture), u"Requests|Secrets|Stores"_s);
+        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets|Manage|Stores"_s);
         fixture.window().showPage(u"secrets"_s);
-        QCOMPARE(sidebarOf(fixture), u"Requests|Secrets"_s);
+        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
     }
 
     void aPageIsMadeWhenItIsOpened()
@@ -137,13 +147,42 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         const auto *name = ConsoleFixture::child<QToolButton>(&fixture.window(), u"account"_s);
         QVERIFY(name->isVisible() && name->shortcut().isEmpty());
+        QCOMPARE(name->accessibleName(), u"R&D"_s);
         QStringList items;
         for (const QAction *item : name->menu()->actions())
             items.append(item->text().remove(u'&'));
         QCOMPARE(items.join(u'|'),
-                 u"Change password…|Second factor…|My sessions…|Locks…||Lock|Sign out"_s);
-        name->menu()->actions().back()->trigger();
+                 u"New request…|Go|View||Change password…|Second factor…|My sessions…|Locks…||"
+                 "Settings…|About Secret Broker||Sign in|Lock|Sign out|Quit"_s);
+        test::triggerMenu(fixture.window(), u"Sign &out"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.session().isSignedIn(); }));
+    }
+
+    void theMenuIsThereWithoutALogin()
+    {
+        ConsoleFixture fixture;
+        fixture.window().askForLogin();
+        QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+        const auto buttons = fixture.window().findChildren<QToolButton *>(u"menu"_s);
+        QVERIFY(std::ranges::any_of(buttons, &QWidget::isVisible));
+        QTest::keyClick(&fixture.window(), Qt::Key_F10);
+        QVERIFY(fixture.window().menu().isVisible());
+        fixture.window().menu().close();
+        QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+        QTest::keyClick(&fixture.window(), Qt::Key_Comma, Qt::ControlModifier);
+        fixture.dialog<console::SettingsDialog>()->reject();
+    }
+
+    void aProductionServerKeepsItsChip()
+    {
+        ConsoleFixture fixture;
+        console::ConnectionProfile profile = fixture.store().profiles().front();
+        profile.environment = console::EnvironmentKind::Production;
+        fixture.store().save(profile);
+        fixture.signIn(u"approver"_s);
+        const auto *chip = ConsoleFixture::child<QLabel>(&fixture.window(), u"environmentChip"_s);
+        QVERIFY(chip->isVisible());
+        QCOMPARE(chip->text(), u"Production"_s);
     }
 
     void theSearchFindsObjects()
@@ -165,7 +204,7 @@ private Q_SLOTS:
         openResult(fixture, u"eu-1:mail/relay"_s, u"Secret: eu-1:mail/relay"_s);
         QVERIFY(comesToShow(u"secret"_s, u"Labels"_s, u"app:mail"_s));
         openResult(fixture, u"leaked dora"_s, u"Request: eu-1:shop/database"_s);
-        QVERIFY(comesToShow(u"requests"_s, u"Justification"_s, u"leaked into a log"_s));
+        QVERIFY(comesToShow(u"inbox"_s, u"Reason"_s, u"leaked into a log"_s));
 
         test::triggerMenu(fixture.window(), u"&Search…"_s);
         auto *palette = fixture.dialog<console::CommandPalette>();

@@ -1,6 +1,6 @@
 // Audit page: filters, saved searches, correlated events and export of all matching events.
 #include "console/audit/audit.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 
 #include <QFile>

@@ -4,7 +4,7 @@
 #include "console/forms/confirm_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
@@ -47,7 +47,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        clickOn(fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
+        clickOn(fixture.allRequests(), u"newRequest"_s);
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
         ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
         test::typeInto(dialog, u"secret"_s, u"shop/db"_s);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         fixture.broker.approve(id);
         test::answerRead(fixture.broker, agent, id, {{u"A"_s, "value of A"}});
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(id);
         auto *open = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return open->isVisible() && open->isEnabled(); }));
@@ -123,7 +123,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(id);
         auto *withdraw = ConsoleFixture::child<QPushButton>(page, u"withdraw"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return withdraw->isVisible(); }));

@@ -4,7 +4,7 @@
 #include "console/forms/edit_dialog.h"
 #include "console/forms/form_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/timeline_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
@@ -181,7 +181,7 @@ private Q_SLOTS:
         const QString id = executedPatch(fixture.broker);
 
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(id);
         auto *tabs = page->detail().findChild<QTabWidget *>();
         const int tab = rolloutTabOf(page->detail());
@@ -202,7 +202,7 @@ private Q_SLOTS:
 
         // The server rejects this call from other users, so the console does not send it.
         fixture.signIn(u"approver"_s);
-        page = fixture.page<console::RequestsPage>(u"requests"_s);
+        page = fixture.allRequests();
         page->open(id);
         QVERIFY(ConsoleFixture::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
         test::settle(fixture.session());

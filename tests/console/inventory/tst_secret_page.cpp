@@ -2,7 +2,7 @@
 #include "console/app/command_palette.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
@@ -147,7 +147,7 @@ private Q_SLOTS:
             textsIn(page->panel(), u"approval"_s).first().startsWith(u"Approved by approver"_s));
         QTest::keyClick(&page->panel().view(), Qt::Key_Return);
         QCOMPARE(
-            core::toText(fixture.window().findChild<console::RequestsPage *>()->detail().shownId()),
+            core::toText(fixture.window().findChild<console::InboxPage *>()->detail().shownId()),
             read);
     }
 
@@ -190,7 +190,7 @@ private Q_SLOTS:
             ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)->setPlainText(u"x"_s);
             clickOn(form, u"send"_s);
             test::waitUntilClosed(form);
-            const auto *requests = qobject_cast<console::RequestsPage *>(shownPage(fixture));
+            const auto *requests = qobject_cast<console::InboxPage *>(shownPage(fixture));
             QVERIFY(requests);
             fixture.broker.approve(
                 fixture.broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));

@@ -2,7 +2,6 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "console/widgets/banner.h"
@@ -83,20 +82,21 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         QTRY_VERIFY(factIn(inbox, u"Key check"_s).contains(u"not known yet"_s));
-        QCOMPARE(factIn(inbox, u"Keys"_s), u"OLD (remove), DB_PASWORD, DB_USER"_s);
+        QCOMPARE(test::cardIn(inbox), u"OLD, remove\nDB_PASWORD\nDB_USER"_s);
         clickOn(inbox, u"approve"_s);
         auto *dialog = fixture.dialog<console::DecideRequestDialog>();
         test::settle(fixture.session());
-        QCOMPARE(factIn(dialog, u"Suspicious"_s), QString());
+        QCOMPARE(test::cardIn(dialog), test::cardIn(inbox));
         // Neither view may depend on an event.
         const QSignalBlocker noEvents(fixture.session());
         QCOMPARE(vault.work(), 1);
         for (QWidget *view : std::initializer_list<QWidget *>{dialog, inbox}) {
-            QVERIFY(ConsoleFixture::waitFor([&] {
-                return factIn(view, u"Suspicious"_s).startsWith(u"DB_PASWORD: new, one letter"_s);
-            }));
-            QCOMPARE(factIn(view, u"Keys"_s), u"DB_USER: replaced\nOLD: removed"_s);
-            QVERIFY(factIn(view, u"Warnings"_s).contains(u"Check its spelling"_s));
+            QVERIFY(ConsoleFixture::waitFor(
+                [&] { return test::cardIn(view).startsWith(u"DB_PASWORD, new, one letter"_s); }));
+            QVERIFY(test::cardIn(view).endsWith(u"\nOLD, removed\nDB_USER, replaced"_s));
+            QVERIFY(ConsoleFixture::child<console::Banner>(view, u"warnings"_s)
+                        ->text()
+                        .contains(u"Check its spelling"_s));
         }
     }
 
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(vault.work(), 1);
         QVERIFY(ConsoleFixture::waitFor([&] { return warnings->text().contains(misspelt); }));
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return factIn(&emergency, u"Suspicious"_s) == misspelt; }));
+            [&] { return test::cardIn(&emergency) == QString(misspelt).replace(u':', u','); }));
     }
 
     void anUndoWithoutApproversOverwritesWhatItsDialogHasWarnedOf()
@@ -154,9 +154,9 @@ private Q_SLOTS:
         const QString change =
             vault.execute(database, R"({"key_values":{"DB_USER":"v","PORT":"v"}})");
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(change);
-        QTRY_COMPARE(factIn(page, u"Keys"_s), u"DB_USER: replaced\nPORT: new"_s);
+        QTRY_COMPARE(test::cardIn(page), u"DB_USER, replaced\nPORT, new"_s);
         QCOMPARE(factIn(page, u"Key check"_s), u"3 other keys stayed."_s);
         const auto *link = ConsoleFixture::child<QPushButton>(page, u"itsUndo"_s);
         QVERIFY(!link->isVisible());
@@ -183,14 +183,18 @@ private Q_SLOTS:
         vault.submit(database, R"({"target_keys":["DB_URL"]})");
         fixture.signIn(u"developer"_s);
         for (const bool byKey : {true, false}) {
-            auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+            auto *page = fixture.allRequests();
             QTRY_VERIFY(page->detail().request().maySeeSecret.value_or(false));
             test::settle(fixture.session());
             if (byKey)
                 QTest::keyClick(&page->panel().view(), Qt::Key_S);
             for (const auto *text : page->findChildren<console::TextBlock *>()) {
-                if (!byKey && text->accessibleName() == u"Secret"_s)
-                    QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, {8, 8});
+                if (!byKey && text->accessibleName() == u"Request"_s) {
+                    QTextCursor end(text->document());
+                    end.movePosition(QTextCursor::End);
+                    QTest::mouseClick(text->viewport(), Qt::LeftButton, {},
+                                      text->cursorRect(end).center() - QPoint(12, 0));
+                }
             }
             QCOMPARE(fixture.window().currentPage()->info().id, u"secret"_s);
             QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s),
@@ -276,7 +280,7 @@ private Q_SLOTS:
         test::typeInto(form, u"due"_s, u"2039-02-28"_s);
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QTRY_VERIFY(factIn(page, u"Next due"_s).contains(u"2039-02-28 00:00"_s));
     }
 
@@ -287,12 +291,12 @@ private Q_SLOTS:
         fixture.addRole(u"blind"_s, R"(["secret.request"])");
         fixture.broker.addUser(u"bo"_s, {u"blind"_s});
         fixture.signIn(u"bo"_s);
-        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
         auto *form = formIn(fixture, api::RequestType::Read);
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
         vault.work();
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QTRY_VERIFY(page->detail().request().maySeeSecret.has_value());
         QTest::keyClick(&page->panel().view(), Qt::Key_S);
         QCOMPARE(fixture.window().currentPage(), page);

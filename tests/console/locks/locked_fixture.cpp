@@ -143,9 +143,9 @@ void LockedFixture::reset()
     m_earlierCalls = proxy.server.requests().size();
 }
 
-console::RequestsPage &LockedFixture::requests()
+console::InboxPage &LockedFixture::requests()
 {
-    return *page<console::RequestsPage>(u"requests"_s);
+    return *allRequests();
 }
 
 console::RequestDetail &LockedFixture::open(const QString &id)

@@ -2,7 +2,7 @@
 // `dev/`. Dora sits at the console. Her colleague Carl signs with a key that the fixture has.
 #pragma once
 
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/lock/new_order.h"
 #include "tests/console/support/proxied_fixture.h"
@@ -25,7 +25,7 @@ public:
     /// Closes all dialogs, and puts back what a test has done to lock files and proxy.
     void reset();
 
-    [[nodiscard]] console::RequestsPage &requests();
+    [[nodiscard]] console::InboxPage &requests();
     /// Shows the details of a request, and waits until they have arrived.
     console::RequestDetail &open(const QString &id);
     /// Presses a button of the details.

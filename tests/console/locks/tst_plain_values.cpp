@@ -34,6 +34,8 @@ QString textsIn(QWidget *dialog)
     QString texts;
     for (const QLabel *label : dialog->findChildren<QLabel *>())
         texts += label->text() + u'\n';
+    for (const auto *note : dialog->findChildren<console::Banner *>())
+        texts += note->text() + u'\n';
     return texts;
 }
 

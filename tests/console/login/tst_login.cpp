@@ -221,11 +221,13 @@ private Q_SLOTS:
         QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
     }
 
-    void whoMayNotApproveIsOfferedNoInbox()
+    void whoMayNotApproveIsOfferedNothingToDecide()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"auditor"_s);
-        QVERIFY(!fixture.window().page(u"inbox"_s));
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QCOMPARE(inbox->view(), console::InboxPage::View::All);
+        QCOMPARE(inbox->heading().tabs().count(), 1);
     }
 };
 

@@ -1,10 +1,10 @@
 // Approval and rejection: only on purpose, only once, and never after another approver's decision.
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/widgets/fact_area.h"
 #include "shared/core/uuid_text.h"
-#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -92,13 +92,11 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status,
                  200);
         console::InboxPage *inbox = openInbox(fixture);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
-                                       [](const console::TextBlock *fact) {
-                                           return fact->toPlainText().endsWith(
-                                               u"1 from “security”: open. Can approve: sam"_s);
-                                       });
-        }));
+        QTRY_COMPARE(test::approversIn(inbox), u"sam"_s);
+        QVERIFY(std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
+                                    [](const console::TextBlock *step) {
+                                        return step->text() == u"Needs 1 from security"_s;
+                                    }));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         auto *dialog = fixture.dialog<DecideRequestDialog>();
         waitForSend(dialog);
@@ -114,7 +112,7 @@ private Q_SLOTS:
             target_provider_type = 'vault',
             version_before = '3', failure_reason = 'Vault did not respond.')");
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         fixture.window().openRequest(id);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().contains(u"have these keys changed? “K”"_s); }));
@@ -238,11 +236,14 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
         console::InboxPage *inbox = openInbox(fixture);
+        test::settle(fixture.session());
         inbox->panel().view().setFocus();
-        for (const QString &name : {u"approve"_s, u"reject"_s}) {
+        for (const QString &name :
+             {u"comment"_s, u"copyLink"_s, u"details"_s, u"reject"_s, u"approve"_s}) {
             QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
-            // The request itself takes the focus if it has to scroll.
-            if (fixture.window().focusWidget()->property("role") == u"reading"_s)
+            // The request itself takes the focus if it has to scroll, and so do its links.
+            while (fixture.window().focusWidget()->objectName() == u"story"_s ||
+                   qobject_cast<console::TextBlock *>(fixture.window().focusWidget()))
                 QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
             QCOMPARE(fixture.window().focusWidget()->objectName(), name);
         }
@@ -339,7 +340,7 @@ private Q_SLOTS:
         const QUuid next = inbox->detail().shownId();
         QVERIFY(next != shown);
         QCOMPARE(view.currentIndex().row(), 1);
-        QCOMPARE(ConsoleFixture::child<QLabel>(&inbox->heading(), u"count"_s)->text(), u"2"_s);
+        QCOMPARE(inbox->heading().tabs().tabText(0), u"Wai&ting 2"_s);
         // A click that was meant for the other request does nothing.
         auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
         QVERIFY(!approve->isEnabled());
@@ -410,11 +411,12 @@ private Q_SLOTS:
         console::InboxPage *inbox = openInbox(fixture);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         auto *dialog = fixture.dialog<DecideRequestDialog>();
-        auto *facts = ConsoleFixture::child<console::FactArea>(dialog, u"facts"_s);
+        auto *facts = ConsoleFixture::child<console::LimitedArea>(dialog, u"facts"_s);
         const QList<console::TextBlock *> texts = facts->findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {
             return text->toPlainText().endsWith(end);
         }));
+        QCOMPARE(test::cardIn(dialog).count(u"A_KEY"_s), 100);
         // The dialog fits on the screen and scrolls the rest.
         QVERIFY(ConsoleFixture::waitFor([&] { return facts->verticalScrollBar()->maximum() > 0; }));
         QTest::qWait(100);

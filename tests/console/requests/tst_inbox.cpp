@@ -3,7 +3,6 @@
 #include "console/forms/confirm_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/style/time_text.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
@@ -95,24 +94,25 @@ void pressInList(InboxPage *inbox, Qt::Key key, Qt::KeyboardModifiers held = {})
 
 void clickOnView(InboxPage *inbox, const QString &title)
 {
-    auto *views = ConsoleFixture::child<QTabBar>(inbox, u"views"_s);
-    int at = 0;
-    while (at < views->count() && views->tabText(at).remove(u'&') != title)
-        ++at;
-    QTRY_VERIFY(views->isTabVisible(at));
-    QTest::mouseClick(views, Qt::LeftButton, {}, views->tabRect(at).center());
+    QTabBar &tabs = inbox->heading().tabs();
+    const auto placeOfTab = [&] {
+        int at = tabs.count() - 1;
+        while (at >= 0 && tabs.tabText(at).remove(u'&') != title)
+            --at;
+        return at;
+    };
+    QTRY_VERIFY(placeOfTab() >= 0);
+    test::settle();
+    QTest::mouseClick(&tabs, Qt::LeftButton, {}, tabs.tabRect(placeOfTab()).center());
 }
 
 /// Returns the lines of the thread, each followed by what its actor has written.
 QString threadIn(QWidget *page)
 {
     QStringList lines;
-    for (const QObject *part : ConsoleFixture::child<QWidget>(page, u"thread"_s)->children()) {
-        if (const auto *quote = qobject_cast<const console::TextBlock *>(part))
-            lines.append(quote->toPlainText());
-        else if (const auto *line = qobject_cast<const QLabel *>(part); line && line->wordWrap())
-            lines.append(line->text());
-    }
+    for (const auto *line :
+         ConsoleFixture::child<QWidget>(page, u"thread"_s)->findChildren<console::TextBlock *>())
+        lines.append(line->toPlainText());
     return lines.join(u'|');
 }
 
@@ -124,7 +124,7 @@ class TestInbox : public QObject
 
 private Q_SLOTS:
 
-    void noPersonAndNoSecretIsCut()
+    void longNamesCoverNothingAndAreWholeInTheDetail()
     {
         ConsoleFixture fixture;
         const QString name = u"feature-flags-and-experiments-of-the-customer-portal"_s;
@@ -159,11 +159,13 @@ private Q_SLOTS:
                 taken.append(ink);
                 texts.append(each.text);
             }
-            for (const QString &whole :
-                 {row % 2 == 0 ? longName : u"developer"_s,
-                  u"shop/prod/%1-%2"_s.arg(name).arg(row % 10), u"Production"_s, u"0/1"_s})
-                QVERIFY2(texts.contains(whole),
-                         qPrintable(whole + u" is not in "_s + texts.join(u'|')));
+            for (const QString &part :
+                 {u"Production"_s, u"0 of 1"_s, u"shop/prod/"_s, u"portal-%1"_s.arg(row % 10)})
+                QVERIFY2(texts.join(u'|').contains(part),
+                         qPrintable(part + u" is not in "_s + texts.join(u'|')));
+            const QString title = factIn(inbox, u"Request"_s);
+            QVERIFY(title.startsWith(row % 2 == 0 ? longName : u"developer"_s));
+            QVERIFY(title.endsWith(u"shop/prod/%1-%2"_s.arg(name).arg(row % 10)));
         }
     }
 
@@ -198,13 +200,13 @@ private Q_SLOTS:
             test::settle();
             const auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
             return std::pair(
-                approve->mapTo(inbox, QPoint()),
+                approve->mapTo(inbox, approve->rect().topRight()),
                 inbox->panel().view().visualRect(inbox->panel().view().currentIndex()));
         };
 
         pressInList(inbox, Qt::Key_Down);
         QCOMPARE(factIn(inbox, u"Request"_s),
-                 u"developer asks to change 10 secrets in shop/staging."_s);
+                 u"developer asks to change 10 secrets in shop/staging"_s);
         const auto before = places();
         pressInList(inbox, Qt::Key_A, holdsShift ? Qt::ShiftModifier : Qt::NoModifier);
         const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
@@ -261,8 +263,8 @@ private Q_SLOTS:
         console::InboxModel model([](const QUuid &id) { return core::toText(id); }, nullptr);
         model.setRows(rows);
         QCOMPARE(model.formSets({}).size(), 1);
-        QCOMPARE(model.rowAt(0).action, u"rotate 1 secret"_s);
-        QCOMPARE(model.rowAt(0).place, u"…/staging"_s);
+        QCOMPARE(model.rowAt(0).line.section(u" · "_s, 1), u"rotate 1 secret"_s);
+        QCOMPARE(model.rowAt(0).title, u"…/staging"_s);
     }
 
     void eachOfASetCanBeSeenAlone()
@@ -276,7 +278,7 @@ private Q_SLOTS:
         const QStringList set{u"change 3 secrets"_s};
         const auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
         QVERIFY(comesToList(inbox, set));
-        QVERIFY(threadIn(inbox).endsWith(u"shop/staging/service-2: PASSWORD"_s));
+        QVERIFY(test::cardIn(inbox).endsWith(u"shop/staging/service-2, PASSWORD"_s));
         pressInList(inbox, Qt::Key_Right);
         QVERIFY(comesToList(inbox, {u"service-0"_s, u"service-1"_s, u"service-2"_s}));
         QCOMPARE(approve->text(), u"&Approve…"_s);
@@ -330,18 +332,17 @@ private Q_SLOTS:
         inbox = inboxOfLaptop(fixture);
         QVERIFY(comesToList(inbox, {u"service-1"_s, u"service-2"_s}));
         test::settle(fixture.session());
-        QVERIFY(!ConsoleFixture::child<QTabBar>(inbox, u"views"_s)->isTabVisible(1));
+        QCOMPARE(inbox->heading().tabs().tabText(1), u"M&ine"_s);
     }
 
-    void whoIsOnCallNeedsNoInbox()
+    void whoIsOnCallNeedNotBeAnApprover()
     {
         ConsoleFixture fixture;
         putOnCall(fixture, u"developer"_s);
         const QString id = fixture.broker.submitPatch();
         fixture.signIn(u"carl"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
-        QTRY_VERIFY(ConsoleFixture::child<QPushButton>(page, u"emergencies"_s)->isVisible());
-        clickOn(page, u"emergencies"_s);
+        auto *page = fixture.allRequests();
+        clickOnView(page, u"Emergency"_s);
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(page, u"emergency"_s)->isVisible());
         QCOMPARE(core::toText(page->detail().shownId()), id);
     }
@@ -353,8 +354,8 @@ private Q_SLOTS:
         QCOMPARE(console::progressText(request, false).tone, console::Tone::Warning);
         console::InboxModel model({}, nullptr);
         model.setRows({request});
-        QCOMPARE(model.rowAt(0).tags.size(), 2U);
-        for (const console::InboxTag &tag : model.rowAt(0).tags)
+        QCOMPARE(model.rowAt(0).chips.size(), 2U);
+        for (const console::Chip &tag : model.rowAt(0).chips)
             QCOMPARE(tag.tone, console::Tone::Bad);
     }
 
@@ -372,7 +373,7 @@ private Q_SLOTS:
             201);
         InboxPage *inbox = inboxOfLaptop(fixture);
         QTRY_COMPARE(factIn(inbox, u"Request"_s),
-                     u"developer asks to change 1 key of shop/prod/service-0."_s);
+                     u"developer asks to change 1 key of shop/prod/service-0"_s);
         QCOMPARE(factIn(inbox, u"Ticket"_s), u"OPS-7"_s);
         const QString pipeline = u"a pipeline of “acme/shop”"_s;
         QVERIFY(factIn(inbox, u"Pipeline"_s).contains(pipeline));
@@ -406,7 +407,7 @@ private Q_SLOTS:
             R"(UPDATE workflow_definitions SET notification_channels = '["email:approvers"]')");
         fixture.broker.submitPatch();
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto *remind = ConsoleFixture::child<QPushButton>(page, u"remind"_s);
         QTRY_VERIFY(remind->isVisible());
         QVERIFY(factIn(page, u"In an emergency"_s).startsWith(u"carl can approve"_s));
@@ -496,7 +497,7 @@ private Q_SLOTS:
         QVERIFY2(
             comesToList(inbox, {u"Bo, change 1 key, a (file)"_s}),
             qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
-        QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?"_s);
+        QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?|An agent writes the values."_s);
         QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);
         QCOMPARE(broker.count(tooNew), 1);
     }

@@ -2,7 +2,7 @@
 // Afterwards this process must not contain it in any encoding, not even in memory that Qt has
 // freed.
 #include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/widgets/secret_clipboard.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"
@@ -138,8 +138,8 @@ QString readableRequest(test::ProgramFixture &fixture)
 
 console::RevealDialog *openReveal(test::ScriptedConsole &console, const QString &id)
 {
-    console.app.window().showPage(u"requests"_s, id);
-    auto *page = console.app.window().page(u"requests"_s);
+    console.app.window().showPage(u"inbox"_s, id);
+    auto *page = console.app.window().page(u"inbox"_s);
     auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
     if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
         qFatal("nothing can be revealed");

@@ -3,7 +3,6 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/support/broker/executed_change.h"
@@ -290,24 +289,26 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         const QStringList ofRead{u"Access for 4 hours, from the first reveal."_s};
-        const QStringList ofChange{u"OLD (remove)"_s, u"A value came through a link."_s,
-                                   u"rotation"_s};
+        const QStringList ofChange{u"A value came through a link."_s, u"rotation"_s};
         const auto expect = [&](const QString &button, const QStringList &texts) {
             const auto *offer = ConsoleFixture::child<QPushButton>(inbox, button);
             QTRY_VERIFY(offer->isVisible() && offer->isEnabled());
             clickOn(inbox, button);
             auto *dialog = fixture.dialog<console::FormDialog>();
             expectInSight(dialog, texts);
+            QCOMPARE(test::cardIn(dialog).startsWith(u"OLD, remove\n"_s), texts.contains(u"OLD"_s));
             dialog->reject();
         };
         for (const QString &button : {u"approve"_s, u"emergency"_s}) {
             test::chooseRow(inbox, u"staging/read"_s);
             expect(button, ofRead + QStringList{u"The access lasts 4 hours."_s});
             test::chooseRow(inbox, u"staging/change"_s);
-            expect(button, ofChange + QStringList{u"writes 2 values and removes 1 key"_s});
+            expect(button,
+                   ofChange + QStringList{u"OLD"_s, u"writes 2 values and removes 1 key"_s});
         }
         pressShiftWith(Qt::Key_A, inbox);
-        expectInSight(fixture.dialog<DecideBatchDialog>(), ofRead + ofChange);
+        expectInSight(fixture.dialog<DecideBatchDialog>(),
+                      ofRead + ofChange + QStringList{u"OLD (remove)"_s});
         fixture.dialog<DecideBatchDialog>()->reject();
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
@@ -371,7 +372,7 @@ private Q_SLOTS:
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         clickOn(page, u"newRequest"_s);
         const QPointer<console::SubmitRequestDialog> dialog =
             fixture.dialog<console::SubmitRequestDialog>();

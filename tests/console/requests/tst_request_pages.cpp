@@ -1,4 +1,4 @@
-// The pages Inbox and Requests show what matters, and their notices stay true.
+// The inbox shows what matters, and its notices stay true.
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/requests/decide/comment_dialog.h"
@@ -6,7 +6,6 @@
 #include "console/requests/decision_text.h"
 #include "console/requests/inbox_page.h"
 #include "console/requests/request_columns.h"
-#include "console/requests/requests_page.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/value_file.h"
 #include "console/style/time_text.h"
@@ -50,15 +49,15 @@ QString askToRead(ConsoleFixture &fixture, const QString &path, const QString &w
     return reply.object().value("id"_L1).toString();
 }
 
-/// Returns the cell of a visible column.
-QModelIndex cellOf(TablePage *page, int row, const QString &columnId)
+/// Returns all that the selected row shows.
+QString selectedRow(TablePage *page)
 {
-    const TableFilterModel &list = page->panel().filter();
-    for (const int column : page->panel().view().shownColumns()) {
-        if (list.table().columnId(column) == columnId)
-            return list.index(row, column);
-    }
-    return {};
+    return page->panel().view().currentIndex().data(Qt::AccessibleTextRole).toString();
+}
+
+ListRow firstRow(TablePage *page)
+{
+    return static_cast<InboxModel &>(page->panel().filter().table()).rowAt(0);
 }
 
 QString selectedId(TablePage *page)
@@ -102,7 +101,7 @@ void finishJob(ConsoleFixture &fixture, const QByteArray &result)
     QVERIFY2(reply.status < 300, reply.body.constData());
 }
 
-SubmitRequestDialog *fillForm(ConsoleFixture &fixture, RequestsPage *page)
+SubmitRequestDialog *fillForm(ConsoleFixture &fixture, InboxPage *page)
 {
     page->submit();
     auto *dialog = fixture.dialog<SubmitRequestDialog>();
@@ -150,23 +149,20 @@ private Q_SLOTS:
         askToRead(fixture, u"shop/test/db"_s, u"rotate"_s);
         QVERIFY(!fixture.broker.submitPatch(R"({"A":"1","B":"2"})").isEmpty());
         fixture.signIn(u"approver"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(hasRows(page, 3));
-        // The keys are hidden at first.
-        page->panel().view().showColumn(3, true);
-        const auto cell = [page](const QString &column) {
-            return cellOf(page, page->panel().view().currentIndex().row(), column);
-        };
         test::chooseRow(page, u"app/db"_s);
-        QCOMPARE(cell(u"keys"_s).data(), u"2: A, B"_s);
-        const auto *history = ConsoleFixture::child<QLabel>(page, u"history"_s);
+        QVERIFY(selectedRow(page).contains(u"change 2 keys"_s));
         for (const bool isLive : {false, true}) {
             test::chooseRow(page, isLive ? u"payroll"_s : u"shop/test"_s);
-            QCOMPARE(cell(u"keys"_s).data(), u"all keys"_s);
-            QCOMPARE(cell(u"environment"_s).data(), isLive ? u"Production"_s : u"Staging"_s);
-            QCOMPARE(cell(u"environment"_s).data(TableModel::ToneRole).toInt(),
-                     static_cast<int>(isLive ? Tone::Production : Tone::Neutral));
-            QCOMPARE(ConsoleFixture::child<QLabel>(page, u"production"_s)->isVisible(), isLive);
+            QVERIFY(selectedRow(page).contains(u"read all keys"_s));
+            QCOMPARE(selectedRow(page).contains(u"Production"_s), isLive);
+            QCOMPARE(std::ranges::any_of(page->detail().findChildren<ChipLabel *>(),
+                                         [](const ChipLabel *chip) {
+                                             return chip->isVisible() &&
+                                                    chip->text() == u"Production"_s;
+                                         }),
+                     isLive);
             clickOn(page, u"approve"_s);
             auto *dialog = fixture.dialog<DecideRequestDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
@@ -178,9 +174,7 @@ private Q_SLOTS:
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production. One rejection"_s), isLive);
             dialog->reject();
         }
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return history->isVisible() && history->text().startsWith(u"First request"_s);
-        }));
+        QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request"_s));
     }
 
     void anOlderServerLeavesTheNameOfTheEnvironment()
@@ -193,21 +187,8 @@ private Q_SLOTS:
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
     }
 
-    void theListTellsWhatARequestDoes()
+    void aRequestWithoutItsValueSaysSo()
     {
-        const QStringList keys{u"A"_s, u"B"_s};
-        RowTableModel<api::AccessRequest> model(requestColumns());
-        QCOMPARE(model.columnId(2), u"type"_s);
-        for (const auto &[request, action] : std::vector<std::pair<api::AccessRequest, QString>>{
-                 {{.targetKeys = keys}, u"change"_s},
-                 {{.targetKeys = keys, .removedKeys = keys}, u"remove"_s},
-                 {{.targetKeys = keys, .removedKeys = {u"A"_s}}, u"change, remove"_s},
-                 {{.undoesId = QUuid::createUuid(), .notBefore = currentTime()}, u"undo later"_s},
-                 {{.type = api::RequestType::Read, .accessSeconds = 7200},
-                  u"read for 2 hours"_s}}) {
-            model.setRows({request});
-            QCOMPARE(model.index(0, 2).data(), action);
-        }
         QCOMPARE(statusOf({.askedValues = {{.keyName = u"A"_s}}}).text, u"needs a value"_s);
     }
 
@@ -225,12 +206,7 @@ private Q_SLOTS:
         for (const QString &row : {u"short"_s, u"Friday"_s}) {
             test::chooseRow(inbox, row);
             // The details are whole when they name the approvers.
-            QVERIFY(ConsoleFixture::waitFor([&] {
-                const auto facts = inbox->findChildren<TextBlock *>();
-                return std::any_of(facts.begin(), facts.end(), [](const TextBlock *fact) {
-                    return fact->isVisible() && fact->accessibleName() == "Can approve"_L1;
-                });
-            }));
+            QTRY_VERIFY(!test::approversIn(inbox).isEmpty());
             QTest::qWait(50);
             places.append(approve->mapTo(inbox, QPoint()));
         }
@@ -272,7 +248,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->notices().shown().tone, Tone::Bad);
         // The failure returns after another notice, also after a visit to another page.
         inbox->tell({.text = u"Something else."_s});
-        fixture.window().showPage(u"requests"_s);
+        fixture.window().showPage(u"secrets"_s);
         fixture.window().showPage(u"inbox"_s);
         QVERIFY(inbox->notice().contains(u"Failed"_s));
         ConsoleFixture::click(noticeButton(inbox));
@@ -288,7 +264,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const QString old = fixture.broker.submitPatch();
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(hasRows(page, 1));
         page->panel().quickFilter().setText(u"app/db"_s);
         sendForm(fillForm(fixture, page));
@@ -402,7 +378,7 @@ private Q_SLOTS:
         QStringList told;
         connect(&fixture.console().notifier(), &Notifier::told, this,
                 [&](const DesktopNotice &notice) { told.append(notice.title); });
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         sendForm(fillForm(fixture, page));
         const QString first = core::toText(page->detail().shownId());
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
@@ -413,8 +389,8 @@ private Q_SLOTS:
                  201);
         const auto *comments = ConsoleFixture::child<QWidget>(page, u"thread"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return comments->findChild<TextBlock *>() && told.size() == 1; }));
-        QCOMPARE(comments->findChild<TextBlock *>()->toPlainText(), u"<b>Why</b> now?"_s);
+            [&] { return comments->findChild<TextBlock *>(u"quote"_s) && told.size() == 1; }));
+        QCOMPARE(comments->findChild<TextBlock *>(u"quote"_s)->toPlainText(), u"<b>Why</b> now?"_s);
         QVERIFY(told.front().endsWith(u"commented on a request"_s));
         clickOn(page, u"comment"_s);
         auto *answer = fixture.dialog<CommentDialog>();
@@ -422,7 +398,7 @@ private Q_SLOTS:
                          u"It can wait."_s);
         clickOn(answer, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return comments->findChildren<TextBlock *>().size() == 2; }));
+            [&] { return comments->findChildren<TextBlock *>(u"quote"_s).size() == 2; }));
 
         clickOn(page, u"again"_s);
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
@@ -438,22 +414,15 @@ private Q_SLOTS:
                  u"rotatePASSWORD5"_s);
         const QDateTime time(QDate::currentDate().addDays(1), {22, 0});
         QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
-        QVERIFY(ConsoleFixture::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
+        QVERIFY(test::factIn(page, u"Not before"_s).contains(u" 22:00 "_s));
         QVERIFY2(page->notice().startsWith(
                      u"Request corrected. 1 approval is needed. Nothing is written before "_s),
                  qPrintable(page->notice()));
-        // Otherwise a crowded list cuts the action of every request.
-        const console::TableView &view = page->panel().view();
-        const console::TableModel &table = view.table()->table();
-        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
-        int action = 0;
-        while (table.columnId(action) != "type"_L1)
-            ++action;
-        QVERIFY(view.widthOfTexts(action) <= table.columnWidth(action));
+        QTRY_VERIFY(selectedRow(page).contains(u"later"_s));
         fixture.broker.approve(core::toText(page->detail().shownId()));
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
-        clickOn(page, u"otherRequest"_s);
+        clickOn(page, u"corrected"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().endsWith(u"with a corrected request."_s); }));
         QCOMPARE(core::toText(page->detail().shownId()), first);
@@ -463,7 +432,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto shown = [&] { return page->detail().request(); };
         auto *form = fillForm(fixture, page);
         clickOn(form, u"addKey"_s);
@@ -509,7 +478,7 @@ private Q_SLOTS:
             R"({"target_provider_type":"aws-sm","target_secret_ref":"shop/db","justification":"j",
                 "access_seconds":3600,"target_provider_config":{"tagFilter":{"team":"pay"}}})");
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto shown = [&] { return page->detail().request(); };
         const auto expectTheSame = [&](SubmitRequestDialog *form) {
             QCOMPARE(ConsoleFixture::child<QLabel>(form, u"place"_s)->text(),
@@ -536,7 +505,7 @@ private Q_SLOTS:
         ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto press = [&](const QString &name) {
             auto *banner = ConsoleFixture::child<Banner>(page->window(), name);
             if (name == "valueLink"_L1)
@@ -610,19 +579,14 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         auto *form = fillForm(fixture, page);
         test::typeInto(form, u"value"_s, u"tulip-4711"_s);
         ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)
             ->setPlainText(u"tuliptulip-4711"_s);
         sendForm(form);
         fixture.broker.approve(fixture.broker.value("SELECT id FROM access_requests"));
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return cellOf(page, 0, u"status"_s)
-                .data()
-                .toString()
-                .contains(u"approved"_s, Qt::CaseInsensitive);
-        }));
+        QTRY_VERIFY(selectedRow(page).contains(u"approved"_s));
         QVERIFY2(page->notice().contains(u"contains one of the new values"_s),
                  qPrintable(page->notice()));
     }
@@ -633,24 +597,22 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitRead();
         const QString later = fixture.broker.submitPatch();
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(hasRows(page, 2));
         QCOMPARE(selectedId(page), later);
         fixture.broker.approve(id);
         test::answerRead(fixture.broker, fixture.broker.mintAgent(), id, {{u"A"_s, "a"}});
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return cellOf(page, 0, u"status"_s).data(TableModel::IdRole) == id; }));
-        const QModelIndex status = cellOf(page, 0, u"status"_s);
+        QTRY_COMPARE(page->panel().filter().table().rowId(0), id);
+        const Chip status = firstRow(page).chips.at(0);
         // A day, or just less.
-        const QString left = status.data().toString();
+        const QString left = status.text;
         QVERIFY2(left == u"ready to reveal, 23 h"_s ||
                      left == u"ready to reveal, "_s + spanText(std::chrono::hours(24)),
                  qPrintable(left));
-        QCOMPARE(status.data(TableModel::ToneRole).toInt(), static_cast<int>(Tone::Info));
-        QCOMPARE(status.data(TableModel::ExactRole), u"executed"_s);
+        QCOMPARE(status.tone, Tone::Info);
         QCOMPARE(selectedId(page), later);
-        // The page has one blue button.
-        QTRY_COMPARE(blueButtonsIn(page), QStringList{u"newRequest"_s});
+        // Only the next step has a blue button.
+        QTRY_COMPARE(blueButtonsIn(page), QStringList());
         page->open(id);
         QTRY_COMPARE(blueButtonsIn(page), QStringList{u"reveal"_s});
     }
@@ -674,7 +636,7 @@ private Q_SLOTS:
         const auto clickOnReason = [inbox] {
             QCoreApplication::processEvents();
             for (const TextBlock *text : inbox->findChildren<TextBlock *>()) {
-                if (text->accessibleName() == "Justification"_L1)
+                if (text->accessibleName() == "Reason"_L1)
                     QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, {20, 8});
             }
         };

@@ -1,11 +1,11 @@
 // Revealed values: shown once, hidden by default and wiped afterwards.
 #include "console/forms/confirm_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/style/time_text.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/secret_clipboard.h"
-#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
 
 #include <QClipboard>
@@ -37,7 +37,7 @@ QString readableRequest(ConsoleFixture &fixture, const std::map<QString, QByteAr
 RevealDialog *openDialog(ConsoleFixture &fixture, const QString &id)
 {
     fixture.signIn(u"developer"_s);
-    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+    auto *page = fixture.allRequests();
     page->open(id);
     auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
     if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
@@ -111,7 +111,7 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(!open || valueIn(dialog).isEmpty());
         QVERIFY(ConsoleFixture::waitFor([&] { return open.isNull(); }));
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"reveal"_s));
         dialog = fixture.dialog<RevealDialog>();
         QVERIFY(ConsoleFixture::waitFor([&] {
@@ -125,7 +125,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto press = [](QWidget *parent, const QString &name) {
             auto *button = ConsoleFixture::child<QPushButton>(parent, name);
             QVERIFY(ConsoleFixture::waitFor(
@@ -133,9 +133,8 @@ private Q_SLOTS:
             ConsoleFixture::click(button);
         };
         const auto says = [page](const QString &words) {
-            return ConsoleFixture::waitFor([&] {
-                return ConsoleFixture::child<QLabel>(page, u"access"_s)->text().contains(words);
-            });
+            return ConsoleFixture::waitFor(
+                [&] { return test::factIn(page, u"Access"_s).contains(words); });
         };
         const auto newest = [&] {
             return fixture.broker.value(
@@ -181,7 +180,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const QString id = readableRequest(fixture, {{u"A"_s, "a"}});
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(id);
         const auto says = [page](const QString &words) {
             return ConsoleFixture::waitFor(
@@ -381,7 +380,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         QVERIFY(!readableRequest(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}}).isEmpty());
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }));

@@ -1,6 +1,6 @@
 // Requests to write and read secrets. The input arrives unchanged, and values stay hidden and are
 // not stored.
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
@@ -28,7 +28,7 @@ namespace {
 SubmitRequestDialog *openDialog(ConsoleFixture &fixture)
 {
     fixture.signIn(u"developer"_s);
-    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+    auto *page = fixture.allRequests();
     ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newRequest"_s));
     auto *dialog = fixture.dialog<SubmitRequestDialog>();
     ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
@@ -112,7 +112,7 @@ private Q_SLOTS:
             fixture.broker.value("SELECT type || ' ' || target_secret_ref FROM access_requests"),
             u"patch shop/db"_s);
         QCOMPARE(fixture.broker.count("secret_wraps"), 2);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
@@ -145,7 +145,7 @@ private Q_SLOTS:
         fixture.addRole(u"requester"_s, R"(["secret.request"])");
         fixture.broker.addUser(u"zoe"_s, {u"requester"_s});
         fixture.signIn(u"zoe"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         const auto request = [&](const QString &name) {
             page->submit();
             auto *dialog = fixture.dialog<SubmitRequestDialog>();
@@ -241,7 +241,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        fixture.page<console::RequestsPage>(u"requests"_s);
+        fixture.allRequests();
         QTest::keyClick(&fixture.window(), Qt::Key_N, Qt::ControlModifier);
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
         const auto typeInto = [&](const QString &name, const QString &text) {
@@ -266,7 +266,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture);
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newRequest"_s));
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
         auto *secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
@@ -325,7 +325,7 @@ private Q_SLOTS:
         fixture.addRole(u"requester"_s, R"(["secret.request"])");
         fixture.broker.addUser(u"zoe"_s, {u"requester"_s});
         fixture.signIn(u"zoe"_s);
-        fixture.page<console::RequestsPage>(u"requests"_s)->submit();
+        fixture.allRequests()->submit();
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
         const QString asked =
             ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->placeholderText();
@@ -364,7 +364,7 @@ private Q_SLOTS:
             fixture.broker.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
             200);
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         page->open(id);
         auto *again = ConsoleFixture::child<QPushButton>(page, u"again"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return again->isVisible(); }));
@@ -630,7 +630,7 @@ private Q_SLOTS:
         SubmitRequestDialog *dialog = openDialog(fixture);
         dialog->keys().take(oneValue("canary-91c2"));
         dialog->close();
-        fixture.window().showPage(u"requests"_s);
+        fixture.window().showPage(u"inbox"_s);
         QTest::qWait(100);
         const QByteArray kept = fixture.store().layout(
             u"submit/draft/"_s + core::toText(fixture.broker.idOf(u"developer"_s)));
@@ -639,8 +639,8 @@ private Q_SLOTS:
         const QByteArray asUtf16 =
             QByteArray::fromRawData(reinterpret_cast<const char *>(u"canary"), 12);
         QVERIFY(!kept.contains(asUtf16));
-        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(
-            fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s));
+        ConsoleFixture::click(
+            ConsoleFixture::child<QPushButton>(fixture.allRequests(), u"newRequest"_s));
         auto *again = fixture.dialog<SubmitRequestDialog>();
         QCOMPARE(ConsoleFixture::child<QLineEdit>(again, u"secret"_s)->text(), u"shop/db"_s);
         QVERIFY(again->keys().keys().contains(u"K"_s));

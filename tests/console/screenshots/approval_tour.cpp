@@ -3,7 +3,6 @@
 #include "console/pages/object_page.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
@@ -53,7 +52,7 @@ public:
     void requester()
     {
         m_fixture.signIn(u"li"_s);
-        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture.allRequests();
         forms(*page);
         show(*page, m_change, u"requests-waits-for-value"_s);
         press(page, u"valueLink"_s);
@@ -104,7 +103,7 @@ public:
     void afterwards()
     {
         m_fixture.signIn(u"li"_s);
-        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture.allRequests();
         page->open(m_access);
         Photographer::settle();
         clickOn(page, u"reveal"_s);
@@ -158,7 +157,7 @@ public:
     }
 
 private:
-    void forms(console::RequestsPage &page)
+    void forms(console::InboxPage &page)
     {
         page.submit();
         auto *form = m_fixture.dialog<console::SubmitRequestDialog>();

@@ -1,9 +1,7 @@
 #include "tests/console/screenshots/manual_tour.h"
 
-#include "console/app/environment_strip.h"
 #include "console/audit/audit.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
@@ -100,8 +98,10 @@ public:
         chooseRow(inbox, m_open);
         inbox->takeFocus();
         m_photographer.shoot(u"manual-inbox"_s);
-        ConsoleFixture::child<QTabBar>(inbox, u"views"_s)->setCurrentIndex(3);
+        inbox->showView(console::InboxPage::View::Decided);
         m_photographer.shoot(u"manual-decided"_s);
+        inbox->showView(console::InboxPage::View::All);
+        m_photographer.shoot(u"manual-all"_s);
         m_fixture.session().signOut();
     }
 
@@ -128,7 +128,7 @@ public:
             [&] { return factIn(form, u"Key check"_s).contains(u"Replaced"_s); });
         m_photographer.shoot(*form, u"manual-submit"_s);
         form->close();
-        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture.allRequests();
         page->open(m_open);
         m_photographer.shoot(u"manual-request"_s);
         page->open(m_read);
@@ -262,9 +262,8 @@ void photographManual(ConsoleFixture &fixture, Photographer &photographer)
     // The server of this process has a port of its own, which says nothing to a reader.
     photographer.prepareWith([&fixture] {
         settle(fixture.session());
-        fixture.window().findChild<console::EnvironmentStrip *>()->show(
-            {}, console::Tone::Muted, u"Example Inc.  ·  https://broker.example.org"_s,
-            fixture.session().user().name());
+        fixture.window().findChild<console::Sidebar *>()->show(
+            {.server = QUrl(u"https://broker.example.org"_s)}, fixture.session().user().name());
         settle();
     });
     ManualTour tour(fixture, photographer);

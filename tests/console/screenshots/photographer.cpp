@@ -3,7 +3,7 @@
 #include "console/forms/form_area.h"
 #include "tests/console/support/cut_texts.h"
 
-#include <QMenuBar>
+#include <QMenu>
 #include <QProgressBar>
 #include <QScreen>
 #include <QScrollBar>
@@ -37,7 +37,7 @@ void Photographer::settle()
 void Photographer::choose(const QString &theme)
 {
     // The menu of the window does more than the class Theme.
-    for (QAction *action : m_fixture.window().menuBar()->findChildren<QAction *>()) {
+    for (QAction *action : m_fixture.window().menu().findChildren<QAction *>()) {
         if (action->text() == theme)
             return action->trigger();
     }

@@ -23,7 +23,6 @@
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/screenshots/approval_tour.h"
@@ -128,6 +127,7 @@ public:
         inbox->panel().quickFilter().clear();
         m_fixture.session().signOut();
         m_fixture.signIn(u"ida"_s);
+        m_fixture.window().showPage(u"inbox"_s, u"status=running"_s);
         shoot(u"inbox-empty"_s);
         m_fixture.session().signOut();
     }
@@ -135,13 +135,9 @@ public:
     void requests()
     {
         m_fixture.signIn(u"dora"_s);
-        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture.allRequests();
         page->open(m_data.readableRequest);
         shoot(u"requests"_s);
-        auto *options = ConsoleFixture::child<QToolButton>(page, u"options"_s);
-        options->menu()->popup(options->mapToGlobal(QPoint(0, options->height())));
-        m_photographer.shootScreen(m_fixture.window(), u"requests-options"_s);
-        options->menu()->close();
         reveal(*page);
         page->open(m_data.pendingRequest);
         test::Photographer::settle();
@@ -163,7 +159,7 @@ public:
         if (asked.status != 201)
             qFatal("%s", asked.body.constData());
         m_fixture.signIn(u"dora"_s);
-        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture.allRequests();
         page->open(id);
         test::Photographer::settle();
         test::clickOn(page, u"comment"_s);
@@ -258,7 +254,7 @@ public:
         shootAndClose<console::CommandPalette>(u"search-empty"_s);
         auto *account = ConsoleFixture::child<QToolButton>(&m_fixture.window(), u"account"_s);
         ConsoleFixture::child<QWidget>(&m_fixture.window(), u"navigation"_s)->setFocus();
-        account->menu()->popup(account->mapToGlobal(QPoint(0, account->height())));
+        QTest::keyClick(&m_fixture.window(), Qt::Key_F10);
         m_photographer.shootScreen(m_fixture.window(), u"account-menu"_s);
         account->menu()->close();
         m_fixture.window().setHasTray(true);
@@ -413,6 +409,8 @@ public:
             return m_fixture.session().offlineSince().has_value();
         });
         shoot(u"offline"_s);
+        inbox->showView(console::InboxPage::View::Decided);
+        shoot(u"inbox-failed"_s);
     }
 
     /// Returns what does not fit, and pages and dialogs without a picture.
@@ -538,7 +536,7 @@ private:
         shoot(*dialog, name);
     }
 
-    void reveal(console::RequestsPage &page)
+    void reveal(console::InboxPage &page)
     {
         test::clickOn(&page, u"reveal"_s);
         auto *reveal = m_fixture.dialog<console::RevealDialog>();
@@ -556,7 +554,7 @@ private:
         test::Photographer::settle();
     }
 
-    void submit(console::RequestsPage &page)
+    void submit(console::InboxPage &page)
     {
         page.submit();
         auto *submit = m_fixture.dialog<console::SubmitRequestDialog>();

@@ -2,7 +2,6 @@
 
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
@@ -109,7 +108,7 @@ public:
         form->keys().setKeys({u"DB_PASWORD"_s, u"DB_USER"_s});
         Photographer::settle();
         shootAndClose(u"submitRequestDialog"_s, u"submit-keys"_s);
-        m_fixture.window().showPage(u"requests"_s, m_undone);
+        m_fixture.window().showPage(u"inbox"_s, m_undone);
         m_photographer.shoot(u"requests-undone"_s);
         m_fixture.session().signOut();
     }

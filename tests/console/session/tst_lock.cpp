@@ -4,7 +4,7 @@
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 
@@ -22,7 +22,7 @@ namespace {
 
 SubmitRequestDialog *openSubmit(ConsoleFixture &fixture)
 {
-    clickOn(fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
+    clickOn(fixture.allRequests(), u"newRequest"_s);
     auto *dialog = fixture.dialog<SubmitRequestDialog>();
     ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
     test::typeInto(dialog, u"secret"_s, u"shop/db"_s);
@@ -174,14 +174,17 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        QVERIFY(fixture.window().page(u"inbox"_s));
-        fixture.window().showPage(u"requests"_s);
+        const auto tabs = [&] {
+            return fixture.window().page(u"inbox"_s)->heading().tabs().count();
+        };
+        QVERIFY(tabs() > 1);
+        fixture.window().showPage(u"inbox"_s);
         fixture.broker.sql("DELETE FROM user_roles USING users u WHERE u.id = user_id AND "
                            "u.display_name = 'approver'");
         fixture.session().lock();
         fixture.signIn(u"approver"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().page(u"inbox"_s); }));
-        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
+        QTRY_COMPARE(tabs(), 1);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
     }
 
     void aNewRoleShowsByItself()

@@ -8,7 +8,6 @@
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
@@ -32,7 +31,7 @@ const QByteArray submits = "POST /api/v1/requests";
 
 console::SubmitRequestDialog *openSubmit(Fixture &fixture)
 {
-    clickOn(fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
+    clickOn(fixture.allRequests(), u"newRequest"_s);
     auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
     ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
     test::typeInto(dialog, u"secret"_s, u"shop/db"_s);
@@ -65,7 +64,7 @@ console::RevealDialog *openReveal(Fixture &fixture, const std::map<QString, QByt
     const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
     fixture.broker.approve(id);
     test::answerRead(fixture.broker, agent, id, values);
-    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+    auto *page = fixture.allRequests();
     page->open(id);
     auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
     if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))

@@ -1,6 +1,6 @@
 // Names in any script are shown in full and copied unchanged, and different names look different.
 #include "console/pages/records.h"
-#include "console/requests/state_timeline.h"
+#include "console/parts/timeline.h"
 #include "console/style/text_style.h"
 #include "console/widgets/line_label.h"
 #include "console/widgets/text_block.h"
@@ -113,7 +113,7 @@ private Q_SLOTS:
 
     void partOfATextIsCopiedAsItCame()
     {
-        console::TextBlock block(u"Justification"_s);
+        console::TextBlock block(u"Reason"_s);
         block.show(u"one\r\ntwo \u202Ethree\nfour"_s);
         QTextCursor cursor = block.textCursor();
         cursor.movePosition(QTextCursor::End);
@@ -177,12 +177,11 @@ private Q_SLOTS:
 
     void nothingHidesInATimeLine()
     {
-        console::StateTimeline timeline;
+        console::Timeline timeline;
         timeline.show({{.icon = u"info"_s, .title = u"a\u202Eb"_s, .detail = u"c\u202Ed"_s}});
         QStringList texts;
-        for (const QLabel *label : timeline.findChildren<QLabel *>())
-            texts.append(label->text());
-        texts.append(timeline.findChild<console::TextBlock *>()->toPlainText());
+        for (const console::TextBlock *text : timeline.findChildren<console::TextBlock *>())
+            texts.append(text->toPlainText());
         QVERIFY2(texts.contains(u"a\uFFFDb"_s) && texts.contains(u"c\uFFFDd"_s),
                  qPrintable(texts.join(u'|')));
     }

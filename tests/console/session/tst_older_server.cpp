@@ -2,7 +2,7 @@
 // versions 0.1.0 and 0.2.0, which refuse every member, key and parameter that they do not know.
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
-#include "console/requests/requests_page.h"
+#include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 
@@ -185,7 +185,7 @@ private Q_SLOTS:
         m_fixture->proxy.spoil(
             "GET /api/v1/requests?",
             unknown(u"query parameter"_s, u"running_access"_s, u"invalid_query"_s));
-        auto *page = m_fixture->page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture->allRequests();
         page->open(u"status=running"_s);
         QTRY_VERIFY(std::ranges::any_of(page->findChildren<QLabel *>(), [](const QLabel *label) {
             return label->isVisible() &&

@@ -1,7 +1,6 @@
 // Expired sessions, locked windows and unreachable servers. No input is lost and every state is
 // shown.
 #include "console/requests/inbox_page.h"
-#include "console/requests/requests_page.h"
 #include "console/session/name_directory.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/scripted_broker.h"
@@ -48,7 +47,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().quickFilter().setText(u"app"_s);
         const QUuid shown = page->detail().shownId();
@@ -73,7 +72,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        auto *page = fixture.allRequests();
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         fixture.session().lock();
         QVERIFY(!page->isVisible());
@@ -244,11 +243,13 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
-        QVERIFY(fixture.window().page(u"inbox"_s));
+        QCOMPARE(fixture.page<console::InboxPage>(u"inbox"_s)->view(),
+                 console::InboxPage::View::Waiting);
         fixture.session().signOut();
         QVERIFY(!fixture.window().currentPage());
         fixture.signIn(u"auditor"_s);
-        QVERIFY(!fixture.window().page(u"inbox"_s));
+        QCOMPARE(fixture.page<console::InboxPage>(u"inbox"_s)->view(),
+                 console::InboxPage::View::All);
         QVERIFY(fixture.window().page(u"audit"_s));
     }
 

@@ -30,19 +30,16 @@ double contrastOf(const QColor &one, const QColor &other)
 using Named = std::pair<QString, QColor Colours::*>;
 
 const std::vector<Named> texts{
-    {u"text"_s, &Colours::text},       {u"muted"_s, &Colours::muted},
-    {u"accent"_s, &Colours::accent},   {u"good"_s, &Colours::good},
-    {u"bad"_s, &Colours::bad},         {u"info"_s, &Colours::info},
-    {u"warning"_s, &Colours::warning},
+    {u"text"_s, &Colours::text}, {u"muted"_s, &Colours::muted}, {u"accent"_s, &Colours::accent},
+    {u"good"_s, &Colours::good}, {u"bad"_s, &Colours::bad},     {u"info"_s, &Colours::info},
 };
 const std::vector<Named> areas{
-    {u"window"_s, &Colours::window},   {u"sidebar"_s, &Colours::sidebar},
-    {u"surface"_s, &Colours::surface}, {u"alternate"_s, &Colours::alternate},
-    {u"hover"_s, &Colours::hover},     {u"selection"_s, &Colours::selection},
+    {u"window"_s, &Colours::window},       {u"surface"_s, &Colours::surface},
+    {u"alternate"_s, &Colours::alternate}, {u"hover"_s, &Colours::hover},
+    {u"selection"_s, &Colours::selection},
 };
 const std::vector<Named> banners{
     {u"goodBack"_s, &Colours::goodBack},
-    {u"warningBack"_s, &Colours::warningBack},
     {u"badBack"_s, &Colours::badBack},
     {u"infoBack"_s, &Colours::infoBack},
 };
@@ -83,18 +80,28 @@ private Q_SLOTS:
                 check(text, banner, minOfText);
         }
         check({u"good"_s, &Colours::good}, banners[0], minOfText);
-        check({u"warning"_s, &Colours::warning}, banners[1], minOfText);
-        check({u"bad"_s, &Colours::bad}, banners[2], minOfText);
-        check({u"info"_s, &Colours::info}, banners[3], minOfText);
+        check({u"bad"_s, &Colours::bad}, banners[1], minOfText);
+        check({u"info"_s, &Colours::info}, banners[2], minOfText);
         const Named production{u"productionBack"_s, &Colours::productionBack};
         check({u"production"_s, &Colours::production}, production, minOfText);
-        check(texts[0], production, minOfText);
+        for (const Named &text : {texts[0], texts[2]})
+            check(text, production, minOfText);
         for (const Named &button :
              {Named{u"accent"_s, &Colours::accent}, Named{u"accentHover"_s, &Colours::accentHover}})
             check({u"accentText"_s, &Colours::accentText}, button, minOfText);
-        for (const Named &area : {areas[0], areas[2]})
+        for (const Named &area : {areas[0], areas[1]})
             check({u"borderStrong"_s, &Colours::borderStrong}, area, minOfEdge);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void aWarningIsRed()
+    {
+        using console::Tone;
+        for (const QColor window : {Qt::white, Qt::black}) {
+            const QPalette palette(window);
+            QCOMPARE(toneColour(Tone::Warning, palette), console::coloursFor(palette).bad);
+            QCOMPARE(toneBackground(Tone::Warning, palette), console::coloursFor(palette).badBack);
+        }
     }
 
     void onlyProductionIsAmber()

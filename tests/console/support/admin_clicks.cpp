@@ -1,9 +1,10 @@
 #include "tests/console/support/admin_clicks.h"
 
 #include "console/forms/scope_editor.h"
+#include "console/parts/card.h"
 #include "console/widgets/text_block.h"
 
-#include <QMenuBar>
+#include <QMenu>
 
 namespace sb::test {
 
@@ -16,7 +17,7 @@ void clickOn(QWidget *parent, const QString &name)
 
 void triggerMenu(console::MainWindow &window, const QString &text)
 {
-    for (QAction *action : window.menuBar()->findChildren<QAction *>()) {
+    for (QAction *action : window.menu().findChildren<QAction *>()) {
         if (action->text() == text && action->isVisible())
             return action->trigger();
     }
@@ -70,6 +71,25 @@ QString factIn(QWidget *page, const QString &name)
             return value->toPlainText();
     }
     return {};
+}
+
+QString cardIn(QWidget *page)
+{
+    QStringList items;
+    for (const console::Card *card : page->findChildren<console::Card *>()) {
+        for (int at = 0; at < card->layout()->count(); ++at) {
+            const QWidget *line = card->layout()->itemAt(at)->widget();
+            if (line->isVisible() && line->objectName() == "cardItem"_L1)
+                items.append(line->accessibleName());
+        }
+    }
+    return items.join(u'\n');
+}
+
+QString approversIn(QWidget *page)
+{
+    const auto *people = page->findChild<QWidget *>(u"people"_s);
+    return people && people->isVisible() ? people->accessibleName() : QString();
 }
 
 void waitUntilClosed(const QPointer<QDialog> &dialog)

@@ -27,6 +27,10 @@ void chooseRow(console::TablePage *page, const QString &text);
 [[nodiscard]] QString effectIn(QWidget *dialog);
 /// Returns the text that the details of the page show under that name.
 [[nodiscard]] QString factIn(QWidget *page, const QString &name);
+/// Returns the shown items of the cards, such as the keys of a request, each as a line.
+[[nodiscard]] QString cardIn(QWidget *page);
+/// Returns the people at the first open step of a timeline.
+[[nodiscard]] QString approversIn(QWidget *page);
 /// Waits until the dialog has closed itself. Otherwise fails the test with the dialog's error
 /// message.
 void waitUntilClosed(const QPointer<QDialog> &dialog);

@@ -1,6 +1,7 @@
 #include "tests/console/support/console_fixture.h"
 
 #include "console/forms/change_preview.h"
+#include "console/requests/inbox_page.h"
 #include "tests/support/services/own_cluster.h"
 
 #include <QAbstractButton>
@@ -79,6 +80,14 @@ void ConsoleFixture::signIn(const QString &name)
     const console::Page *firstSteps = window().page(u"start"_s);
     if (firstSteps && !waitFor([&] { return !firstSteps->refreshesInBackground(); }))
         qFatal("the first page is not chosen");
+}
+
+console::InboxPage *ConsoleFixture::allRequests()
+{
+    auto *inbox = page<console::InboxPage>(u"inbox"_s);
+    if (inbox->refreshesInBackground())
+        inbox->showView(console::InboxPage::View::All);
+    return inbox;
 }
 
 QString ConsoleFixture::awaitPreview(QWidget *dialog)

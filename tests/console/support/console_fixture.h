@@ -16,6 +16,10 @@
 #undef QTRY_VERIFY
 #define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
 
+namespace sb::console {
+class InboxPage;
+}
+
 namespace sb::test {
 
 class ConsoleFixture
@@ -70,6 +74,10 @@ public:
             qFatal("there is no page %s", qPrintable(id));
         return found;
     }
+
+    /// Shows the inbox with all requests that the user may see. Without the right to approve, it
+    /// begins with those.
+    console::InboxPage *allRequests();
 
     /// Returns the descendant with that object name. Fails the test when there is none.
     template <typename T> static T *child(QWidget *parent, const QString &name)

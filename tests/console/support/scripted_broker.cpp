@@ -179,6 +179,8 @@ ScriptedConsole::ScriptedConsole(const console::ConnectionProfile &profile, cons
                                  const QString &password)
     : app({.settingsPath = settings.filePath(u"console.ini"_s)})
 {
+    // The usual size, whatever the screen of the test.
+    app.window().resize(1280, 840);
     app.window().show();
     app.store().save(profile);
     app.session().signIn(profile, email,

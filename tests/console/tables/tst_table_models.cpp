@@ -371,14 +371,6 @@ private Q_SLOTS:
         QVERIFY(view.isColumnHidden(all.back()));
     }
 
-    void ownRequestsNeedNoRequester()
-    {
-        const RowTableModel<api::AccessRequest> all(requestColumns());
-        const RowTableModel<api::AccessRequest> own(requestColumns(RequestList::Own));
-        QCOMPARE(own.columnId(7), u"requester"_s);
-        QVERIFY(own.isHiddenAtFirst(7) && !all.isHiddenAtFirst(7));
-    }
-
     void aListBeginsInItsFirstOrder()
     {
         std::vector<Column<api::AccessRequest>> columns = requestColumns();

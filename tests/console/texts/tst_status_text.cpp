@@ -1,14 +1,14 @@
 // Status texts of requests and agents.
 #include "console/pages/records.h"
-#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_columns.h"
+#include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/style/time_text.h"
 #include "console/texts/audit_action_text.h"
 #include "console/texts/link_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <QJsonArray>
@@ -43,7 +43,7 @@ private Q_SLOTS:
     {
         api::AccessRequest request{.requiredApprovals = 2, .warnings = {u"no_live_agent"_s}};
         QCOMPARE(submissionNotice(request), u"Request created. Status: pending."_s);
-        QCOMPARE(warningsFact(request).value, u"No online agent can carry this out."_s);
+        QCOMPARE(api::warningLines(request).join(u'\n'), u"No online agent can carry this out."_s);
         QCOMPARE(approvalEffect(request), u"More approvals are needed after yours."_s);
         request.approveCount = 1;
         QCOMPARE(approvalEffect(request), u"This is the last approval."_s);
@@ -115,27 +115,27 @@ private Q_SLOTS:
              .actorDisplay = u"Abe"_s,
              .data = {{u"approves"_s, 1}, {u"required"_s, 2}, {u"became_approved"_s, false}}},
             request);
-        QCOMPARE(approved.title, u"Abe approved"_s);
+        QCOMPARE(approved.title.text, u"Abe approved"_s);
         QCOMPARE(approved.detail, u"1 of 2 approvals  ·  “by phone”"_s);
         const TimelineEntry ended = timelineEntry(
             {.type = u"request.transition"_s, .data = {{u"target"_s, u"executed"_s}}}, request);
-        QCOMPARE(ended.title, u"The status changed to “executed”"_s);
+        QCOMPARE(ended.title.text, u"The status changed to “executed”"_s);
         // Nothing is in the store yet.
         const TimelineEntry entered = timelineEntry({.type = u"wrap.create"_s,
                                                      .actor = u"user:"_s + core::toText(abe),
                                                      .actorDisplay = u"Abe"_s,
                                                      .data = {{u"key_name"_s, u"PASSWORD"_s}}},
                                                     request);
-        QCOMPARE(entered.title, u"Abe entered a value"_s);
+        QCOMPARE(entered.title.text, u"Abe entered a value"_s);
         QCOMPARE(entered.detail, u"PASSWORD"_s);
     }
 
     void theTimelineHasWordsForEveryAction()
     {
-        QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title,
+        QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title.text,
                  u"eu-1 began to write"_s);
         for (const auto &[action, name] : auditActions())
-            QVERIFY2(!timelineEntry({.type = action}, {}).title.contains(action),
+            QVERIFY2(!timelineEntry({.type = action}, {}).title.text.contains(action),
                      qPrintable(action));
     }
 

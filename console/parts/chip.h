@@ -1,0 +1,48 @@
+// A word on a coloured ground, and the initials of a person in a circle.
+#pragma once
+
+#include "console/style/colours.h"
+
+#include <QLabel>
+
+class QPainter;
+
+namespace sb::console {
+
+struct Chip
+{
+    QString text = {};
+    /// A red chip also has a triangle.
+    Tone tone = Tone::Neutral;
+
+    bool operator==(const Chip &) const = default;
+};
+
+[[nodiscard]] QSize sizeOfChip(const Chip &chip);
+/// `ground` is the colour behind the chip. A chip of the same colour gets that of a card.
+void drawChip(QPainter &painter, const QRect &place, const Chip &chip, const QColor &ground = {});
+void drawInitials(QPainter &painter, const QRect &place, const QString &name,
+                  const QColor &ground = {});
+
+class ChipLabel final : public QLabel
+{
+    Q_OBJECT
+
+public:
+    explicit ChipLabel(QWidget *parent = nullptr);
+
+    /// A chip without a text hides the label.
+    void show(const Chip &chip);
+
+    [[nodiscard]] QSize sizeHint() const override { return sizeOfChip(m_chip); }
+
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    Chip m_chip;
+};
+
+} // namespace sb::console

@@ -1,0 +1,47 @@
+// The story of one object: a headline, notes and sections that scroll, and a footer that stays.
+#pragma once
+
+#include "console/parts/headline.h"
+#include "console/widgets/reading_area.h"
+
+#include <QPushButton>
+
+namespace sb::console {
+
+class Detail : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// Room for the buttons. The links can stand above them.
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+protected:
+    /// `name` says what the object is, e.g. `Request`.
+    Detail(const QString &name, QWidget *parent);
+
+    [[nodiscard]] Headline &headline() { return *m_headline; }
+
+    /// Layout for notes and sections, below the headline.
+    [[nodiscard]] QVBoxLayout &sections() { return *m_sections; }
+
+    void scrollToTop();
+
+    /// Add a button to the footer: links at the left, and the others at the right. `name` is its
+    /// object name, and `what` its tool tip.
+    QPushButton *addLink(const QString &name, const QString &text, const QString &what);
+    QPushButton *addButton(const QString &name, const QString &text, const QString &what);
+
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    Headline *m_headline;
+    QVBoxLayout *m_sections;
+    ReadingArea *m_area = nullptr;
+    QFrame *m_footer;
+    QBoxLayout *m_bar;
+    QHBoxLayout *m_links;
+    QHBoxLayout *m_buttons;
+};
+
+} // namespace sb::console

@@ -1,0 +1,242 @@
+#include "console/requests/request_words.h"
+
+#include "console/locks/known_locks.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
+#include "shared/core/person_text.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using api::RequestStatus;
+
+api::RequestSummary summaryOf(const AccessRequest &request)
+{
+    if (request.summary)
+        return *request.summary;
+    const QString action = actionText(request);
+    api::RequestSummary summary{.action = action.left(1).toLower() + action.mid(1),
+                                .place = locationText(request),
+                                .sentence = tr("%1 in %2").arg(action, request.effectiveRef)};
+    if (request.isToReview())
+        summary.tags.push_back({.text = tr("to review"), .level = u"danger"_s});
+    return summary;
+}
+
+int urgencyOf(const AccessRequest &request)
+{
+    if (request.summary)
+        return request.summary->urgency;
+    // Somebody waits for the values of a read.
+    return request.isToReview() ? 2 : request.isPatch() ? 0 : 1;
+}
+
+Tone toneOfRequestStatus(const StatusWord &status)
+{
+    if (status == RequestStatus::Pending)
+        return Tone::Neutral;
+    if (status == RequestStatus::Approved)
+        return Tone::Info;
+    if (status == RequestStatus::Executed)
+        return Tone::Good;
+    if (status == RequestStatus::Failed || status == RequestStatus::Rejected)
+        return Tone::Bad;
+    return Tone::Muted;
+}
+
+QString iconOfRequestStatus(const StatusWord &status)
+{
+    if (status == RequestStatus::Pending)
+        return u"clock"_s;
+    if (status == RequestStatus::Approved)
+        return u"approve"_s;
+    if (status == RequestStatus::Executed)
+        return u"done"_s;
+    if (status == RequestStatus::Failed)
+        return u"error"_s;
+    if (status == RequestStatus::Rejected)
+        return u"reject"_s;
+    return u"cancel"_s;
+}
+
+QString wordOfRequestStatus(const StatusWord &status)
+{
+    if (status == RequestStatus::Pending)
+        return tr("pending");
+    if (status == RequestStatus::Approved)
+        return tr("approved");
+    if (status == RequestStatus::Executed)
+        return tr("executed");
+    if (status == RequestStatus::Failed)
+        return tr("failed");
+    if (status == RequestStatus::Rejected)
+        return tr("rejected");
+    if (status == RequestStatus::Expired)
+        return tr("expired");
+    if (status == RequestStatus::Cancelled)
+        return tr("withdrawn");
+    return status.text();
+}
+
+namespace {
+
+ShownStatus statusWithoutReview(const AccessRequest &request)
+{
+    const QString word = wordOfRequestStatus(request.status);
+    if (isOutcomeUnknown(request))
+        return {.text = tr("%1, unclear").arg(word), .icon = u"warning"_s, .tone = Tone::Bad};
+    const std::chrono::seconds left(request.valuesExpireAt.value_or(core::Timestamp()).seconds() -
+                                    currentTime().seconds());
+    if (request.accessSeconds && api::hasRunningAccess(request, currentTime()))
+        return {.text = tr("access, %1")
+                            .arg(spanText(std::chrono::seconds(
+                                request.accessEndsAt.value().seconds() - currentTime().seconds()))),
+                .icon = u"reveal"_s,
+                .tone = Tone::Info};
+    if (request.isReadyToReveal() && left.count() > 0)
+        return {.text = tr("ready to reveal, %1").arg(spanText(left)),
+                .icon = u"reveal"_s,
+                .tone = Tone::Info};
+    if (const auto time = api::waitsUntil(request, currentTime());
+        time && request.status == RequestStatus::Approved)
+        return {.text = tr("approved, %1").arg(relativeText(*time)),
+                .icon = u"clock"_s,
+                .tone = Tone::Info};
+    const auto checked =
+        request.isSigned() || hasKeptOrders() ? checkExecution(request) : std::nullopt;
+    if (checked && checked->tone == Tone::Bad)
+        return {.text = tr("not confirmed"), .icon = u"warning"_s, .tone = Tone::Bad};
+    if (request.undo)
+        return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
+    if (request.isPending() && request.lacksValues())
+        return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
+    return {.text = word,
+            .icon = iconOfRequestStatus(request.status),
+            .tone = checked ? checked->tone : toneOfRequestStatus(request.status)};
+}
+
+} // namespace
+
+ShownStatus statusOf(const AccessRequest &request)
+{
+    ShownStatus status = statusWithoutReview(request);
+    if (request.isToReview()) {
+        status.icon = u"warning"_s;
+        status.tone = Tone::Bad;
+    }
+    return status;
+}
+
+ShownStatus checkedStatusOf(const AccessRequest &request)
+{
+    if (!request.isSigned() && lacksReceipt(request))
+        return {.text = tr("not confirmed"), .icon = u"warning"_s, .tone = Tone::Bad};
+    return statusOf(request);
+}
+
+QString voteCountText(const AccessRequest &request)
+{
+    return tr("%1 of %2").arg(request.approveCount).arg(request.requiredApprovals);
+}
+
+QString projectText(const AccessRequest &request, const NameOf &projectName)
+{
+    const QUuid id = request.projectId.value_or(QUuid());
+    return id.isNull() ? QString() : projectName ? projectName(id) : core::toText(id);
+}
+
+bool awaitsKeys(const AccessRequest &request)
+{
+    return request.keyChanges && request.keyChanges->isRefreshing;
+}
+
+QString historyText(const AccessRequest &request)
+{
+    return oneLine(
+        api::historyText(request, [](core::Timestamp time) { return relativeText(time); }));
+}
+
+QString linkTo(const AccessRequest &request)
+{
+    return request.url.isEmpty() ? u"sbroker://request/"_s + core::toText(request.id) : request.url;
+}
+
+QString storeText(const AccessRequest &request)
+{
+    QStringList parts{request.targetProviderType};
+    for (const auto &part : {request.clusterName, request.kvMount}) {
+        if (part && !part->isEmpty())
+            parts.append(*part);
+    }
+    return parts.join(u" · "_s);
+}
+
+QString locationText(const AccessRequest &request)
+{
+    // An older server sends no name, which would say store and mount.
+    return request.secretName.isEmpty() ? u"%1 (%2)"_s.arg(request.effectiveRef, storeText(request))
+                                        : request.secretName;
+}
+
+QString actionText(const AccessRequest &request)
+{
+    if (QString change = api::changeText(request, api::Tense::Order); !change.isEmpty())
+        return change;
+    const int keys = static_cast<int>(request.targetKeys.size());
+    const QString what = keys == 0 ? tr("all keys") : counted(keys, tr("key"), tr("keys"));
+    return request.isPatch() ? tr("Change %1").arg(what) : tr("Read %1").arg(what);
+}
+
+QString keysText(const AccessRequest &request)
+{
+    return request.targetKeys.isEmpty() ? tr("all keys") : api::markedKeys(request).join(u", "_s);
+}
+
+QString versionText(const AccessRequest &request)
+{
+    if (!api::factsOf(request.targetProviderType).hasReadableVersions)
+        return {};
+    if (!request.isPatch())
+        return request.versionRead;
+    const QString &before = request.versionBefore;
+    const QString &after = request.versionAfter;
+    if (!before.isEmpty() && !after.isEmpty())
+        return u"%1 → %2"_s.arg(before, after);
+    if (!before.isEmpty())
+        return tr("%1 before the change").arg(before);
+    return after.isEmpty() ? QString() : tr("%1 after the change").arg(after);
+}
+
+bool isOutcomeUnknown(const AccessRequest &request)
+{
+    return request.outcome == "unknown"_L1;
+}
+
+QString requesterText(const api::AccessRequest &request)
+{
+    const QString person = core::personText(request.requesterName, request.requesterEmail);
+    return person.isEmpty() ? core::toText(request.requesterId) : person;
+}
+
+QString requesterNameText(const api::AccessRequest &request)
+{
+    const QString whole = requesterText(request);
+    const QString address = u" (%1)"_s.arg(request.requesterEmail);
+    return whole.endsWith(address) ? whole.chopped(address.size()) : whole;
+}
+
+QString approverText(const api::Approval &vote)
+{
+    const QString person = core::personText(vote.approverName, vote.approverEmail);
+    return person.isEmpty() ? core::toText(vote.approverId) : person;
+}
+
+} // namespace sb::console

@@ -1,0 +1,70 @@
+// Words for access requests.
+#pragma once
+
+#include "console/style/colours.h"
+#include "console/texts/scope_text.h"
+#include "shared/api/access_request.h"
+
+namespace sb::console {
+
+/// Alike requests that share a row of the inbox, oldest first.
+struct RequestSet
+{
+    std::vector<api::AccessRequest> requests = {};
+    /// Number of the requester's requests for that environment that are no routine.
+    int different = 0;
+};
+
+/// Return what the server says, or a plain substitute if it is too old for that.
+[[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
+[[nodiscard]] int urgencyOf(const api::AccessRequest &request);
+
+using StatusWord = api::Word<api::RequestStatus>;
+
+/// Tone and icon of a status. The status word is always shown next to the icon.
+[[nodiscard]] Tone toneOfRequestStatus(const StatusWord &status);
+[[nodiscard]] QString iconOfRequestStatus(const StatusWord &status);
+/// Returns the displayed status: `pending`, `approved`, …
+[[nodiscard]] QString wordOfRequestStatus(const StatusWord &status);
+
+struct ShownStatus
+{
+    QString text = {};
+    QString icon = {};
+    Tone tone = Tone::Neutral;
+};
+
+/// Says more than the status where the user has something to do, e.g. `ready to reveal, 23 h`.
+[[nodiscard]] ShownStatus statusOf(const api::AccessRequest &request);
+/// Also notices a kept order that the server has left out. That reads a file, so lists do without.
+[[nodiscard]] ShownStatus checkedStatusOf(const api::AccessRequest &request);
+/// Returns e.g. `1 of 2`.
+[[nodiscard]] QString voteCountText(const api::AccessRequest &request);
+/// Returns the name of the request's project, or its id without `projectName`.
+[[nodiscard]] QString projectText(const api::AccessRequest &request, const NameOf &projectName);
+/// True while an agent is asked for the keys.
+[[nodiscard]] bool awaitsKeys(const api::AccessRequest &request);
+/// Returns one line with what came before the request. Empty if the server tells nothing.
+[[nodiscard]] QString historyText(const api::AccessRequest &request);
+/// Returns the address of the request's page, or a link to the console if there is no page.
+[[nodiscard]] QString linkTo(const api::AccessRequest &request);
+/// Returns where the secret is stored, e.g. `vault · eu-1 · secret`.
+[[nodiscard]] QString storeText(const api::AccessRequest &request);
+/// Returns the secret and its store, e.g. `shop/database (vault · eu-1 · secret)`.
+[[nodiscard]] QString locationText(const api::AccessRequest &request);
+/// Returns what the request asks for, e.g. `Write 2 keys` or `Read all keys`.
+[[nodiscard]] QString actionText(const api::AccessRequest &request);
+/// Returns e.g. `PASSWORD, USER`, or `all keys`.
+[[nodiscard]] QString keysText(const api::AccessRequest &request);
+/// Returns the versions of the secret around a change, e.g. `3 → 4`. Empty if the store has none
+/// that people can read.
+[[nodiscard]] QString versionText(const api::AccessRequest &request);
+/// True if an agent may have written the values, so that a person must look into the store.
+[[nodiscard]] bool isOutcomeUnknown(const api::AccessRequest &request);
+/// Return the person's name and e-mail address, or the id without them.
+[[nodiscard]] QString requesterText(const api::AccessRequest &request);
+[[nodiscard]] QString approverText(const api::Approval &vote);
+/// Returns only the name, or the address if the name could pass for one.
+[[nodiscard]] QString requesterNameText(const api::AccessRequest &request);
+
+} // namespace sb::console

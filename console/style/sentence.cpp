@@ -1,0 +1,40 @@
+#include "console/style/sentence.h"
+
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+Sentence &Sentence::add(const QString &part, Stress stress)
+{
+    if (stress != Stress::None && !part.isEmpty())
+        marks.push_back({.from = text.size(), .size = part.size(), .stress = stress});
+    text += part;
+    return *this;
+}
+
+Sentence &Sentence::addItem(const QString &part, Stress stress)
+{
+    if (part.isEmpty())
+        return *this;
+    return add(text.isEmpty() ? QString() : u" · "_s).add(part, stress);
+}
+
+Sentence withBoldStart(const QString &text)
+{
+    const qsizetype end = text.indexOf(". "_L1) + 1;
+    return Sentence().add(text.first(end), Stress::Bold).add(text.sliced(end));
+}
+
+Sentence inOneLine(Sentence sentence)
+{
+    const qsizetype before = sentence.text.size();
+    sentence.text = oneLine(sentence.text);
+    // The text may have got one character at each end.
+    for (Sentence::Mark &mark : sentence.marks)
+        mark.from += (sentence.text.size() - before) / 2;
+    return sentence;
+}
+
+} // namespace sb::console

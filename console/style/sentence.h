@@ -1,0 +1,43 @@
+// Plain text with ranges that stand out or are links. It is never markup, so names of users need no
+// escaping.
+#pragma once
+
+#include <vector>
+
+#include <QString>
+
+namespace sb::console {
+
+enum class Stress { None, Bold, Muted, Alarm, Link };
+
+struct Sentence
+{
+    struct Mark
+    {
+        qsizetype from = 0;
+        qsizetype size = 0;
+        Stress stress = Stress::None;
+
+        bool operator==(const Mark &) const = default;
+    };
+
+    Sentence() = default;
+
+    Sentence(QString plain) : text(std::move(plain)) {}
+
+    Sentence &add(const QString &part, Stress stress = Stress::None);
+    /// Adds a part that is not empty, after a dot that separates it from earlier parts.
+    Sentence &addItem(const QString &part, Stress stress = Stress::None);
+
+    bool operator==(const Sentence &) const = default;
+
+    QString text;
+    std::vector<Mark> marks;
+};
+
+/// Returns the text with its first sentence in bold, if another one follows.
+[[nodiscard]] Sentence withBoldStart(const QString &text);
+/// Does to the text what `oneLine` does, and keeps the marks at their words.
+[[nodiscard]] Sentence inOneLine(Sentence sentence);
+
+} // namespace sb::console
