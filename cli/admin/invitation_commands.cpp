@@ -32,6 +32,9 @@ QStringList inviteesIn(const Invocation &given)
     QStringList addresses;
     for (const QString &list : QStringList{given.argument(inviteeArgument)} + given.further)
         addresses += api::addressesIn(list.toLower());
+    // The shell has split a list such as `a@example.org , b@example.org`.
+    if (addresses.size() > 1)
+        addresses.removeIf([](const QString &word) { return word == u',' || word == u';'; });
     addresses.removeDuplicates();
     return addresses;
 }

@@ -23,7 +23,7 @@ private Q_SLOTS:
             test::ProgramFixture::Environment{{u"SB_PUBLIC_URL"_s, u"https://sb.example.org"_s}});
         fixture.login(u"admin"_s);
         const SbctlRun run = fixture.runLine(
-            u"admin"_s, u"user invite ben@example.org admin@secret-broker.dev Ben@example.org "
+            u"admin"_s, u"user invite ben@example.org , admin@secret-broker.dev Ben@example.org "
                         "eve@example.org --role developer"_s);
         // One person's refusal does not stop the others.
         VERIFY_MATCH(run.ending(), u"^6 .*admin@secret-broker.dev has an account already"_s);
