@@ -98,10 +98,7 @@ QString actionOfSet(const std::vector<AccessRequest> &requests)
     QSet<QString> places;
     for (const AccessRequest &request : requests)
         places.insert(summaryOf(request).place);
-    const bool isRotation = std::ranges::all_of(requests, [](const AccessRequest &request) {
-        return request.generatedValues.size() == request.targetKeys.size();
-    });
-    return (isRotation ? tr("rotate %1") : tr("change %1"))
+    return tr("change %1")
         .arg(counted(static_cast<int>(places.size()), tr("secret"), tr("secrets")));
 }
 
