@@ -67,14 +67,14 @@ api::Store namedStore(Session &session, const Invocation &given)
 
 int listStores(Session &session, const Invocation &)
 {
-    constexpr int hour = 3600;
+    constexpr int usualInterval = 3600;
     session.requireLogin();
     const bool isForPeople = session.form() == OutputForm::Table && terminalWidth();
     QJsonArray rows;
     QStringList notes;
     bool hasOtherInterval = false;
     for (const api::Store &store : fetchStores(session)) {
-        hasOtherInterval |= store.discoverEverySeconds.value_or(hour) != hour;
+        hasOtherInterval |= store.discoverEverySeconds.value_or(usualInterval) != usualInterval;
         QJsonObject row = store.source;
         if (isForPeople && store.name.isEmpty())
             row[u"name"] = u"(no name)"_s;
