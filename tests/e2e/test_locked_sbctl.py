@@ -500,7 +500,7 @@ class DishonestServer(LockedTest):
 
     def test_each_other_field_differs_from_the_order(self):
         request = site.request("patch file prod/fields --generate A")
-        lies = {"kind": {"type": "read"}, "requester": {"requester_email": "ana@example.org"}, "justification": {"justification": "other"},
+        lies = {"kind": {"type": "read"}, "requester": {"requester_email": "ana@example.org"}, "reason": {"justification": "other"},
                 "store": {"cluster_name": "test"}, "time": {"not_before": "2099-01-01T00:00:00Z"}}
         for part, fields in lies.items():
             self.lie_about(request, lambda told: told | fields)
