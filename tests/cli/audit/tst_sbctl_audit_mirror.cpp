@@ -538,6 +538,8 @@ $)"_s);
         QCOMPARE(found(u"--accept archive"_s), u"0, accepted missing old"_s);
 
         restore(backup);
+        // The restore has ended all logins.
+        m_fixture->login(u"admin"_s);
         VERIFY_MATCH(found(), u"^1, missing lost, missing archive:\\w+$"_s);
         QCOMPARE(mirror(u"--accept restore"_s).exitCode, 0);
         // The restore has brought it back, so it is watched again.

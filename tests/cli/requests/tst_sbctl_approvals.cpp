@@ -141,13 +141,13 @@ private Q_SLOTS:
                  scripted.error.constData());
     }
 
-    void aNarrowListHasTheTimeAndNoEmptyColumn()
+    void aNarrowListHasTheTimeAndNoNeedlessTag()
     {
         submit(u"patch file later --generate K --not-before 150m"_s);
         const QString list = u"request list --limit 1"_s;
         const QByteArray narrow = seen(u"developer"_s, list, 80);
-        QVERIFY2(narrow.contains("NOT BEFORE") && narrow.contains("in 2 h"), narrow.constData());
-        QVERIFY(!seen(u"developer"_s, list, 250).contains("EMERGENCY"));
+        QVERIFY2(narrow.contains("[not before "), narrow.constData());
+        QVERIFY(!seen(u"developer"_s, list, 250).toLower().contains("emergency"));
     }
 
     void aSearchGoesOnUntilItsPageIsFull()

@@ -96,7 +96,7 @@ private Q_SLOTS:
         shop.signIn(u"ida"_s);
         auto *page = shop.page<console::ObjectPage>(u"coverage"_s);
         test::chooseRow(page, u"shop/prod/"_s);
-        QVERIFY(test::factIn(page, u"Change"_s).startsWith(u"2 of "_s));
+        QVERIFY(test::factIn(page, u"Change"_s).startsWith(u"2 approvers"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(page, u"gaps"_s)
                     ->text()
                     .contains(u"kv/crm/prod/"_s));
