@@ -392,7 +392,7 @@ void TestInit::doctorMissesAgents()
            "INSERT INTO stores (provider_type, name) VALUES ('vault', 'well');"
            "INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope) "
            "SELECT a.id, s.id, name, name, false FROM agents a JOIN stores s USING (name);"
-           "UPDATE agents SET linked_stores = stores;"
+           "UPDATE agents SET linked_stores = stores, last_seen_at = now();"
            "INSERT INTO sync_jobs (job_type, correlation_id, is_automatic, created_at) "
            "VALUES ('discover', gen_random_uuid(), true, now() - interval '5 minutes')");
     const QByteArray stored = runServer({u"doctor"_s}, settings).out;

@@ -201,8 +201,17 @@ void addEndedRows()
     row(
         "no agent came", Status::Expired, [](Request &r) { r.jobId = dora; },
         u"Expired. It was approved, but no agent executed it in time."_s);
-    row("expired, unknown", Status::Expired, unknown,
+    row(
+        "expired, unknown", Status::Expired,
+        [](Request &r) {
+            r.jobId = dora;
+            r.outcome = u"unknown"_s;
+        },
         u"Expired. An agent has taken the values, but reported no result."_s);
+    row(
+        "expired by a restore", Status::Expired,
+        [](Request &r) { r.failureReason = u"The database was restored."_s; },
+        u"Expired. The database was restored."_s);
 }
 
 } // namespace
