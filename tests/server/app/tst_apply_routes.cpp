@@ -91,6 +91,7 @@ private Q_SLOTS:
             {addShop, 409},
             {callOf("POST", u"roles"_s, R"({"name":7})"), 400},
             {callOf("POST", u"roles"_s, R"({"name":" "})"), 422},
+            {callOf("DELETE", u"policies/x"_s), 400},
             {callOf("DELETE", u"policies/11111111-1111-4111-8111-111111111112"_s), 404},
             {callOf("DELETE", workflow, "{}", R"(,"if_match":"\"2\"")"), 412}};
         for (const auto &[call, status] : failing) {
@@ -141,6 +142,27 @@ private Q_SLOTS:
         const QByteArray resign = callOf("DELETE", u"user-roles/"_s + grant);
         QCOMPARE(site.apply({resign, addShop}, {}, u"ada"_s).status, 403);
         QCOMPARE(site.apply({addShop, resign}, {}, u"ada"_s).status, 200);
+    }
+
+    void theLastAdministratorStaysAndATokenGrantsNothing()
+    {
+        Site site;
+        const QString role = site.value("SELECT id FROM roles WHERE name = 'admin'");
+        const QByteArray disarm =
+            callOf("PUT", u"roles/%1/permissions"_s.arg(role), R"({"permissions":["role.edit"]})");
+        QCOMPARE(site.apply({addShop, disarm}).error(), u"last_admin"_s);
+
+        const QByteArray grant =
+            callOf("POST", u"user-roles"_s,
+                   R"({"user_id":")" + core::toText(site.addUser(u"eva"_s)).toLatin1() +
+                       R"(","role_id":")" + role.toLatin1() + R"("})");
+        const Reply byToken =
+            site.http->send({.method = "POST"_ba,
+                             .path = u"/api/v1/apply"_s,
+                             .body = R"({"calls":[)" + addShop + "," + grant + "]}",
+                             .headers = test::bearer(site.makeToken(u"admin"_s))});
+        QCOMPARE(byToken.error(), u"forbidden"_s);
+        QCOMPARE(site.count("projects"), 0);
     }
 
     void onlyTheWholeCountsAsWeaker()
