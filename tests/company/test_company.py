@@ -16,9 +16,9 @@ from company import Foundation
 from known_failures import KNOWN_FAILURES, REPAIRED
 from simulation import Simulation
 
-# These execute many requests, and take the rare steps, too: undo, rename, merge and forget. The last two have directories as stores.
-# The first removes the grant of a waiting request. A change of the steps or their weights makes other runs of them.
-FIXED_SEEDS = [71079, 3007, 3054, 3067, 3077, 3042, 3094]
+# These execute many requests, and take the rare steps, too: undo, rename, merge, forget, wrong names and identities, and a restore.
+# The last two have directories as stores. A change of the steps or their weights makes other runs of them.
+FIXED_SEEDS = [71079, 3007, 3054, 3067, 600004, 3042, 3094]
 # A company mostly waits for its server.
 COMPANIES_AT_ONCE = 8
 
