@@ -200,7 +200,7 @@ QStringList otherParameters()
         <url>; <workflow>; role create <name>; token create <name>; trust add <name>;
         scim-token create <name>; scim-token revoke <name>; policy create <name>;
         workflow create <name>; project create <name>; environment create <name>;
-        agent create <name>; argocd add <name>
+        agent create <name>; argocd add <name>; role set-description <description>
         )"_s.simplified()
         .split(u"; "_s);
 }
