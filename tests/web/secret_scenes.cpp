@@ -93,7 +93,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     expectKeyStates(person, keyWithMarkup + u" replaced, DB_PASSWORD replaced"_s);
     person.see(u"random, 32 characters"_s);
     person.press(u"pay:pay/db"_s);
-    person.expect(u"/Open requests\\s+Rotate 2 keys pay:pay.db/.test(front.innerText)"_s);
+    person.expect(u"/Open requests\\s+Change 2 keys pay:pay.db/.test(front.innerText)"_s);
     person.look(u"secret-open"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString change = newestRequest(broker);
