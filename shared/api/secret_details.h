@@ -94,6 +94,9 @@ struct SecretDetails
     bool outsideChanges = true;
     /// As in DiscoveredSecret.
     std::vector<RequestTag> tags = {};
+    /// IDs of the secrets with the same name in other environments of the project, as far as the
+    /// caller may list them. Servers up to version 0.5.0 send none.
+    QStringList siblings = {};
     /// Says what the history lacks for this caller. Empty if it is complete.
     QString historyNote = {};
     /// Who must approve a change, and a read.
@@ -144,6 +147,7 @@ struct SecretDetails
                          field("changed_outside_at", &S::changedOutsideAt).readableIfSet(),
                          field("outside_changes", &S::outsideChanges).readable().changeable(),
                          field("tags", &S::tags).readableIfSet(),
+                         field("siblings", &S::siblings).readableIfSet(),
                          field("history_note", &S::historyNote).readableIfSet(),
                          field("change_approval_text", &S::changeApprovalText).readable(),
                          field("read_approval_text", &S::readApprovalText).readable(),
