@@ -15,6 +15,44 @@ constexpr WordTable<AuditStatus, 3> wordsOf(AuditStatus)
              {AuditStatus::Denied, u"denied"}}};
 }
 
+/// A range of an event's `text` that names something.
+struct AuditName
+{
+    /// In UTF-16 code units.
+    int start = 0;
+    int length = 0;
+    /// What the range names, such as `user`, `secret` or `role`. An `address` follows its user.
+    QString kind = {};
+    /// Null if the event does not tell it, or the object is gone.
+    QUuid id = {};
+
+    bool operator==(const AuditName &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("start", &AuditName::start).readable(),
+                         field("length", &AuditName::length).readable(),
+                         field("kind", &AuditName::kind).readable(),
+                         field("id", &AuditName::id).readableIfSet()};
+    }
+};
+
+/// A part of an event's metadata in words, such as `Approvals needed` and `1 → 2`.
+struct AuditFact
+{
+    QString label = {};
+    /// It may have times, see `withLocalTimes`.
+    QString text = {};
+
+    bool operator==(const AuditFact &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("label", &AuditFact::label).readable(),
+                         field("text", &AuditFact::text).readable()};
+    }
+};
+
 struct AuditEvent
 {
     QUuid id = {};
@@ -30,6 +68,15 @@ struct AuditEvent
     /// The X-Request-Id of the HTTP request.
     QString requestId = {};
     core::Timestamp occurredAt = {};
+    /// The same for all events of one call. The server makes it, so no caller can choose it. Null
+    /// for events from before version 0.6.0.
+    QUuid callId = {};
+    /// The event as one sentence. Only the list has this and the next three members.
+    QString text = {};
+    std::vector<AuditName> names = {};
+    /// A sentence about the effect or the cause, if there is one. It may have times.
+    QString note = {};
+    std::vector<AuditFact> facts = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -48,7 +95,12 @@ struct AuditEvent
             field("metadata", &AuditEvent::metadata).readableIfSet(),
             field("request_id", &AuditEvent::requestId).readableIfSet(),
             field("occurred_at", &AuditEvent::occurredAt).readable(),
-            field("actor_display", &AuditEvent::actorDisplay).readableIfSet().computed()};
+            field("actor_display", &AuditEvent::actorDisplay).readableIfSet().computed(),
+            field("call_id", &AuditEvent::callId).readableIfSet().computed(),
+            field("text", &AuditEvent::text).readableIfSet().computed(),
+            field("names", &AuditEvent::names).readableIfSet().computed(),
+            field("note", &AuditEvent::note).readableIfSet().computed(),
+            field("facts", &AuditEvent::facts).readableIfSet().computed()};
     }
 };
 
