@@ -25,6 +25,11 @@ struct Policy
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
+    /// For people: `Folder crm/prod/`, `Every production environment`. Empty from servers before
+    /// 0.6.0, like the next one.
+    QString whereText = {};
+    /// For people: `1 of team-leads + 1 of security`.
+    QString needsText = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -46,7 +51,9 @@ struct Policy
             field("is_system", &Policy::isSystem).readable(),
             field("revision", &Policy::revision),
             field("created_at", &Policy::createdAt).readable(),
-            field("updated_at", &Policy::updatedAt).readable()};
+            field("updated_at", &Policy::updatedAt).readable(),
+            field("where_text", &Policy::whereText).readableIfSet().computed(),
+            field("needs_text", &Policy::needsText).readableIfSet().computed()};
     }
 };
 
@@ -93,6 +100,10 @@ struct LintFinding
     std::optional<QUuid> otherPolicyId = {};
     /// Text for users.
     QString detail = {};
+    /// Where `detail` names priorities or keys of selectors: the finding without them.
+    QString summary = {};
+    /// The other rule comes first, and is less strict.
+    bool isOtherWeaker = false;
 
     bool operator==(const LintFinding &) const = default;
 
@@ -102,7 +113,9 @@ struct LintFinding
                          field("policy_id", &LintFinding::policyId).readableIfSet(),
                          field("policy_name", &LintFinding::policyName).readableIfSet(),
                          field("other_policy_id", &LintFinding::otherPolicyId).readableIfSet(),
-                         field("detail", &LintFinding::detail).readable()};
+                         field("detail", &LintFinding::detail).readable(),
+                         field("summary", &LintFinding::summary).readableIfSet(),
+                         field("is_other_weaker", &LintFinding::isOtherWeaker).readableIfSet()};
     }
 };
 

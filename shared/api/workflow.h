@@ -61,6 +61,8 @@ struct Workflow
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
+    /// For people: `1 of team-leads + 1 of security`. Empty from servers before 0.6.0.
+    QString needsText = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -153,7 +155,8 @@ struct Workflow
             field("is_system", &Workflow::isSystem).readable(),
             field("revision", &Workflow::revision),
             field("created_at", &Workflow::createdAt).readable(),
-            field("updated_at", &Workflow::updatedAt).readable()};
+            field("updated_at", &Workflow::updatedAt).readable(),
+            field("needs_text", &Workflow::needsText).readableIfSet().computed()};
     }
 };
 

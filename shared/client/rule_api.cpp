@@ -193,6 +193,11 @@ RuleApi::RuleApi(const PeopleApi &people)
                                  .body = api::creationBody(input)};
               }),
       approvers(people, callAt(routes::policyApprovers)),
+      emergencyApprovers(people,
+                         [](const QUuid &id) {
+                             return ApiCall{.path = contract::pathOf(routes::policyApprovers, id) +
+                                                    u"?emergency=true"_s};
+                         }),
       simulate(people, [](const RequestDraft &draft) {
           codec::JsonWriter json;
           json.beginObject().field(u"type", draft.type.text());

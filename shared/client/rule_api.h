@@ -45,6 +45,8 @@ public:
     const Method<api::Protection, api::ProtectionInput> protect;
     /// Returns who can approve requests of the policy.
     const Method<Page<api::PolicyApprover>, QUuid> approvers;
+    /// Returns who can approve them in an emergency. Servers before 0.6.0 answer with 400.
+    const Method<Page<api::PolicyApprover>, QUuid> emergencyApprovers;
     /// Returns which policy and workflow would apply to the draft.
     const Method<api::Explanation, RequestDraft> simulate;
 };
