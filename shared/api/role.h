@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/policy.h"
+#include "shared/api/user.h"
 
 namespace sb::api {
 
@@ -17,6 +18,8 @@ struct Role
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
+    /// Enabled users who have the role in any scope. Only for callers who may see all grants.
+    std::optional<int> holderCount = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -32,7 +35,8 @@ struct Role
             field("is_system", &Role::isSystem).readable(),
             field("revision", &Role::revision),
             field("created_at", &Role::createdAt).readable(),
-            field("updated_at", &Role::updatedAt).readable()};
+            field("updated_at", &Role::updatedAt).readable(),
+            field("holder_count", &Role::holderCount).readableIfSet().computed().titled("holders")};
     }
 };
 
@@ -52,6 +56,11 @@ struct UserRole
     std::optional<core::Timestamp> endsAt = {};
     /// Only for granting again: true removes the end.
     std::optional<bool> neverEnds = {};
+    /// Only lists have these members of the user.
+    QString userEmail = {};
+    QString userDisplayName = {};
+    std::optional<Word<UserKind>> userKind = {};
+    std::optional<bool> userEnabled = {};
     QJsonObject source = {};
 
     bool operator==(const UserRole &) const = default;
@@ -67,7 +76,11 @@ struct UserRole
             field("granted_at", &UserRole::grantedAt).readable(),
             field("from_group", &UserRole::fromGroup).readable(),
             field("ends_at", &UserRole::endsAt).readableIfSet().creatable().titled("until"),
-            field("never_ends", &UserRole::neverEnds).creatable().computed()};
+            field("never_ends", &UserRole::neverEnds).creatable().computed(),
+            field("user_email", &UserRole::userEmail).readableIfSet().computed(),
+            field("user_display_name", &UserRole::userDisplayName).readableIfSet().computed(),
+            field("user_kind", &UserRole::userKind).readableIfSet().computed(),
+            field("user_enabled", &UserRole::userEnabled).readableIfSet().computed()};
     }
 };
 

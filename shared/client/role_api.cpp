@@ -25,8 +25,13 @@ RoleApi::RoleApi(const PeopleApi &people)
                                 json.take(), tag);
               }),
       remove(people, deletionAt(routes::role)), grants(people, PagesAt{routes::userRoles}),
-      grantsOf(people, PagesAt{routes::userRolesOf}), grant(people, creationAt(routes::userRoles)),
-      revoke(people, deletionAt(routes::userRole))
+      grantsOf(people, PagesAt{routes::userRolesOf}),
+      grantsOfRole(people,
+                   [](const QUuid &role, const PageRequest &page) {
+                       return pageOf(contract::pathOf(routes::userRoles), page,
+                                     {{u"role_id"_s, role.toString(QUuid::WithoutBraces)}});
+                   }),
+      grant(people, creationAt(routes::userRoles)), revoke(people, deletionAt(routes::userRole))
 {}
 
 } // namespace sb::client

@@ -23,6 +23,8 @@ public:
     const Method<Page<api::UserRole>, PageRequest> grants;
     /// Returns the grants of one user.
     const Method<Page<api::UserRole>, QUuid, PageRequest> grantsOf;
+    /// Returns the grants of one role. Servers before 0.6.0 refuse the call.
+    const Method<Page<api::UserRole>, QUuid, PageRequest> grantsOfRole;
     /// Sends the user, role and scope of the grant.
     const Method<api::UserRole, api::UserRole, KeyText> grant;
     const Method<void, QUuid> revoke;
