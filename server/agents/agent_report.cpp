@@ -27,9 +27,8 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString cluster = reader.text(u"cluster_name").value_or(QString());
     const QString paused = reader.text(u"paused").value_or(QString());
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
-    QString mount = api::findProviderOption(type, u"kvMount")
-                        ? reader.text(u"default_mount").value_or(QString())
-                        : QString();
+    QString mount =
+        api::hasMounts(type) ? reader.text(u"default_mount").value_or(QString()) : QString();
     const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
     if (type.size() > maxTypeLength)
         reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);

@@ -110,8 +110,7 @@ std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
         RETURNING )"_s + storeColumns;
 
     QStringList typesWithMounts = api::providerTypeNames();
-    typesWithMounts.removeIf(
-        [](const QString &type) { return !api::findProviderOption(type, u"kvMount"); });
+    typesWithMounts.removeIf([](const QString &type) { return !api::hasMounts(type); });
     return objectsFrom<api::Store>(tx.query(acceptMounts, {jsonText(typesWithMounts)}));
 }
 

@@ -46,10 +46,8 @@ Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds)
     Due byAge;
     if (maxAgeSeconds > 0)
         byAge = {DueSource::Age, dates.oldSince->plusSeconds(maxAgeSeconds), !dates.isAgeExact};
-    // Google's expiry is when it deletes the secret. It says nothing about how long a value is
-    // good.
-    const bool isOldBefore =
-        dates.providerType == "gcp-sm"_L1 && byAge.at && byAge.at < dates.expiresAtSource;
+    const bool isOldBefore = api::factsOf(dates.providerType).deletesAtExpiry && byAge.at &&
+                             byAge.at < dates.expiresAtSource;
     if (dates.expiresAtSource && !isOldBefore)
         return {DueSource::Store, dates.expiresAtSource};
     return byAge;

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 void judgeMounts(api::Store &store, QStringList agentMounts)
 {
-    if (!api::findProviderOption(store.providerType, u"kvMount"))
+    if (!api::hasMounts(store.providerType))
         return;
     const bool isAnySilent = agentMounts.removeAll(QString()) > 0;
     const bool isKnown = !store.defaultMount.isEmpty();

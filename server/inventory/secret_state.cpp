@@ -16,10 +16,9 @@ namespace {
 
 enum class Likeness { Same, Other, Unknown };
 
-/// Vault and Azure give out one stored time in all answers. AWS and Google do not promise that.
 bool isOtherTime(const QString &providerType, core::Timestamp known, core::Timestamp seen)
 {
-    const std::int64_t slackSeconds = providerType == "gcp-sm"_L1 ? 1 : 0;
+    const std::int64_t slackSeconds = api::factsOf(providerType).versionTimeSlackSeconds;
     return seen > known.plusSeconds(slackSeconds) || known > seen.plusSeconds(slackSeconds);
 }
 
@@ -32,8 +31,7 @@ Likeness likenessOf(const KnownState &state, const SecretState &seen)
     const bool haveTimes = known.createdAt && seen.versionCreatedAt;
     if (haveNames && known.name != seen.version)
         return Likeness::Other;
-    // AWS gives each version a unique ID.
-    if (haveNames && state.providerType == "aws-sm"_L1)
+    if (haveNames && api::factsOf(state.providerType).hasUniqueVersions)
         return Likeness::Same;
     if (known.createdAt && seen.versionCreatedAt &&
         isOtherTime(state.providerType, *known.createdAt, *seen.versionCreatedAt))

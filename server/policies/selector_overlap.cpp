@@ -128,7 +128,7 @@ bool ownsSome(const Selector &selector, const std::vector<Environment> &environm
 {
     const Rules rules(selector);
     const auto isMet = [&](const EnvironmentTarget &target) {
-        return target.providerType == "vault"_L1 && rules.meet(target);
+        return api::hasMounts(target.providerType) && rules.meet(target);
     };
     return std::any_of(environments.begin(), environments.end(), [&](const Environment &each) {
         return rules.match(each) && std::any_of(each.targets.begin(), each.targets.end(), isMet);
@@ -297,7 +297,7 @@ bool meetsAll(const Selector &scope, const Selector &selector,
               const std::vector<Environment> &environments)
 {
     const QString *provider = providerOf(selector);
-    const bool mayHaveMount = !provider || *provider == "vault"_L1;
+    const bool mayHaveMount = !provider || api::hasMounts(*provider);
     // An environment with targets takes no requests for other places.
     const auto areAllOwned = [&] {
         return (selector.contains(environmentKey) || selector.contains(environmentTypeKey)) &&
@@ -319,7 +319,7 @@ QString validateSelector(const Selector &selector, const std::vector<Project> &p
         if (value.isEmpty())
             return u"The %1 of the selector is empty."_s.arg(key);
     }
-    if (selector.contains(mountKey) && *providerOf(selector) != "vault"_L1)
+    if (selector.contains(mountKey) && !api::hasMounts(*providerOf(selector)))
         return u"Only the provider type vault has a kv_mount."_s;
     if (const QString *prefix = ruleOf(selector, refPrefixKey)) {
         const QString *provider = providerOf(selector);

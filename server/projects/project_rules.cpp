@@ -92,7 +92,7 @@ bool drawsFrom(const EnvironmentTarget &wanted, const EnvironmentTarget &claimed
 
 QString validateMount(const EnvironmentTarget &target)
 {
-    if (target.providerType != "vault"_L1)
+    if (!api::hasMounts(target.providerType))
         return u"must be left out: only the provider type vault has mounts"_s;
     return validateMountPath(*target.kvMount);
 }
@@ -219,7 +219,7 @@ core::Result<void> checkMayClaim(const Caller &identity, const EnvironmentClaim 
     // A claim brings secrets to everybody with a role for the environment. Without a mount, it is
     // for those in all mounts, which no limited grant covers.
     const bool isForAllMounts =
-        wanted.target.providerType == "vault"_L1 && !wanted.target.kvMount.has_value();
+        api::hasMounts(wanted.target.providerType) && !wanted.target.kvMount.has_value();
     const EnvironmentClaim *within = winningClaim(claims, place.location);
     const bool isAllowed = std::any_of(scopes.begin(), scopes.end(), [&](const Scope &scope) {
         const bool namesLocation = !isWithin(scope, {projectKey, environmentKey});

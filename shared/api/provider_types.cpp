@@ -29,6 +29,11 @@ const ProviderType &factsOf(QStringView type)
     return row ? *row : unknown;
 }
 
+bool hasMounts(QStringView type)
+{
+    return findProviderOption(type, u"kvMount") != nullptr;
+}
+
 bool isValueKey(QStringView type, QStringView key)
 {
     return factsOf(type).hasValueKey && key == valueKey;

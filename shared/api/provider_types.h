@@ -1,6 +1,6 @@
 // The types of secret stores, and their options in `target_provider_config`. Server, agents, sbctl,
-// the console and the published schemas use this table. A new type needs a row here, and a folder
-// in agent/ with its provider and settings.
+// the console and the published schemas use this table. “How to add a provider” in CONTRIBUTING.md
+// says what else a new type needs.
 #pragma once
 
 #include <array>
@@ -50,6 +50,14 @@ struct ProviderType
     /// People can look up a version in the store. Otherwise agents only make up numbers, to notice
     /// other writers.
     bool hasReadableVersions = true;
+    /// No name of a version ever comes again, not even for a secret that is created again. In other
+    /// stores, only its time of creation tells such versions apart.
+    bool hasUniqueVersions = false;
+    /// By so much, the time of one version's creation can differ between the store's answers.
+    std::int64_t versionTimeSlackSeconds = 0;
+    /// The store deletes a secret at its expiry. So that date does not say how long a value is
+    /// good.
+    bool deletesAtExpiry = false;
     /// Size of a secret with all its keys. nullopt: the store's settings say it.
     std::optional<std::size_t> maxBytes = {};
     /// For so long, a listing can still show the state before a change.
@@ -84,6 +92,7 @@ inline constexpr std::array providerTypes{
                  .agentSetting = u"SB_AWS_REGION=eu-central-1",
                  .options = awsOptions,
                  .keepsVersions = true,
+                 .hasUniqueVersions = true,
                  .maxBytes = std::size_t{64} * 1024,
                  // AWS documents five minutes for ListSecrets.
                  .listingLagSeconds = 300,
@@ -119,6 +128,9 @@ inline constexpr std::array providerTypes{
                  .agentSetting = u"SB_GCP_PROJECT=shop-prod",
                  .hasValueKey = true,
                  .keepsVersions = true,
+                 // Google does not promise one stored time for all answers.
+                 .versionTimeSlackSeconds = 1,
+                 .deletesAtExpiry = true,
                  .maxBytes = std::size_t{64} * 1024,
                  // Google documents minutes as usual, and a few hours as possible.
                  .listingLagSeconds = std::int64_t{3} * 3600,
@@ -137,6 +149,9 @@ inline constexpr QStringView valueKey = u"value";
 
 /// Returns the row of a type, or a row with the defaults for an unknown type.
 [[nodiscard]] const ProviderType &factsOf(QStringView type);
+
+/// Returns whether secrets in stores of this type lie in mounts.
+[[nodiscard]] bool hasMounts(QStringView type);
 
 /// Returns whether `key` means the whole content of a secret in stores of this type.
 [[nodiscard]] bool isValueKey(QStringView type, QStringView key);

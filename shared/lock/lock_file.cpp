@@ -151,7 +151,7 @@ private:
             fault(at + u"provider_type"_s,
                   u"must be "_s + core::alternatives(api::providerTypeNames()));
         // The agent's default mount may change, and people's programs do not know it.
-        const bool hasMounts = api::findProviderOption(type, u"kvMount") != nullptr;
+        const bool hasMounts = api::hasMounts(type);
         if (hasMounts != object.contains("kv_mount"_L1))
             fault(at + u"kv_mount"_s, hasMounts ? u"is required for this provider type"_s
                                                 : u"is not possible for this provider type"_s);

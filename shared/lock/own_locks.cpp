@@ -133,8 +133,7 @@ std::vector<api::Location> readingsOfName(const QString &name)
         parts->providerType.isEmpty() && parts->store && api::findProviderType(*parts->store);
     const QString namedType = isType ? *parts->store : parts->providerType;
     for (const QString &type : api::providerTypeNames()) {
-        if ((!namedType.isEmpty() && namedType != type) ||
-            (parts->mount && !api::findProviderOption(type, u"kvMount")))
+        if ((!namedType.isEmpty() && namedType != type) || (parts->mount && !api::hasMounts(type)))
             continue;
         readings.push_back(
             {.providerType = type,

@@ -35,7 +35,7 @@ core::Failure unfitFolder(const QString &why, ErrorCode code = ErrorCode::Invali
 
 bool storeTakesMount(const RuleStore &store)
 {
-    return static_cast<bool>(api::findProviderOption(store.providerType, u"kvMount"));
+    return api::hasMounts(store.providerType);
 }
 
 ProtectedFolder folderInStore(const RuleStore &store, const api::NameParts &parts)

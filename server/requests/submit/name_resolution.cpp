@@ -24,11 +24,6 @@ namespace {
 /// Lists show so much of an ID. A shorter text is more likely a word, such as `cafe`.
 constexpr qsizetype minSecretIdLength = 8;
 
-bool isTypeWithMounts(const QString &providerType)
-{
-    return api::findProviderOption(providerType, u"kvMount") != nullptr;
-}
-
 std::vector<PlacedSecret> listableAmong(Transaction &tx, const domain::Caller &caller,
                                         const std::vector<QUuid> &ids)
 {
@@ -55,7 +50,7 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
     };
     std::vector<PlacedSecret> secrets;
     // Vault encodes nothing in the names that it prints.
-    if (isTypeWithMounts(target.providerType))
+    if (api::hasMounts(target.providerType))
         secrets = present(api::readTypedPath({.path = target.effectiveRef}).withMount);
     const auto parts = api::readSecretName(target.effectiveRef);
     if (!secrets.empty() || !parts || parts->path == target.effectiveRef)
@@ -140,7 +135,7 @@ private:
     {
         std::set<QString> types;
         for (const api::NamedStore &store : stores) {
-            if (!parts.mount || isTypeWithMounts(store.providerType))
+            if (!parts.mount || api::hasMounts(store.providerType))
                 types.insert(store.providerType);
         }
         const auto onlyStore = stores.size() == 1 ? std::optional(stores.front().id) : std::nullopt;
