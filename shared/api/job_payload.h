@@ -39,6 +39,47 @@ struct UndonePatch
     }
 };
 
+/// An agent with this ability runs deletes and restores. It builds on `versions`.
+inline constexpr QStringView deleteAbility = u"delete";
+
+/// The version that a job deletes, or brings back. Both jobs have the type `patch`, and no keys.
+/// Before its call to the store, the agent records this version as a write: with `exists` true for
+/// a delete, and false for a restore.
+///
+/// A delete that has succeeded reports:
+/// - `version_before`: the version that was really deleted. Only with
+///   ProviderType::deletesAllVersions can it be another one than this. No `version_after`.
+/// - `secret_before`: `exists` true, that version, and its time if the store tells it. Form and
+/// keys
+///   only if this claim has read that version.
+/// - `secret`: only `exists` false.
+///
+/// A restore that has succeeded reports:
+/// - `version_after`: always this version. No `version_before`.
+/// - `secret_before`: `exists` false. But the same as `secret` if the secret was there without any
+///   write of this job, as after a restore in the store.
+/// - `secret`: `exists` true, with version, times, form and keys, as after a read.
+///
+/// A failure reports `wrote_nothing` and the `secret` of its last read, unless a write of this or
+/// an earlier claim may have taken effect. Then it reports neither.
+struct DeletedVersion
+{
+    /// Required, and never empty.
+    QString version = {};
+    /// Unset if the store does not tell it.
+    std::optional<core::Timestamp> versionCreatedAt = {};
+    /// Only for a restore, which requires it: the request of the delete.
+    QUuid requestId = {};
+
+    static constexpr auto fields()
+    {
+        using D = DeletedVersion;
+        return FieldList{field("version", &D::version).readable(),
+                         field("version_created_at", &D::versionCreatedAt).readableIfSet(),
+                         field("request_id", &D::requestId).readableIfSet()};
+    }
+};
+
 /// An empty text counts as absent.
 struct JobPayload
 {
@@ -66,6 +107,10 @@ struct JobPayload
     std::optional<bool> keepsNewer = {};
     /// When the secret is due after the patch.
     std::optional<core::Timestamp> dueAt = {};
+
+    // For a patch that deletes or restores the secret. It has one of these, and changes no key.
+    std::optional<DeletedVersion> toDelete = {};
+    std::optional<DeletedVersion> toRestore = {};
 
     // For a discovery.
     /// Prefix of the names to list.
@@ -95,6 +140,8 @@ struct JobPayload
                          field("undo", &P::undo).readableIfSet(),
                          field("keep_newer", &P::keepsNewer).readableIfSet(),
                          field("due_at", &P::dueAt).readableIfSet(),
+                         field("delete", &P::toDelete).readableIfSet(),
+                         field("restore", &P::toRestore).readableIfSet(),
                          field("scope", &P::scope).readableIfSet(),
                          field("label_selector", &P::labels).readableIfSet(),
                          field("secret_ref", &P::inspectedRef).readableIfSet(),

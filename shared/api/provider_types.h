@@ -66,6 +66,14 @@ struct ProviderType
     QStringView namePattern = {};
     /// Message for a name that does not match `namePattern`.
     QStringView nameRule = {};
+    /// Agents can delete a secret so that a restore brings it back.
+    bool canDelete = false;
+    /// A delete takes all versions, so it cannot be bound to the one that approvers have seen. The
+    /// deleted secret keeps its name, and a change of it fails. In other stores, a change creates a
+    /// new secret, after which no restore is possible.
+    bool deletesAllVersions = false;
+    /// Tells the approvers of a delete what becomes of the values. Set with `canDelete`.
+    QStringView afterDelete = {};
 };
 
 inline constexpr std::array vaultOptions{
@@ -86,7 +94,9 @@ inline constexpr std::array providerTypes{
                  .label = u"vault",
                  .agentSetting = u"SB_VAULT_ADDR=https://vault.example.org:8200",
                  .options = vaultOptions,
-                 .keepsVersions = true},
+                 .keepsVersions = true,
+                 .canDelete = true,
+                 .afterDelete = u"Earlier versions stay readable in Vault."},
     ProviderType{.name = u"aws-sm",
                  .label = u"aws-sm",
                  .agentSetting = u"SB_AWS_REGION=eu-central-1",
@@ -99,7 +109,10 @@ inline constexpr std::array providerTypes{
                  // Secrets that a service of AWS makes begin with its name, as in `rds!db-1`.
                  .namePattern = u"(?=.{1,512}\\z)(?:[a-z0-9-]+!)?[A-Za-z0-9/_+=.@-]+",
                  .nameRule = u"AWS does not accept this name. Use up to 512 letters without "
-                             "accents, digits and /_+=.@-"},
+                             "accents, digits and /_+=.@-",
+                 .canDelete = true,
+                 .deletesAllVersions = true,
+                 .afterDelete = u"After 30 days, AWS destroys all versions for good."},
     ProviderType{.name = u"kubernetes",
                  .label = u"kubernetes",
                  .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster",
@@ -112,7 +125,9 @@ inline constexpr std::array providerTypes{
     ProviderType{.name = u"file",
                  .label = u"file",
                  .agentSetting = u"SB_FILE_ROOT=/srv/secrets",
-                 .hasReadableVersions = false},
+                 .hasReadableVersions = false,
+                 .canDelete = true,
+                 .afterDelete = u"The renamed file keeps its readers."},
     ProviderType{.name = u"azure-kv",
                  .label = u"azure-kv",
                  .agentSetting = u"SB_AZURE_VAULT_URL=https://shop.vault.azure.net",
@@ -122,7 +137,10 @@ inline constexpr std::array providerTypes{
                  .maxBytes = std::size_t{25} * 1024,
                  .namePattern = u"[A-Za-z0-9-]{1,127}",
                  .nameRule = u"Azure does not accept this name. Use up to 127 letters without "
-                             "accents, digits and “-”."},
+                             "accents, digits and “-”.",
+                 .canDelete = true,
+                 .deletesAllVersions = true,
+                 .afterDelete = u"After as few as 7 days, Azure destroys all versions for good."},
     ProviderType{.name = u"gcp-sm",
                  .label = u"gcp-sm",
                  .agentSetting = u"SB_GCP_PROJECT=shop-prod",

@@ -22,6 +22,8 @@ private Q_SLOTS:
             "wraps": [{"wrap_id": "00000000-0000-4000-8000-000000000002", "key_name": "K"}],
             "generate": {"G": {"length": 9, "alphabet": "ab"}}, "remove": ["R"], "keep_newer": true,
             "undo": {"version_before": "", "version_after": "1", "executed_at": "2027-01-08T09:00:00Z"},
+            "delete": {"version": "7", "version_created_at": "2027-01-08T09:00:00.123456Z"},
+            "restore": {"version": "7", "request_id": "00000000-0000-4000-8000-000000000003"},
             "scope": "a/", "label_selector": {"team": "a"}, "secret_ref": "a/b"})")
                                .object();
         const QJsonObject known = json;
@@ -39,6 +41,8 @@ private Q_SLOTS:
             << R"({"target_provider_config": "kv"})"_ba << u"/target_provider_config"_s;
         QTest::newRow("an undo without a version would remove keys")
             << R"({"undo": {}})"_ba << u"/undo/version_before"_s;
+        QTest::newRow("a delete without a version would take any")
+            << R"({"delete": {}})"_ba << u"/delete/version"_s;
         QTest::newRow("an inspection without a name would list all")
             << R"({"secret_ref": ""})"_ba << u"/secret_ref"_s;
         QTest::newRow("a wrap without an ID")
