@@ -240,6 +240,7 @@ inline const QString refPrefix = QStringLiteral("ref_prefix");
 inline const QString requesterId = QStringLiteral("requester_id");
 inline const QString requestId = QStringLiteral("request_id");
 inline const QString resource = QStringLiteral("resource");
+inline const QString roleId = QStringLiteral("role_id");
 inline const QString search = QStringLiteral("search");
 inline const QString secretId = QStringLiteral("secret_id");
 inline const QString secretName = QStringLiteral("secret_name");
