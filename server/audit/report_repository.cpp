@@ -74,7 +74,8 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
                coalesce((SELECT p.name FROM projects p WHERE p.id = r.project_id), r.project_id::text) AS project,
                r.environment, r.environment_type, r.target_provider_type AS provider, r.cluster_name AS store, r.kv_mount,
                r.effective_ref AS secret, r.target_keys AS keys,
-               (r.type = 'read' AND r.target_keys = '[]') OR r.target_provider_config @> '{"wholeValue": true}' AS all_keys,
+               (r.type = 'read' AND r.target_keys = '[]') OR r.target_provider_config @> '{"wholeValue": true}'
+                   OR r.deletes_secret OR r.restores_secret AS all_keys, r.deletes_secret, r.restores_secret,
                nullif(r.removed_keys, '[]') AS removed_keys, r.justification, r.ticket, r.workflow_name AS workflow, v.votes, r.status, r.outcome,
                r.decided_at, r.finished_at, r.version_before, r.version_after,
                CASE WHEN r.type = 'read' THEN (SELECT min(w.consumed_at) FROM secret_wraps w

@@ -13,6 +13,8 @@
 
 namespace sb::api {
 
+/// There are only two kinds, and much code takes a request that is no patch for a read. So a new
+/// way to change a secret is a patch with a flag and an ability of agents, as a delete is.
 enum class RequestType { Patch, Read };
 enum class RequestStatus { Pending, Approved, Rejected, Cancelled, Executed, Failed, Expired };
 enum class Decision { Approve, Reject };
@@ -190,7 +192,17 @@ struct AccessRequest
     QJsonObject generatedValues = {};
     /// Those of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
-    /// The executed patch whose keys this one sets back.
+    /// The patch has no keys, and deletes the whole secret.
+    bool deletesSecret = false;
+    /// The patch has no keys, and undoes the delete `undoesId`.
+    bool restoresSecret = false;
+    /// For these two: the only version that the agent may delete or restore.
+    QString targetVersion = {};
+    /// The next two never leave the server.
+    std::optional<core::Timestamp> targetVersionCreatedAt = {};
+    /// For a restore: its workflow asks for less than that of the delete did.
+    bool hasWeakerRule = false;
+    /// The executed patch whose keys this one sets back, or the delete that it takes back.
     std::optional<QUuid> undoesId = {};
     /// Its `version_before`, `version_after` and `executed_at`.
     QJsonObject undone = {};
@@ -334,6 +346,8 @@ struct AccessRequest
 
     [[nodiscard]] bool isPatch() const { return type == RequestType::Patch; }
 
+    [[nodiscard]] bool deletesOrRestores() const { return deletesSecret || restoresSecret; }
+
     [[nodiscard]] bool isPending() const { return status == RequestStatus::Pending; }
 
     [[nodiscard]] bool isSigned() const { return !order.isEmpty(); }
@@ -386,6 +400,11 @@ struct AccessRequest
             field("target_keys", &R::targetKeys).readable(),
             field("generated_values", &R::generatedValues).readableIfSet(),
             field("removed_keys", &R::removedKeys).readableIfSet(),
+            field("deletes_secret", &R::deletesSecret).readableIfSet(),
+            field("restores_secret", &R::restoresSecret).readableIfSet(),
+            field("target_version", &R::targetVersion).readableIfSet(),
+            field("target_version_created_at", &R::targetVersionCreatedAt),
+            field("has_weaker_rule", &R::hasWeakerRule),
             field("undoes_id", &R::undoesId).readableIfSet(),
             field("undone", &R::undone).readableIfSet(),
             field("overwrite_newer", &R::overwriteNewer).readableIfSet(),

@@ -1,5 +1,5 @@
-// What all programs say about a patch that removes keys, replaces the whole secret or undoes
-// another one.
+// What all programs say about a patch that removes keys, replaces or deletes the whole secret, or
+// undoes another patch.
 #pragma once
 
 #include "shared/api/access_request.h"

@@ -104,7 +104,7 @@ struct RequestReportRow
     QString kvMount = {};
     QString secret = {};
     QStringList keys = {};
-    /// A read of every key, or a change that replaces the whole secret.
+    /// A read of every key, or a change that replaces, deletes or restores the whole secret.
     bool allKeys = false;
     QStringList removedKeys = {};
     QString justification = {};
@@ -134,6 +134,9 @@ struct RequestReportRow
     QString reviewComment = {};
     /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
     QString secretName = {};
+    /// As in AccessRequest.
+    bool deletesSecret = false;
+    bool restoresSecret = false;
 
     bool operator==(const RequestReportRow &) const = default;
 
@@ -177,7 +180,9 @@ struct RequestReportRow
                          field("reviewed_by", &R::reviewedBy).readableIfSet(),
                          reportedTime("reviewed_at", &R::reviewedAt).readableIfSet(),
                          field("review_comment", &R::reviewComment).readableIfSet(),
-                         field("secret_name", &R::secretName).readableIfSet().computed()};
+                         field("secret_name", &R::secretName).readableIfSet().computed(),
+                         field("deletes_secret", &R::deletesSecret).readableIfSet(),
+                         field("restores_secret", &R::restoresSecret).readableIfSet()};
     }
 };
 

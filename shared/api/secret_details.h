@@ -202,6 +202,9 @@ struct SecretHistoryEntry
     QString requesterName = {};
     QString requesterEmail = {};
     QStringList keys = {};
+    /// As in AccessRequest. An executed delete has the kind `Changed`, and a restore `Undone`.
+    bool deletesSecret = false;
+    bool restoresSecret = false;
     /// For a read: when the requester has first revealed a value.
     std::optional<core::Timestamp> revealedAt = {};
     QString justification = {};
@@ -226,6 +229,8 @@ struct SecretHistoryEntry
                          field("requester_name", &E::requesterName).readableIfSet(),
                          field("requester_email", &E::requesterEmail).readableIfSet(),
                          field("keys", &E::keys).readableIfSet(),
+                         field("deletes_secret", &E::deletesSecret).readableIfSet(),
+                         field("restores_secret", &E::restoresSecret).readableIfSet(),
                          field("revealed_at", &E::revealedAt).readableIfSet(),
                          field("justification", &E::justification).readableIfSet(),
                          field("approval_text", &E::approvalText).readableIfSet(),
@@ -247,6 +252,8 @@ struct RequestDraft
     QStringList targetKeys = {};
     /// Those of `targetKeys` that a patch removes.
     QStringList removedKeys = {};
+    /// Set it only to true, because servers up to version 0.5.0 refuse the member.
+    std::optional<bool> deletesSecret = {};
 
     bool operator==(const RequestDraft &) const = default;
 
@@ -260,7 +267,8 @@ struct RequestDraft
                          field("cluster_name", &D::clusterName).creatable(),
                          field("unnamed_store", &D::unnamedStore).creatable(),
                          field("target_keys", &D::targetKeys).creatable(),
-                         field("removed_keys", &D::removedKeys).creatable()};
+                         field("removed_keys", &D::removedKeys).creatable(),
+                         field("deletes_secret", &D::deletesSecret).creatable()};
     }
 };
 

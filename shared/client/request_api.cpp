@@ -155,6 +155,15 @@ ApiCall patchCall(const RequestDraft &draft, const std::vector<PatchValue> &valu
     return creation(contract::pathOf(routes::requests), key, json.take());
 }
 
+ApiCall secretDeleteCall(const RequestDraft &draft, const KeyText &key)
+{
+    JsonWriter json;
+    json.beginObject();
+    writeDraft(json, draft);
+    json.field(u"deletes_secret", true).endObject();
+    return creation(contract::pathOf(routes::requests), key, json.take());
+}
+
 ApiCall readCall(const RequestDraft &draft, const QStringList &keys, const KeyText &key)
 {
     JsonWriter json;
@@ -242,8 +251,8 @@ RequestApi::RequestApi(const PeopleApi &people)
                                  .path = contract::pathOf(routes::requestsPreview),
                                  .body = api::creationBody(draft)};
               }),
-      submitPatch(people, patchCall), submitRead(people, readCall),
-      submitSigned(people, signedCall),
+      submitPatch(people, patchCall), submitDelete(people, secretDeleteCall),
+      submitRead(people, readCall), submitSigned(people, signedCall),
       reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
              [](const QUuid &id, const KeyText &key) {
@@ -308,6 +317,8 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         .fieldIfPresent(u"signature", vote.signature);
     if (vote.seenApprovals)
         json.field(seenApprovalsMember, *vote.seenApprovals);
+    if (vote.deletesSecret)
+        json.field(u"deletes_secret", true);
     json.endObject();
     auto take = [this, id, vote, key, context,
                  callback = std::move(callback)](ApiResult<api::AccessRequest> answer) {

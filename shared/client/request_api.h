@@ -51,6 +51,8 @@ struct ApprovalVote
     std::optional<int> seenApprovals = {};
     /// For a request with an order.
     QString signature = {};
+    /// The voter was shown that the request deletes its secret. A delete takes no other approval.
+    bool deletesSecret = false;
 };
 
 /// A request for a locked secret (shared/lock/new_order.h).
@@ -102,6 +104,8 @@ public:
     /// Creates no request.
     const Method<api::RequestPreview, api::RequestDraft> preview;
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
+    /// An older server refuses the call, see isMissingFeature().
+    const Method<api::AccessRequest, RequestDraft, KeyText> submitDelete;
     /// Without keys, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
     const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;

@@ -90,6 +90,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.5.0", "hiding the steps of jobs", {"without_job_steps"}},
         {"0.5.0", "the report of known values", {knownValuesReport}},
         {"0.5.0", "names of secrets", {secretNames}},
+        {"0.6.0", "deleting a secret", {"/deletes_secret"}},
         {"0.6.0", "saving several changes together", {routes::apply}},
         {"0.6.0", "changing the description of a role", {"PUT "_ba + role}},
         {"0.6.0", "listing the holders of a role", {"role_id"}},

@@ -36,6 +36,8 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"its name. Upgrade the agent."},
         {u"no_undoing_agent",
          u"No online agent that serves this secret can undo a change. Upgrade the agent."},
+        {u"no_deleting_agent", u"No online agent that serves this secret can delete or restore it. "
+                               u"That needs version 0.6.0 or later, without a lock file."},
         {u"changed_since", u"Somebody has changed the secret since. The undo may overwrite newer "
                            u"values of its keys."},
         {u"undo_may_fail", u"Somebody has changed the secret since. This undo overwrites no newer "
@@ -53,6 +55,17 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"The requester can reveal the values again and again, until the access ends."},
         {u"removes_keys", u"This request removes keys from the secret."},
         {u"undoes_a_change", u"This request brings back earlier values of its keys."},
+        {u"deletes_secret", u"This request deletes the secret with all its keys. Applications can "
+                            u"no longer read the secret. A delete revokes no value."},
+        {u"restores_secret", u"This request restores a deleted secret. Applications can then read "
+                             u"its values again."},
+        {u"weaker_rule", u"The delete had a stricter workflow than this restore has."},
+        {u"other_version_deleted",
+         u"The store has deleted another version than the one that was approved. Somebody has "
+         u"written the secret at the last moment."},
+        {u"ends_undo", u"A request has deleted a secret of this name. If this change creates the "
+                       u"secret again, nobody can undo that delete."},
+        {u"cannot_delete", u"This secret cannot be deleted through Secret Broker."},
         {u"replaces_whole_secret",
          u"This request replaces the whole secret. None of its keys stays."},
         {u"access_not_allowed", u"The workflow does not allow access for this time."},
@@ -94,6 +107,7 @@ inline QString warningLevel(const QString &code)
     static constexpr auto mistakes = std::to_array<QStringView>({u"absent_key",
                                                                  u"access_not_allowed",
                                                                  u"binary_for_text",
+                                                                 u"cannot_delete",
                                                                  u"changed_outside",
                                                                  u"changed_since",
                                                                  u"colleague_disabled",
@@ -104,6 +118,7 @@ inline QString warningLevel(const QString &code)
                                                                  u"no_workflow",
                                                                  u"not_in_lock",
                                                                  u"other_request_waits",
+                                                                 u"other_version_deleted",
                                                                  u"project_archived",
                                                                  u"quorum_unreachable",
                                                                  u"requester_disabled",
@@ -114,8 +129,8 @@ inline QString warningLevel(const QString &code)
                                                                  u"unseen_secret",
                                                                  u"value_in_justification"});
     static constexpr auto delays = std::to_array<QStringView>(
-        {u"earlier_change_waits", u"no_agent_for_name", u"no_generating_agent", u"no_live_agent",
-         u"no_removing_agent", u"no_undoing_agent"});
+        {u"earlier_change_waits", u"no_agent_for_name", u"no_deleting_agent",
+         u"no_generating_agent", u"no_live_agent", u"no_removing_agent", u"no_undoing_agent"});
     const auto isCode = [&](QStringView known) { return code == known; };
     if (std::ranges::any_of(mistakes, isCode))
         return QStringLiteral("danger");
