@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/access_request.h"
+#include "shared/contract/limits.h"
 #include "shared/core/result.h"
 
 #include <cstddef>
@@ -13,7 +14,7 @@
 namespace sb::domain {
 
 constexpr std::size_t maxValueBytes = std::size_t{1024} * 1024;
-constexpr qsizetype maxKeys = 100;
+constexpr qsizetype maxKeys = contract::maxKeysOfRequest;
 constexpr qsizetype maxJustificationCharacters = 4000;
 
 /// Checks a key of a request: 1 to 253 characters, not blank, no control characters. Invisible

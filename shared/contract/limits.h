@@ -5,6 +5,9 @@
 
 namespace sb::contract {
 
+/// Largest number of keys that a request may name.
+inline constexpr std::ptrdiff_t maxKeysOfRequest = 100;
+
 /// Largest number of keys that a read request may return if it names none.
 inline constexpr std::size_t maxKeysOfRead = 1000;
 
