@@ -56,7 +56,7 @@ struct UserRole
     std::optional<core::Timestamp> endsAt = {};
     /// Only for granting again: true removes the end.
     std::optional<bool> neverEnds = {};
-    /// Only lists have these members of the user.
+    /// Only the list of one role has these members of the user.
     QString userEmail = {};
     QString userDisplayName = {};
     std::optional<Word<UserKind>> userKind = {};
