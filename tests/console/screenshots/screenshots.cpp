@@ -629,6 +629,34 @@ QStringList takeManual(const QDir &directory, bool fills)
     return photographer.faults();
 }
 
+/// The same for the other parts. Without `wanted`, it takes all.
+QStringList takeTour(const QDir &directory, bool fills, const QStringList &wanted)
+{
+    test::ArgocdServer argocd;
+    argocd.set(u"shop"_s, {});
+    argocd.set(u"mail"_s, {.sync = u"OutOfSync"_s});
+    argocd.set(u"warehouse"_s, {.health = u"Degraded"_s});
+    ConsoleFixture fixture([](config::ServerConfig &config) {
+        test::withGitops(config);
+        // Security keys and links for values need them.
+        config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
+    });
+    const test::SeededData data = test::seed(fixture.broker);
+    test::seedAdministration(fixture.broker);
+    test::seedIntegration(fixture.broker, argocd);
+    test::seedWeeksOfUse(fixture.broker);
+    fixture.broker.sql("UPDATE user_roles SET granted_by = 'user:' || (SELECT id FROM users WHERE "
+                       "email = 'ann@example.org') WHERE granted_by = ''");
+    if (fills)
+        fixture.window().showMaximized();
+    Tour tour(fixture, argocd, data, directory);
+    for (const auto &[name, take] : parts) {
+        if (wanted.isEmpty() || wanted.contains(name))
+            (tour.*take)();
+    }
+    return tour.faults(wanted.isEmpty());
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -661,29 +689,8 @@ int main(int argc, char *argv[])
     QStringList faults;
     if (wanted.isEmpty() || wanted.contains(manualPart))
         faults = takeManual(directory, arguments.isSet(fill));
-    test::ArgocdServer argocd;
-    argocd.set(u"shop"_s, {});
-    argocd.set(u"mail"_s, {.sync = u"OutOfSync"_s});
-    argocd.set(u"warehouse"_s, {.health = u"Degraded"_s});
-    ConsoleFixture fixture([](config::ServerConfig &config) {
-        test::withGitops(config);
-        // Security keys and links for values need them.
-        config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
-    });
-    const test::SeededData data = test::seed(fixture.broker);
-    test::seedAdministration(fixture.broker);
-    test::seedIntegration(fixture.broker, argocd);
-    test::seedWeeksOfUse(fixture.broker);
-    fixture.broker.sql("UPDATE user_roles SET granted_by = 'user:' || (SELECT id FROM users WHERE "
-                       "email = 'ann@example.org') WHERE granted_by = ''");
-    if (arguments.isSet(fill))
-        fixture.window().showMaximized();
-    Tour tour(fixture, argocd, data, directory);
-    for (const auto &[name, take] : parts) {
-        if (wanted.isEmpty() || wanted.contains(name))
-            (tour.*take)();
-    }
-    faults += tour.faults(wanted.isEmpty());
+    if (wanted != QStringList{manualPart})
+        faults += takeTour(directory, arguments.isSet(fill), wanted);
     for (const QString &fault : faults)
         std::fprintf(stderr, "%s\n", qPrintable(fault));
     return faults.isEmpty() ? 0 : 1;
