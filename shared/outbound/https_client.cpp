@@ -291,6 +291,13 @@ Result<HttpsResponse> HttpsClient::put(const HttpsRequest &request, const QByteA
     return send("PUT", request, &body);
 }
 
+Result<HttpsResponse> HttpsClient::remove(const HttpsRequest &request) const
+{
+    // Without a body, send() makes a GET.
+    const QByteArray empty;
+    return send("DELETE", request, &empty);
+}
+
 Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &request,
                                         const QByteArray *body) const
 {

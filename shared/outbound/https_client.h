@@ -72,6 +72,8 @@ public:
                                                    const QByteArray &body) const;
     [[nodiscard]] core::Result<HttpsResponse> put(const HttpsRequest &request,
                                                   const QByteArray &body) const;
+    /// Sends DELETE.
+    [[nodiscard]] core::Result<HttpsResponse> remove(const HttpsRequest &request) const;
 
 private:
     struct Pool;
