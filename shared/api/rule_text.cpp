@@ -1,0 +1,122 @@
+#include "shared/api/rule_text.h"
+
+#include <QRegularExpression>
+
+namespace sb::api {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Removes the key, so that keys of later versions are left over.
+QString takeBound(Selector &selector, const QString &key)
+{
+    const auto bound = selector.extract(key);
+    return bound ? bound.mapped() : QString();
+}
+
+bool isOnlyStoreOfType(const SecretNames &names, const QString &providerType)
+{
+    const auto stores = names.storesOf({});
+    return stores && stores->size() == 1 && stores->front().providerType == providerType;
+}
+
+/// From the path to the store, as people name a place.
+QStringList locationWords(Selector &selector, const SecretNames *names)
+{
+    const QString path = takeBound(selector, u"secret_ref_prefix"_s);
+    const QString mount = takeBound(selector, u"kv_mount"_s);
+    const QString store = takeBound(selector, u"cluster_name"_s);
+    const QString provider = takeBound(selector, u"provider_type"_s);
+    const bool isFolder = path.endsWith(u'/');
+    if (isFolder && names && !provider.isEmpty() &&
+        (!store.isEmpty() || isOnlyStoreOfType(*names, provider)))
+        return {u"folder "_s + names->nameOf({.providerType = provider,
+                                              .clusterName = store,
+                                              .kvMount = mount,
+                                              .effectiveRef = path})};
+    QStringList words;
+    if (!path.isEmpty())
+        words.append((isFolder ? u"folder %1"_s : u"paths that begin with %1"_s).arg(path));
+    if (!mount.isEmpty())
+        words.append(u"mount "_s + mount);
+    if (!store.isEmpty())
+        words.append(u"%1 store %2"_s.arg(provider, store).trimmed());
+    else if (!provider.isEmpty())
+        words.append(u"every %1 store"_s.arg(provider));
+    return words;
+}
+
+QString environmentKindText(const QString &type)
+{
+    static const QHash<QString, QString> adjectives{{u"dev"_s, u"development"_s},
+                                                    {u"staging"_s, u"staging"_s},
+                                                    {u"uat"_s, u"acceptance"_s},
+                                                    {u"prod"_s, u"production"_s}};
+    if (type.isEmpty())
+        return u"environment"_s;
+    return adjectives.value(type, u"“%1”"_s.arg(type)) + u" environment"_s;
+}
+
+/// Empty if the selector names neither a project nor an environment.
+QString ownerWords(Selector &selector, const QString &projectName)
+{
+    const bool hasProject = !takeBound(selector, u"project_id"_s).isEmpty();
+    const QString project = projectName.isEmpty() ? u"(hidden)"_s : projectName;
+    const QString name = takeBound(selector, u"environment"_s);
+    const QString type = takeBound(selector, u"environment_type"_s);
+    if (!name.isEmpty())
+        return u"%1 %2%3"_s.arg(environmentKindText(type),
+                                hasProject ? QString(project + u'/') : QString(), name);
+    if (type.isEmpty())
+        return hasProject ? u"project %1"_s.arg(project) : QString();
+    return u"every %1%2"_s.arg(environmentKindText(type),
+                               hasProject ? u" of project %1"_s.arg(project) : QString());
+}
+
+} // namespace
+
+QString whereText(const Selector &selector, const QString &projectName, const SecretNames *names)
+{
+    Selector left = selector;
+    const QString type = takeBound(left, u"type"_s);
+    QStringList words = locationWords(left, names);
+    words.append(ownerWords(left, projectName));
+    for (const auto &[key, value] : left)
+        words.append(u"%1 %2"_s.arg(key, value));
+    words.removeAll(QString());
+    if (words.isEmpty())
+        return type.isEmpty()      ? u"Everything else"_s
+               : type == "read"_L1 ? u"All other reads"_s
+                                   : u"All other changes"_s;
+    if (!type.isEmpty())
+        words.prepend(type == "read"_L1 ? u"reads"_s : u"changes"_s);
+    QString text = words.join(u" in "_s);
+    text[0] = text.at(0).toUpper();
+    return text;
+}
+
+QString needsText(const Workflow &workflow)
+{
+    QStringList parts;
+    for (const ApproverGroup &group : groupsOf(workflow)) {
+        const QString number = QString::number(group.minApprovers);
+        if (group.minApprovers == 0)
+            continue;
+        parts.append(!group.roleId.isNull()    ? u"%1 of %2"_s.arg(number, group.roleName)
+                     : group.minApprovers == 1 ? u"1 approver"_s
+                                               : u"%1 approvers"_s.arg(number));
+    }
+    return parts.isEmpty() ? u"no approval"_s : parts.join(u" + "_s);
+}
+
+qsizetype endOfProduction(const QString &name)
+{
+    static const QRegularExpression word(
+        uR"((?<![a-z0-9])(?:prod|production|prd|live)(?:[^a-z0-9]|\z))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = word.match(name);
+    return match.hasMatch() ? match.capturedEnd() : 0;
+}
+
+} // namespace sb::api
