@@ -20,12 +20,10 @@
 
 #include <QActionGroup>
 #include <QApplication>
-#include <QCheckBox>
-#include <QCloseEvent>
 #include <QDialog>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QShortcut>
 #include <QVBoxLayout>
@@ -216,6 +214,13 @@ void MainWindow::showPalette()
     m_paletteAction->setVisible(false);
     std::vector<PaletteCommand> commands = commandsOf(m_menu->actions());
     m_paletteAction->setVisible(true);
+    for (const FormerPage &former : formerPages()) {
+        const PageInfo *now = pageInfo(former.id);
+        if (now && now->id != former.id && !former.title.isEmpty())
+            commands.push_back({.title = tr("Go: %1 (%2)").arg(former.title, now->title),
+                                .icon = icon(now->icon),
+                                .run = [this, id = former.id] { showPage(id); }});
+    }
     if (Page *shown = currentPage()) {
         for (PaletteCommand &each : commandsIn(*shown, shown->info().title))
             commands.push_back(std::move(each));
@@ -337,7 +342,7 @@ void MainWindow::buildPages()
     for (const PageSection &section : allSections())
         addSection(section);
     m_goMenu->addAction(icon(u"requests"_s), tr("All requests"), this,
-                        [this] { showPage(u"inbox"_s, u"status="_s); });
+                        [this] { showPage(u"requests"_s); });
     for (const PageEntry &entry : allPages()) {
         if (!entry.info.listId.isEmpty() && mayOpen(entry.info))
             m_places[entry.info.id] = {.entry = &entry};
@@ -351,7 +356,7 @@ void MainWindow::buildPages()
         m_session.may(model::permissions::secretRequest))
         showPage(u"secrets"_s);
     else if (!m_sections.empty())
-        showPage(m_sections.front().pageIds.front());
+        showPage(u"inbox"_s);
     updateNavigation();
     m_isAtFirstPage = true;
 }
@@ -468,13 +473,13 @@ void MainWindow::showNotice(const QString &text)
 
 const PageInfo *MainWindow::pageInfo(const QString &id) const
 {
-    const auto found = m_places.find(id);
+    const auto found = m_places.find(todaysPageId(id));
     return found == m_places.end() ? nullptr : &found->second.entry->info;
 }
 
 Page *MainWindow::page(const QString &id)
 {
-    const auto found = m_places.find(id);
+    const auto found = m_places.find(todaysPageId(id));
     if (found == m_places.end())
         return nullptr;
     if (!found->second.made)
@@ -489,6 +494,8 @@ Page *MainWindow::currentPage() const
 
 void MainWindow::showPage(const QString &id, const QString &argument)
 {
+    if (id == "requests"_L1 && argument.isEmpty())
+        return showPage(id, u"status="_s);
     Page *wanted = page(id);
     if (!m_session.isSignedIn() && (!wanted || !argument.isEmpty())) {
         m_wantedPage = {id, argument};
@@ -584,17 +591,6 @@ void MainWindow::openRequest(const QUuid &id)
     showPage(u"inbox"_s, core::toText(id));
 }
 
-void MainWindow::raiseUp()
-{
-    // The window manager would place a window that appears again like a new one.
-    if (const QByteArray place = std::exchange(m_placeBeforeTray, {}); !place.isEmpty())
-        restoreGeometry(place);
-    setWindowState(windowState() & ~Qt::WindowMinimized);
-    show();
-    raise();
-    activateWindow();
-}
-
 void MainWindow::refreshPages(const HeardEvents &events)
 {
     renewPages();
@@ -634,64 +630,6 @@ void MainWindow::applySettings()
     const bool isNothingThere =
         state == Session::State::SignedOut || state == Session::State::Locked;
     m_idle.setLimit(isNothingThere ? std::chrono::minutes(0) : m_store.idleLock());
-}
-
-void MainWindow::quit()
-{
-    m_isQuitting = true;
-    // Sends a close event to every window first. A dialog with a draft may cancel it.
-    QCoreApplication::quit();
-    m_isQuitting = false;
-}
-
-void MainWindow::closeEvent(QCloseEvent *event)
-{
-    m_store.setWindowGeometry(saveGeometry());
-    // Without a login there are no notifications to wait for.
-    const bool mayStay = m_hasTray && !m_isQuitting && m_session.isSignedIn();
-    if (!mayStay || m_store.closing() == ClosingChoice::Quit)
-        return QMainWindow::closeEvent(event);
-    event->ignore();
-    if (m_store.closing() == ClosingChoice::KeepRunning)
-        hideInTray();
-    else
-        askWhetherToStay();
-}
-
-void MainWindow::hideInTray()
-{
-    m_placeBeforeTray = saveGeometry();
-    hide();
-}
-
-void MainWindow::askWhetherToStay()
-{
-    auto *question = new QMessageBox(this);
-    question->setObjectName(u"closing"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setWindowTitle(tr("Close window"));
-    question->setIcon(QMessageBox::Question);
-    question->setText(tr("Keep running in the system tray?"));
-    question->setInformativeText(tr("The console notifies you of new requests until it locks."));
-    auto *always = new QCheckBox(tr("&Remember my choice"), question);
-    always->setObjectName(u"always"_s);
-    question->setCheckBox(always);
-    QPushButton *stay = question->addButton(tr("&Keep running"), QMessageBox::AcceptRole);
-    QPushButton *end = question->addButton(tr("&Quit"), QMessageBox::DestructiveRole);
-    question->addButton(QMessageBox::Cancel);
-    question->setDefaultButton(stay);
-    setTone(*stay, u"primary"_s);
-    connect(stay, &QPushButton::clicked, this, [this, always] {
-        if (always->isChecked())
-            m_store.setClosing(ClosingChoice::KeepRunning);
-        hideInTray();
-    });
-    connect(end, &QPushButton::clicked, this, [this, always] {
-        if (always->isChecked())
-            m_store.setClosing(ClosingChoice::Quit);
-        quit();
-    });
-    question->open();
 }
 
 } // namespace sb::console

@@ -19,9 +19,22 @@ struct PageSection
     bool isManaging = false;
 };
 
+/// A page of an earlier version. Its ID and its name in the search lead to its successor, which
+/// gets the same argument.
+struct FormerPage
+{
+    QString id = {};
+    /// Empty: the search has no entry for it.
+    QString title = {};
+    QString successor = {};
+};
+
 [[nodiscard]] const std::vector<PageSection> &allSections();
 /// The pages of all sections, and then those without an entry in the navigation.
 [[nodiscard]] const std::vector<PageEntry> &allPages();
+[[nodiscard]] const std::vector<FormerPage> &formerPages();
+/// Returns the successor of a page that is gone, and otherwise `id`.
+[[nodiscard]] QString todaysPageId(const QString &id);
 /// True for administrators and auditors: they may do more than request and approve.
 [[nodiscard]] bool isOverseer(const Session &session);
 

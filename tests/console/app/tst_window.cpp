@@ -90,7 +90,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         QCOMPARE(sidebarOf(fixture),
-                 u"Inbox|Secrets|Dashboard|Manage|Stores|Rules|People|Audit|Get started"_s);
+                 u"Dashboard|Inbox|Secrets|Manage|Rules|People|Stores|Audit|Get started"_s);
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
         const auto tabs = [&] { return &fixture.window().currentPage()->heading().tabs(); };
         pages->setCurrentItem(pages->findItems(u"Rules"_s, Qt::MatchExactly).front());
@@ -106,7 +106,7 @@ private Q_SLOTS:
         fixture.session().signOut();
         fixture.broker.addUser(u"ida"_s, {u"auditor"_s});
         fixture.signIn(u"ida"_s);
-        QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets|Dashboard|Manage|Stores|Rules|Audit"_s);
+        QCOMPARE(sidebarOf(fixture), u"Dashboard|Inbox|Secrets|Manage|Rules|Stores|Audit"_s);
 
         fixture.session().signOut();
         fixture.signIn(u"approver"_s);

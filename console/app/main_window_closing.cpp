@@ -1,0 +1,84 @@
+// How the main window closes, hides in the system tray, and returns from there.
+#include "console/app/main_window.h"
+#include "console/style/text_style.h"
+
+#include <QCheckBox>
+#include <QCloseEvent>
+#include <QCoreApplication>
+#include <QMessageBox>
+#include <QPushButton>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+void MainWindow::quit()
+{
+    m_isQuitting = true;
+    // Sends a close event to every window first. A dialog with a draft may cancel it.
+    QCoreApplication::quit();
+    m_isQuitting = false;
+}
+
+void MainWindow::closeEvent(QCloseEvent *event)
+{
+    m_store.setWindowGeometry(saveGeometry());
+    // Without a login there are no notifications to wait for.
+    const bool mayStay = m_hasTray && !m_isQuitting && m_session.isSignedIn();
+    if (!mayStay || m_store.closing() == ClosingChoice::Quit)
+        return QMainWindow::closeEvent(event);
+    event->ignore();
+    if (m_store.closing() == ClosingChoice::KeepRunning)
+        hideInTray();
+    else
+        askWhetherToStay();
+}
+
+void MainWindow::hideInTray()
+{
+    m_placeBeforeTray = saveGeometry();
+    hide();
+}
+
+void MainWindow::askWhetherToStay()
+{
+    auto *question = new QMessageBox(this);
+    question->setObjectName(u"closing"_s);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setWindowTitle(tr("Close window"));
+    question->setIcon(QMessageBox::Question);
+    question->setText(tr("Keep running in the system tray?"));
+    question->setInformativeText(tr("The console notifies you of new requests until it locks."));
+    auto *always = new QCheckBox(tr("&Remember my choice"), question);
+    always->setObjectName(u"always"_s);
+    question->setCheckBox(always);
+    QPushButton *stay = question->addButton(tr("&Keep running"), QMessageBox::AcceptRole);
+    QPushButton *end = question->addButton(tr("&Quit"), QMessageBox::DestructiveRole);
+    question->addButton(QMessageBox::Cancel);
+    question->setDefaultButton(stay);
+    setTone(*stay, u"primary"_s);
+    connect(stay, &QPushButton::clicked, this, [this, always] {
+        if (always->isChecked())
+            m_store.setClosing(ClosingChoice::KeepRunning);
+        hideInTray();
+    });
+    connect(end, &QPushButton::clicked, this, [this, always] {
+        if (always->isChecked())
+            m_store.setClosing(ClosingChoice::Quit);
+        quit();
+    });
+    question->open();
+}
+
+void MainWindow::raiseUp()
+{
+    // The window manager would place a window that appears again like a new one.
+    if (const QByteArray place = std::exchange(m_placeBeforeTray, {}); !place.isEmpty())
+        restoreGeometry(place);
+    setWindowState(windowState() & ~Qt::WindowMinimized);
+    show();
+    raise();
+    activateWindow();
+}
+
+} // namespace sb::console
