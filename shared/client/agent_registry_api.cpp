@@ -51,10 +51,20 @@ core::Result<InvitedAgent> invitedAgentFrom(const codec::JsonNode &node)
     return agent;
 }
 
+core::Result<core::SecretBytes> agentSecretFrom(const codec::JsonNode &node)
+{
+    codec::ObjectReader reader(node, codec::Strictness::Lenient);
+    auto secret = reader.secret(u"agent_secret");
+    reader.require(u"agent_secret");
+    if (const auto read = reader.finish(); !read)
+        return core::failure(read);
+    return std::move(*secret);
+}
+
 } // namespace
 
 AgentRegistryApi::AgentRegistryApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::agents}),
+    : list(people, PagesAt{routes::agents}), get(people, callAt(routes::agent)),
       mint(
           people,
           [](const QString &name, const QStringList &providers, const QStringList &clusters,
@@ -82,6 +92,14 @@ AgentRegistryApi::AgentRegistryApi(const PeopleApi &people)
               return creation(contract::pathOf(routes::agentEnrollments), key, json.take());
           },
           invitedAgentFrom),
+      rotate(
+          people,
+          [](const QUuid &id, std::chrono::seconds grace, const KeyText &key) {
+              codec::JsonWriter json;
+              json.beginObject().field(u"grace_seconds", std::int64_t{grace.count()}).endObject();
+              return creation(contract::pathOf(routes::agentRotate, id), key, json.take());
+          },
+          agentSecretFrom),
       revoke(people, [](const QUuid &id, const QString &reason) {
           codec::JsonWriter json;
           json.beginObject().fieldIfPresent(u"reason", reason).endObject();

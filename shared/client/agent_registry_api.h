@@ -34,6 +34,7 @@ public:
 
     /// Oldest first.
     const Method<Page<api::Agent>, PageRequest> list;
+    const Method<api::Agent, QUuid> get;
     /// Restricts the agent to these providers and clusters. An empty list does not restrict. The
     /// server returns the agent's secret only in this answer.
     const Method<MintedAgent, QString, QStringList, QStringList, KeyText> mint;
@@ -41,6 +42,9 @@ public:
     /// server returns the token only in this answer.
     const Method<InvitedAgent, QString, QStringList, QStringList, std::chrono::seconds, KeyText>
         invite;
+    /// Replaces the agent's secret, and returns the new one only in this answer. The old one stays
+    /// valid for this time.
+    const Method<core::SecretBytes, QUuid, std::chrono::seconds, KeyText> rotate;
     /// Permanent. The reason goes into the audit trail and may be empty.
     const Method<void, QUuid, QString> revoke;
 };
