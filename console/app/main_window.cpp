@@ -364,7 +364,8 @@ void MainWindow::buildPages()
 bool MainWindow::mayOpen(const PageInfo &info) const
 {
     return !m_session.user().id.isNull() &&
-           (info.permission.isEmpty() || m_session.may(info.permission));
+           (info.permission.isEmpty() || m_session.may(info.permission) ||
+            m_session.may(info.otherPermission));
 }
 
 void MainWindow::addSection(const PageSection &section)

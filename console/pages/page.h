@@ -33,6 +33,8 @@ struct PageInfo
     QString icon = {};
     /// Permission that the page requires. Empty: the page is available to all users.
     QString permission = {};
+    /// For a page that has replaced two: this one is enough, too.
+    QString otherPermission = {};
     /// Made at the sign-in, because it works while hidden. Other pages are made when they are
     /// opened.
     bool isMadeAtOnce = false;
