@@ -10,11 +10,37 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 ObjectPage::ObjectPage(const PageInfo &info, const PageContext &context, QWidget *parent)
-    : TablePage(info, context, parent), m_detail(new ObjectDetail(this))
+    : TablePage(info, context, parent)
 {}
+
+ObjectPage::~ObjectPage()
+{
+    // The base class deletes the list later, which can change its selection.
+    panel().view().disconnect(this);
+    panel().view().selectionModel()->disconnect(this);
+    panel().filter().disconnect(this);
+}
+
+void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget &detail)
+{
+    showSplit(model, detail);
+    panel().setEmptyText(empty);
+    TableView &view = panel().view();
+    connect(&view, &TableView::currentSourceRowChanged, this, &ObjectPage::showCurrentRow);
+    connect(view.selectionModel(), &QItemSelectionModel::selectionChanged, this, [this, &view] {
+        if (view.selectionMode() != TableView::SingleSelection)
+            showCurrentRow();
+    });
+    connect(&panel().filter(), &TableFilterModel::filtersChanged, this, [this] {
+        m_place = 0;
+        if (currentRow() < 0)
+            showCurrentRow();
+    });
+}
 
 void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty)
 {
+    m_detail = new ObjectDetail(this);
     showTable(model);
     setDetail(m_detail);
     m_detail->clear();
@@ -65,19 +91,40 @@ void ObjectPage::addFilter(int at, QComboBox &choices, const QString &name, cons
     choices.setObjectName(name);
     choices.setAccessibleName(title);
     choices.setToolTip(what);
+    if (panel().view().showsRows())
+        choices.setProperty("role", u"filter"_s);
     panel().bar().insertWidget(at, &choices);
-    connect(&choices, &QComboBox::currentIndexChanged, this, &ObjectPage::startOver);
+    connect(&choices, &QComboBox::currentIndexChanged, this, [this] {
+        m_place = 0;
+        startOver();
+    });
 }
 
 void ObjectPage::select(const QUuid &id)
 {
     m_wantedId = core::toText(id);
+    m_isLinked = false;
     selectWanted();
+}
+
+void ObjectPage::selectLinked(const QString &id)
+{
+    m_wantedId = id;
+    m_isLinked = true;
+    if (!selectWanted() && !isFetching())
+        reload();
+    else if (!m_detail && m_wantedId.isEmpty())
+        split().openDetail();
+}
+
+int ObjectPage::rowShowing(const QString &id)
+{
+    return panel().filter().table().rowOf(id);
 }
 
 bool ObjectPage::selectWanted()
 {
-    const int row = panel().filter().table().rowOf(m_wantedId);
+    const int row = rowShowing(m_wantedId);
     if (row < 0)
         return false;
     m_wantedId.clear();
@@ -93,22 +140,47 @@ void ObjectPage::received()
 {
     if (!m_wantedId.isEmpty() && !selectWanted()) {
         if (panel().filter().table().hasMore())
-            Q_EMIT panel().moreWanted(largestPage);
-        else
-            m_wantedId.clear();
+            return Q_EMIT panel().moreWanted(largestPage);
+        m_wantedId.clear();
+        m_isLinkBroken = m_isLinked && !m_detail;
+        if (m_isLinkBroken) {
+            m_shownId.clear();
+            panel().view().selectSourceRow(-1);
+            tell({.text = tr("What the link names is not in this list. It may have been removed."),
+                  .tone = Tone::Info});
+        }
     }
     if (currentRow() < 0 && !m_shownId.isEmpty())
-        panel().view().selectSourceRow(panel().filter().table().rowOf(m_shownId));
-    showCurrentRow();
+        panel().view().selectSourceRow(rowShowing(m_shownId));
+    if (currentRow() < 0 && !m_detail)
+        selectAnother();
+    else
+        showCurrentRow();
 }
 
 void ObjectPage::showCurrentRow()
 {
     const int row = currentRow();
-    if (row < 0)
+    if (row < 0 && m_detail)
         return m_detail->clear();
+    // Queued, because a refresh may select the same object again, whose detail then stays as it is.
+    if (row < 0)
+        return QTimer::singleShot(0, this, &ObjectPage::selectAnother);
+    m_place = panel().view().currentIndex().row();
+    m_isLinkBroken = false;
     m_shownId = panel().filter().table().rowId(row);
     showRow(row);
+}
+
+void ObjectPage::selectAnother()
+{
+    const TableFilterModel &shown = panel().filter();
+    if (currentRow() >= 0)
+        return;
+    if (shown.rowCount() == 0 || m_isLinkBroken || !m_wantedId.isEmpty())
+        return detailPart()->hide();
+    const int place = std::min(m_place, shown.rowCount() - 1);
+    panel().view().selectSourceRow(shown.mapToSource(shown.index(place, 0)).row());
 }
 
 int ObjectPage::currentRow()

@@ -19,10 +19,13 @@ class ObjectPage : public TablePage
 
 public:
     ObjectPage(const PageInfo &info, const PageContext &context, QWidget *parent);
+    ~ObjectPage() override;
 
 protected:
     /// Called once, after the model was created.
     void showObjects(RowTableModelBase &model, const EmptyStateText &empty);
+    /// The same with `detail` beside the list. A row is then always selected, if there is one.
+    void showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget &detail);
 
     [[nodiscard]] ObjectDetail &detail() { return *m_detail; }
 
@@ -46,6 +49,10 @@ protected:
     virtual void showRow(int row) = 0;
     /// Selects the object as soon as the list has it, and removes filters that hide it.
     void select(const QUuid &id);
+    /// The same for the object of a link. The page tells if it is missing.
+    void selectLinked(const QString &id);
+    /// Returns the row that shows the object with this ID, or -1.
+    [[nodiscard]] virtual int rowShowing(const QString &id);
     /// Selects the same object again, at its new position.
     void received() override;
     void showCurrentRow();
@@ -62,9 +69,18 @@ private:
     /// Returns false if the list does not have the object of `select`.
     bool selectWanted();
 
-    ObjectDetail *m_detail;
+    /// Selects the row at the place of the former one.
+    void selectAnother();
+
+    /// Null beside a list.
+    ObjectDetail *m_detail = nullptr;
+    /// The last selected row, as it was displayed.
+    int m_place = 0;
+    /// The object of a link is missing, and no other one may pass for it.
+    bool m_isLinkBroken = false;
     /// Id of the object to select.
     QString m_wantedId;
+    bool m_isLinked = false;
     /// Id of the object in the details.
     QString m_shownId;
 };

@@ -20,6 +20,11 @@ Page::Page(PageInfo info, QWidget *parent)
     whole->addWidget(m_notices);
 }
 
+Callback Page::linkTo(const QString &pageId, const QString &argument)
+{
+    return [this, pageId, argument] { Q_EMIT pageWanted(pageId, argument); };
+}
+
 } // namespace sb::console
 
 #include "moc_page.cpp"

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/session/event_effects.h"
+#include "console/style/sentence.h"
 #include "console/widgets/notice_bar.h"
 #include "console/widgets/page_heading.h"
 
@@ -61,6 +62,9 @@ public:
 
     /// Returns the displayed text of the notice. Empty without one.
     [[nodiscard]] QString notice() const { return m_notices->shown().text; }
+
+    /// Returns what a link to another page does. That page gets `argument` in `open`.
+    [[nodiscard]] Callback linkTo(const QString &pageId, const QString &argument = {});
 
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }

@@ -3,13 +3,16 @@
 #pragma once
 
 #include "console/forms/confirm_dialog.h"
+#include "console/parts/row.h"
+#include "console/parts/story.h"
 #include "console/session/name_directory.h"
 #include "console/session/session.h"
 #include "console/tables/table_model.h"
 #include "console/widgets/empty_state.h"
-#include "console/widgets/fact_list.h"
 
 namespace sb::console {
+
+class RecordPageBase;
 
 /// Returns a call of a client, with `first` as its first arguments. Each sign-in makes new clients,
 /// so it looks for them when it runs.
@@ -30,6 +33,38 @@ auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest 
         (session.apis().*api.*method)(object.id, rest..., context, std::move(done));
     };
 }
+
+/// Calls `list` for each page of a short list, and gives `done` all rows as one page.
+template <typename T, typename List>
+void fetchWhole(const List &list, QObject *context,
+                const client::PeopleCallback<client::Page<T>> &done, client::Page<T> before = {})
+{
+    const client::PageRequest request{.limit = 1000, .cursor = before.nextCursor};
+    list(request, context, [=](client::ApiResult<client::Page<T>> answer) {
+        if (!answer)
+            return done(std::move(answer));
+        answer->items.insert(answer->items.begin(), before.items.begin(), before.items.end());
+        if (answer->nextCursor.isEmpty())
+            return done(std::move(answer));
+        fetchWhole(list, context, done, std::move(*answer));
+    });
+}
+
+/// Where the button of a RecordAction stands. Those of one place keep their order.
+enum class ActionPlace {
+    /// At the left of the footer. The last links go into the menu “More” if there is no room.
+    Link,
+    /// Always in that menu.
+    Menu,
+    /// At the right of the footer.
+    Button,
+    /// There too, and blue. If several are shown, only the last one is blue.
+    Main,
+    /// In the header, before and after the button of `creation`. The action gets an empty object,
+    /// and is always shown.
+    HeaderLink,
+    Header,
+};
 
 /// A button for an object. It asks a question before it makes the call, or opens a dialog that does
 /// so, or does something else.
@@ -54,6 +89,9 @@ template <typename T> struct RecordAction
     bool isDangerous = false;
     /// In a RecordPanel: needs any row for which it is possible, not a selected one.
     bool isForAll = false;
+    ActionPlace place = ActionPlace::Link;
+    /// Replaces `text`, e.g. with `Change 6…`.
+    std::function<QString(const T &)> textFor{};
 };
 
 template <typename T> struct Record
@@ -62,7 +100,19 @@ template <typename T> struct Record
     QString many = {};
     /// Its icon is that of the page, and its button that of `creation`.
     EmptyStateText empty = {};
+    /// What files, Ctrl+C, the search and `open` see of an object. The column with `isFirstOrder`
+    /// orders the list, and so keeps groups together.
     std::vector<Column<T>> columns = {};
+    /// Placeholder of the search field. Without one, the field appears only after Ctrl+F.
+    QString searchHint = {};
+    /// Without it, the list is a table of `columns`.
+    std::function<ListRow(const T &)> row{};
+    /// The detail beside the list. It is called again whenever something may have changed. The page
+    /// has `load`, `linkTo` and `opening` for it.
+    std::function<Story(const T &, RecordPageBase &page)> sections{};
+    /// The detail is the narrow part. That is always so beside a table.
+    bool isListWide = false;
+    /// Without `sections`: the title and the facts of a pane below the table.
     std::function<QString(const T &)> title{};
     /// The page adds the ID.
     std::function<std::vector<Fact>(const T &)> facts{};

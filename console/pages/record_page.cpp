@@ -1,10 +1,18 @@
 #include "console/pages/record_page.h"
 
+#include "console/parts/story_detail.h"
+#include "console/style/icon.h"
+#include "console/style/time_text.h"
+#include "console/widgets/tab_order.h"
 #include "shared/core/uuid_text.h"
 
+#include <QMenu>
+#include <QShortcut>
 #include <QUrlQuery>
 
 namespace sb::console {
+
+using namespace Qt::StringLiterals;
 
 void RecordPageBase::showRecords(RecordTable &table)
 {
@@ -13,6 +21,9 @@ void RecordPageBase::showRecords(RecordTable &table)
     EmptyStateText empty = table.empty;
     empty.icon = info().icon;
     empty.action = QString(creation.text).remove(u'&');
+    connect(&m_names, &NameDirectory::changed, this, &RecordPageBase::refreshTexts);
+    if (table.hasSections)
+        return showStories(empty);
     showObjects(table.model(), empty);
     panel().setRowName(table.one, table.many);
     if (!creation.name.isEmpty())
@@ -20,7 +31,160 @@ void RecordPageBase::showRecords(RecordTable &table)
                       [this] { follow(m_table->beginCreation(window())); });
     for (std::size_t action = 0; action < table.actions.size(); ++action)
         m_buttons.push_back(addButton(action));
-    connect(&m_names, &NameDirectory::changed, this, &RecordPageBase::refreshTexts);
+}
+
+void RecordPageBase::showStories(const EmptyStateText &empty)
+{
+    RecordTable &table = *m_table;
+    m_story = new StoryDetail(table.one.left(1).toUpper() + table.one.mid(1), this);
+    showObjects(table.model(), empty, *m_story);
+    panel().setRowName(table.one, table.many);
+    split().setListWidth(table.isListWide || !table.hasRows ? Split::ListWidth::Wide
+                                                            : Split::ListWidth::Short);
+    if (table.hasRows) {
+        table.model().setSpokenText([&table](int row) { return spokenText(table.listRow(row)); });
+        panel().showAsRows(std::bind_front(&RecordTable::listRow, &table), table.searchHint);
+    } else {
+        panel().layout()->setContentsMargins(12, spacing::one, 12, 12);
+        showAsTable();
+    }
+    const auto addAll = [this](ActionPlace place) {
+        for (std::size_t action = 0; action < m_table->actions.size(); ++action) {
+            if (m_table->actions[action].place == place)
+                addToHeader(m_table->actions[action],
+                            [this, action] { follow(m_table->begin(action, -1, window())); });
+        }
+    };
+    addAll(ActionPlace::HeaderLink);
+    if (!table.creation.name.isEmpty()) {
+        const auto create = [this] { follow(m_table->beginCreation(window())); };
+        addToHeader(table.creation, create);
+        connect(&panel(), &TablePanel::emptyActionTriggered, this, create);
+    }
+    addAll(ActionPlace::Header);
+    for (std::size_t action = 0; action < table.actions.size(); ++action)
+        addStoryButton(action);
+    TableView &view = panel().view();
+    auto *removal = new QShortcut(QKeySequence::Delete, &view);
+    removal->setContext(Qt::WidgetShortcut);
+    removal->setAutoRepeat(false);
+    connect(removal, &QShortcut::activated, this,
+            [this] { pressFirst(&RecordTable::Button::isDangerous); });
+    connect(&view, &TableView::rowActivated, this, &RecordPageBase::activateRow);
+    connect(&view, &TableView::contextMenuWanted, this, [this](QMenu *menu) { fillMenu(*menu); });
+    renewEachMinute(this, [this] {
+        if (isVisible())
+            showCurrentRow();
+    });
+}
+
+void RecordPageBase::addToHeader(const RecordTable::Button &look,
+                                 const std::function<void()> &press)
+{
+    auto *button = new QPushButton(look.text, this);
+    button->setObjectName(look.name);
+    button->setToolTip(look.what);
+    if (!look.icon.isEmpty())
+        button->setIcon(icon(look.icon));
+    if (look.place == ActionPlace::HeaderLink)
+        setTone(*button, u"quiet"_s);
+    if (&look == &m_table->creation) {
+        new QShortcut(QKeySequence::New, button, button, &QPushButton::click);
+        button->setToolTip(tr("%1 (Ctrl+N)").arg(look.what));
+    }
+    headingBar().addWidget(button);
+    connect(button, &QPushButton::clicked, this, press);
+}
+
+void RecordPageBase::addStoryButton(std::size_t action)
+{
+    using Place = StoryDetail::Place;
+    static const std::map<ActionPlace, Place> places{{ActionPlace::Link, Place::Link},
+                                                     {ActionPlace::Menu, Place::Menu},
+                                                     {ActionPlace::Button, Place::Button},
+                                                     {ActionPlace::Main, Place::Main}};
+    const RecordTable::Button &look = m_table->actions[action];
+    if (!places.contains(look.place))
+        return m_buttons.push_back(nullptr);
+    QString what = look.what;
+    if (look.isUsual || look.isDangerous)
+        what = (look.isUsual ? tr("%1 (Enter in the list)") : tr("%1 (Del in the list)")).arg(what);
+    m_buttons.push_back(m_story->addToFooter(places.at(look.place), look.name, look.text, what));
+    connect(m_buttons.back(), &QPushButton::clicked, this, [this, action] {
+        if (currentRow() >= 0)
+            follow(m_table->begin(action, currentRow(), window()));
+    });
+}
+
+bool RecordPageBase::pressFirst(bool RecordTable::Button::*flag)
+{
+    for (std::size_t action = 0; action < m_buttons.size(); ++action) {
+        if (m_table->actions[action].*flag && m_story->offers(m_buttons[action])) {
+            m_buttons[action]->click();
+            return true;
+        }
+    }
+    return false;
+}
+
+void RecordPageBase::activateRow()
+{
+    if (!split().showsDetail())
+        split().openDetail();
+    else if (!pressFirst(&RecordTable::Button::isUsual))
+        focusFirstIn(*m_story);
+}
+
+void RecordPageBase::fillMenu(QMenu &menu)
+{
+    for (QPushButton *button : m_buttons) {
+        if (m_story->offers(button))
+            menu.addAction(button->text(), button, &QPushButton::click)
+                ->setEnabled(button->isEnabled());
+    }
+    menu.addSeparator();
+    menu.addAction(icon(u"export"_s), tr("Export list…"), &panel(), &TablePanel::chooseExport);
+}
+
+void RecordPageBase::addBand(QWidget &band)
+{
+    auto *frame = new QFrame(this);
+    frame->setProperty("role", u"header"_s);
+    auto *inside = new QVBoxLayout(frame);
+    inside->setContentsMargins(20, spacing::two, 20, 13);
+    inside->addWidget(&band);
+    column().setSpacing(0);
+    column().insertWidget(column().count() - 1, frame);
+}
+
+Callback RecordPageBase::opening(const std::function<QDialog *(QWidget *parent)> &dialog,
+                                 const QString &notice)
+{
+    return [=, this] { openDialog(dialog(window()), notice); };
+}
+
+Callback RecordPageBase::asking(const Confirmation &question, const ConfirmDialog::Action &call,
+                                const QString &notice)
+{
+    return [=, this] { confirm(question, call, notice); };
+}
+
+void RecordPageBase::showStory(int row)
+{
+    const QString id = m_table->model().rowId(row);
+    m_loader.follow(id);
+    Story story = m_table->story(row, *this);
+    story.details.insert(story.details.begin(), {tr("ID"), shownId(row), true});
+    QList<QPushButton *> offered;
+    for (std::size_t action = 0; action < m_buttons.size(); ++action) {
+        if (!m_buttons[action] || !m_table->isShown(action, row))
+            continue;
+        m_buttons[action]->setText(m_table->textOf(action, row));
+        m_buttons[action]->setEnabled(m_table->isPossible(action, row));
+        offered.append(m_buttons[action]);
+    }
+    m_story->show(id, story, m_table->model().rowJson(row));
+    m_story->offer(offered);
 }
 
 QPushButton *RecordPageBase::addButton(std::size_t action)
@@ -44,7 +208,7 @@ void RecordPageBase::follow(const RecordTable::Begun &action)
 void RecordPageBase::open(const QString &filter)
 {
     if (const auto id = core::uuidFromText(filter))
-        return select(*id);
+        return selectLinked(core::toText(*id));
     clearFilters();
     const QUrlQuery texts(filter);
     const TableModel &model = m_table->model();
@@ -74,6 +238,7 @@ void RecordPageBase::addPanel(int at, RecordPanelBase &panel, const QString &tit
 
 void RecordPageBase::fetchRelated()
 {
+    m_loader.expire();
     for (const NameDirectory::Kind kind : m_table->names)
         m_names.refresh(kind);
 }
@@ -85,6 +250,8 @@ void RecordPageBase::fetch(const client::PageRequest &page)
 
 void RecordPageBase::showRow(int row)
 {
+    if (m_story)
+        return showStory(row);
     std::vector<Fact> facts = m_table->facts(row);
     facts.push_back({tr("ID"), shownId(row), true});
     detail().show(m_table->title(row), facts);

@@ -21,6 +21,7 @@ public:
         bool isUsual = false;
         bool isDangerous = false;
         bool isForAll = false;
+        ActionPlace place = ActionPlace::Link;
     };
 
     /// An action that has begun. It has no dialog if it has already run.
@@ -37,6 +38,9 @@ public:
     virtual void fetch(const client::PageRequest &page, CallSlot &call,
                        const client::PeopleCallback<QString> &done) = 0;
 
+    [[nodiscard]] virtual ListRow listRow(int row) const = 0;
+    [[nodiscard]] virtual Story story(int row, RecordPageBase &page) const = 0;
+    [[nodiscard]] virtual QString textOf(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual QString title(int row) const = 0;
     [[nodiscard]] virtual std::vector<Fact> facts(int row) const = 0;
     [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
@@ -49,10 +53,30 @@ public:
     QString one;
     QString many;
     EmptyStateText empty;
+    QString searchHint;
+    bool hasRows = false;
+    bool hasSections = false;
+    bool isListWide = false;
     std::vector<NameDirectory::Kind> names;
     Button creation;
     std::vector<Button> actions;
 };
+
+template <typename T>
+RecordTable::Begun beginAction(const T &object, const RecordAction<T> &action, QWidget *parent)
+{
+    if (action.run) {
+        action.run(object);
+        return {};
+    }
+    const auto call = [object, make = action.call](QObject *context,
+                                                   client::PeopleCallback<void> done) {
+        make(object, context, std::move(done));
+    };
+    return {.dialog = action.dialog ? action.dialog(object, parent)
+                                    : new ConfirmDialog(action.question(object), call, parent),
+            .notice = action.notice ? action.notice(object) : QString()};
+}
 
 template <typename T> class RecordTableOf final : public RowTableModel<T>, public RecordTable
 {
@@ -63,6 +87,10 @@ public:
         one = m_record.one;
         many = m_record.many;
         empty = m_record.empty;
+        searchHint = m_record.searchHint;
+        hasRows = static_cast<bool>(m_record.row);
+        hasSections = static_cast<bool>(m_record.sections);
+        isListWide = m_record.isListWide;
         names = m_record.names;
         creation = buttonOf(m_record.creation);
         for (const RecordAction<T> &action : m_record.actions)
@@ -76,6 +104,19 @@ public:
     {
         QObject *context = call.start();
         m_record.list(page, context, collecting(call, model(), done));
+    }
+
+    [[nodiscard]] ListRow listRow(int row) const override { return m_record.row(this->at(row)); }
+
+    [[nodiscard]] Story story(int row, RecordPageBase &page) const override
+    {
+        return m_record.sections(this->at(row), page);
+    }
+
+    [[nodiscard]] QString textOf(std::size_t action, int row) const override
+    {
+        const RecordAction<T> &wanted = m_record.actions[action];
+        return wanted.textFor ? wanted.textFor(this->at(row)) : wanted.text;
     }
 
     [[nodiscard]] QString title(int row) const override { return m_record.title(this->at(row)); }
@@ -101,12 +142,12 @@ public:
     {
         // A copy, because the list may change meanwhile.
         const T object = row < 0 ? T() : this->at(row);
-        return beginFor(object, m_record.actions[action], parent);
+        return beginAction(object, m_record.actions[action], parent);
     }
 
     [[nodiscard]] Begun beginCreation(QWidget *parent) const override
     {
-        return beginFor(T(), m_record.creation, parent);
+        return beginAction(T(), m_record.creation, parent);
     }
 
 private:
@@ -118,22 +159,8 @@ private:
                 .icon = action.icon,
                 .isUsual = action.isUsual,
                 .isDangerous = action.isDangerous,
-                .isForAll = action.isForAll};
-    }
-
-    static Begun beginFor(const T &object, const RecordAction<T> &action, QWidget *parent)
-    {
-        if (action.run) {
-            action.run(object);
-            return {};
-        }
-        const auto call = [object, make = action.call](QObject *context,
-                                                       client::PeopleCallback<void> done) {
-            make(object, context, std::move(done));
-        };
-        return {.dialog = action.dialog ? action.dialog(object, parent)
-                                        : new ConfirmDialog(action.question(object), call, parent),
-                .notice = action.notice ? action.notice(object) : QString()};
+                .isForAll = action.isForAll,
+                .place = action.place};
     }
 
     /// Without its columns, which the model has.

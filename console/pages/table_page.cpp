@@ -38,6 +38,11 @@ void TablePage::showTable(RowTableModelBase &model)
     // With its final parent, since Qt styles all widgets in it again when that changes.
     makePanel(model, m_splitter);
     m_splitter->setList(*m_panel);
+    showAsTable();
+}
+
+void TablePage::showAsTable()
+{
     heading().setTools(m_panel->takeTools());
     connect(m_panel, &TablePanel::countChanged, &heading(), &PageHeading::setCount);
     const QString view = info().id + u"/table"_s;
@@ -56,7 +61,11 @@ void TablePage::showSplit(RowTableModelBase &model, QWidget &detail)
     column().setContentsMargins(0, 0, 0, 0);
     column().addWidget(m_split, 1);
     connect(m_split, &Split::returned, m_panel, &TablePanel::takeFocus);
-    connect(&m_panel->view(), &TableView::clicked, m_split, &Split::openDetail);
+    connect(&m_panel->view(), &TableView::clicked, m_split, [this] {
+        // Whoever selects several rows stays in the list.
+        if (m_panel->view().selectedSourceRows().size() <= 1)
+            m_split->openDetail();
+    });
 }
 
 void TablePage::takeFocus()

@@ -63,6 +63,8 @@ protected:
     void showTable(RowTableModelBase &model);
     /// The same for a list of rows, with `detail` beside it. `panel().showAsRows` must follow.
     void showSplit(RowTableModelBase &model, QWidget &detail);
+    /// Gives the filter and the options of a table to the heading, and saves its columns.
+    void showAsTable();
     /// Adds a widget below the table with a splitter. The table gets all height that the widget
     /// does not need. Call it after showTable.
     void setDetail(QWidget *detail);

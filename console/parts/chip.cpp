@@ -25,6 +25,15 @@ void drawPill(QPainter &painter, const QRect &place, const QColor &colour)
     painter.drawRoundedRect(place, place.height() / 2.0, place.height() / 2.0);
 }
 
+/// Returns the colour of a pill that stands on `ground`.
+QColor groundOf(Tone tone, const QColor &ground)
+{
+    const Colours &colours = coloursFor(currentPalette());
+    const QColor back = toneBackground(tone, currentPalette());
+    const bool isFaint = ground == colours.selection && (back == ground || back == colours.hover);
+    return isFaint ? colours.surface : back;
+}
+
 QString firstLetterOf(const QString &word)
 {
     QTextBoundaryFinder letters(QTextBoundaryFinder::Grapheme, word);
@@ -52,11 +61,8 @@ QSize sizeOfChip(const Chip &chip)
 void drawChip(QPainter &painter, const QRect &place, const Chip &chip, const QColor &ground)
 {
     const QPalette palette = currentPalette();
-    const QColor back = toneBackground(chip.tone, palette);
     painter.save();
-    const Colours &colours = coloursFor(palette);
-    const bool isFaint = ground == colours.selection && (back == ground || back == colours.hover);
-    drawPill(painter, place, isFaint ? colours.surface : back);
+    drawPill(painter, place, groundOf(chip.tone, ground));
     painter.setFont(fontOf(TextRole::Chip));
     painter.setPen(toneColour(chip.tone, palette));
     painter.drawText(place.adjusted(widthOfSign(chip), 0, 0, 0), Qt::AlignCenter, chip.text);
@@ -67,16 +73,29 @@ void drawChip(QPainter &painter, const QRect &place, const Chip &chip, const QCo
     painter.restore();
 }
 
-void drawInitials(QPainter &painter, const QRect &place, const QString &name, const QColor &ground)
+void drawInitials(QPainter &painter, const QRect &place, const QString &name)
+{
+    drawBadge(painter, place, {.number = initialsOf(name)});
+}
+
+void drawBadge(QPainter &painter, const QRect &place, const Badge &badge, const QColor &ground)
 {
     const Colours &colours = coloursFor(currentPalette());
+    const Tone tone = badge.tone.value_or(Tone::Muted);
     painter.save();
-    drawPill(painter, place, ground == colours.selection ? colours.surface : colours.hover);
-    QFont font = fontOf(TextRole::Chip);
-    font.setPixelSize(place.height() * 2 / 5 + (place.height() < scaled(24) ? 1 : 0));
-    painter.setFont(font);
-    painter.setPen(colours.muted);
-    painter.drawText(place, Qt::AlignCenter, initialsOf(name));
+    if (badge.isRound())
+        drawPill(painter, place, groundOf(tone, ground));
+    if (badge.icon.isEmpty()) {
+        QFont font = fontOf(TextRole::Chip);
+        font.setPixelSize(place.height() * 2 / 5 + (place.height() < scaled(24) ? 1 : 0));
+        painter.setFont(font);
+        painter.setPen(colours.muted);
+        painter.drawText(place, Qt::AlignCenter,
+                         badge.person.isEmpty() ? badge.number : initialsOf(badge.person));
+    } else {
+        const int edge = badge.isRound() ? place.height() / 4 - 1 : 0;
+        icon(badge.icon, tone).paint(&painter, place.adjusted(edge, edge, -edge, -edge));
+    }
     painter.restore();
 }
 

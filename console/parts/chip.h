@@ -1,7 +1,9 @@
-// A word on a coloured ground, and the initials of a person in a circle.
+// A word on a coloured ground, and initials, a number or an icon in a circle.
 #pragma once
 
 #include "console/style/colours.h"
+
+#include <optional>
 
 #include <QLabel>
 
@@ -18,11 +20,31 @@ struct Chip
     bool operator==(const Chip &) const = default;
 };
 
+/// What stands before a row or a line: initials, a number or an icon.
+struct Badge
+{
+    /// The circle has the initials of this name.
+    QString person = {};
+    /// The circle has this short text, such as a position.
+    QString number = {};
+    /// Icon name for console/style/icon.h.
+    QString icon = {};
+    /// Puts the icon into a circle of that colour.
+    std::optional<Tone> tone = {};
+
+    [[nodiscard]] bool isRound() const { return !person.isEmpty() || !number.isEmpty() || tone; }
+
+    [[nodiscard]] bool isEmpty() const { return !isRound() && icon.isEmpty(); }
+
+    bool operator==(const Badge &) const = default;
+};
+
 [[nodiscard]] QSize sizeOfChip(const Chip &chip);
 /// `ground` is the colour behind the chip. A chip of the same colour gets that of a card.
 void drawChip(QPainter &painter, const QRect &place, const Chip &chip, const QColor &ground = {});
-void drawInitials(QPainter &painter, const QRect &place, const QString &name,
-                  const QColor &ground = {});
+void drawInitials(QPainter &painter, const QRect &place, const QString &name);
+void drawBadge(QPainter &painter, const QRect &place, const Badge &badge,
+               const QColor &ground = {});
 
 class ChipLabel final : public QLabel
 {

@@ -9,8 +9,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int sideOfDetail = 28;
-
 QPushButton *makeFooterButton(const QString &name, const QString &text, const QString &what,
                               QWidget *footer)
 {
@@ -70,6 +68,14 @@ QPushButton *Detail::addButton(const QString &name, const QString &text, const Q
     QPushButton *button = makeFooterButton(name, text, what, m_footer);
     m_buttons->addWidget(button);
     return button;
+}
+
+void Detail::moveToEnd(QPushButton &button)
+{
+    const bool isLink = m_links->indexOf(&button) >= 0;
+    QHBoxLayout *half = isLink ? m_links : m_buttons;
+    half->removeWidget(&button);
+    half->insertWidget(half->count() - (isLink ? 1 : 0), &button);
 }
 
 void Detail::scrollToTop()

@@ -17,6 +17,8 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 protected:
+    static constexpr int sideOfDetail = 28;
+
     /// `name` says what the object is, e.g. `Request`.
     Detail(const QString &name, QWidget *parent);
 
@@ -31,6 +33,10 @@ protected:
     /// object name, and `what` its tool tip.
     QPushButton *addLink(const QString &name, const QString &text, const QString &what);
     QPushButton *addButton(const QString &name, const QString &text, const QString &what);
+    /// Makes it the last link, or the last button.
+    void moveToEnd(QPushButton &button);
+
+    [[nodiscard]] int widthOfButtons() const { return m_buttons->sizeHint().width(); }
 
     bool eventFilter(QObject *watched, QEvent *event) override;
 

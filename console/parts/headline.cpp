@@ -30,6 +30,7 @@ void Headline::showLine(const std::vector<Chip> &chips, const Sentence &text)
     for (std::size_t at = 0; at < m_chips.size(); ++at)
         m_chips[at]->show(at < chips.size() ? chips[at] : Chip());
     m_text->show(text);
+    m_text->setVisible(!chips.empty() || !text.text.isEmpty());
 }
 
 } // namespace sb::console

@@ -22,7 +22,8 @@ void drawLine(QPainter &painter, const QRect &room, const QString &text, TextRol
     painter.setPen(colour);
     // Measured widths are rounded.
     painter.drawText(room,
-                     Qt::AlignLeft | Qt::AlignVCenter | Qt::TextForceLeftToRight | Qt::TextDontClip,
+                     Qt::AlignLeft | Qt::AlignVCenter | Qt::TextForceLeftToRight |
+                         Qt::TextDontClip | Qt::TextSingleLine,
                      painter.fontMetrics().elidedText(text, cut, room.width() + 1));
 }
 
@@ -51,14 +52,11 @@ std::vector<Chip> chipsThatFit(const std::vector<Chip> &all, int width)
     return shown;
 }
 
-/// Draws the chips at the right of `room`, and takes their width from it.
-void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor &ground)
+/// Draws the chips at the left of `room`.
+void drawChipsFrom(QPainter &painter, const QRect &room, const std::vector<Chip> &chips,
+                   const QColor &ground)
 {
-    if (row.chips.empty())
-        return;
-    const std::vector<Chip> chips = chipsThatFit(row.chips, room.width() * 5 / 6);
-    int left = room.right() + 1 + spacing::half - widthOfChips(chips);
-    room.setRight(left - gapInLine);
+    int left = room.left();
     for (const Chip &chip : chips) {
         const QSize size = sizeOfChip(chip);
         drawChip(painter, {{left, room.top() + (room.height() - size.height()) / 2}, size}, chip,
@@ -67,33 +65,150 @@ void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor 
     }
 }
 
-void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QColor &ground)
+/// Draws the chips at the right of `room`, and takes their width from it.
+void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor &ground)
+{
+    if (row.chips.empty())
+        return;
+    // In the line of the title, they leave room for it.
+    const int most = room.width() * (row.kind == RowKind::ThreeLines ? 5 : 4) / 6;
+    const std::vector<Chip> chips = chipsThatFit(row.chips, most);
+    const int before = room.width() + spacing::half - widthOfChips(chips);
+    drawChipsFrom(painter, room.adjusted(before, 0, 0, 0), chips, ground);
+    room.setRight(room.left() + before - gapInLine);
+}
+
+/// Draws the ranges one after the other. The first one without room is cut.
+void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole role)
 {
     const Colours &colours = coloursFor(currentPalette());
-    drawInitials(painter, {place.left() + 12, place.top() + scaled(10), scaled(28), scaled(28)},
-                 row.person, ground);
-    QRect first(place.topLeft() + QPoint(22 + scaled(28), scaled(9)), QSize(0, scaled(22)));
-    first.setRight(place.right() - 12);
+    if (title.marks.empty())
+        return drawLine(painter, room, title.text, role, colours.text, Qt::ElideMiddle);
+    qsizetype at = 0;
+    const auto drawUntil = [&](qsizetype end, Stress stress) {
+        const QString part = title.text.mid(at, end - at);
+        at = end;
+        if (part.isEmpty() || room.width() <= 0)
+            return;
+        const bool isBold = stress == Stress::Bold || stress == Stress::Alarm;
+        const QColor colour = stress == Stress::Alarm ? colours.bad : colours.text;
+        const TextRole plain = stress == Stress::Muted ? TextRole::Body : role;
+        drawLine(painter, room, part,
+                 stress == Stress::Mono ? TextRole::Mono
+                 : isBold               ? TextRole::Strong
+                                        : plain,
+                 stress == Stress::Muted ? colours.muted : colour, Qt::ElideRight);
+        room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(part));
+    };
+    for (const Sentence::Mark &mark : title.marks) {
+        drawUntil(mark.from, Stress::None);
+        drawUntil(mark.from + mark.size, mark.stress);
+    }
+    drawUntil(title.text.size(), Stress::None);
+}
+
+/// Draws the text at the right of `room`, and takes its width from it.
+void drawAside(QPainter &painter, QRect &room, const QString &text)
+{
+    if (text.isEmpty())
+        return;
+    const int width = std::min(QFontMetrics(fontOf(TextRole::Small)).horizontalAdvance(text),
+                               room.width() * 3 / 5);
+    drawLine(painter, room.adjusted(room.width() - width, 0, 0, 0), text, TextRole::Small,
+             coloursFor(currentPalette()).muted, Qt::ElideRight);
+    room.setRight(room.right() - width - gapInLine);
+}
+
+void drawOneLine(QPainter &painter, QRect room, const ListRow &row, const QColor &ground)
+{
+    const Colours &colours = coloursFor(currentPalette());
+    if (!row.time.isEmpty()) {
+        drawLine(painter, room, row.time, TextRole::Small, colours.muted, Qt::ElideRight);
+        room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(row.time) + gapInLine);
+    }
+    if (!row.badge.isEmpty()) {
+        const int side = scaled(row.badge.isRound() ? 24 : 16);
+        drawBadge(painter, {room.left(), room.top() + (room.height() - side) / 2, side, side},
+                  row.badge, ground);
+        room.setLeft(room.left() + side + (row.badge.isRound() ? gapInLine : spacing::one));
+    }
+    drawChips(painter, room, row, ground);
+    drawAside(painter, room, row.aside);
+    const bool isBold = row.kind == RowKind::Name && ground == colours.selection;
+    drawTitle(painter, room, row.title, isBold ? TextRole::Strong : TextRole::Body);
+}
+
+void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QColor &ground)
+{
+    if (row.kind == RowKind::Name || row.kind == RowKind::Event)
+        return drawOneLine(painter, place.adjusted(12, 0, -12, 0), row, ground);
+    const Colours &colours = coloursFor(currentPalette());
+    const bool hasThree = row.kind == RowKind::ThreeLines;
+    QRect first(place.topLeft() + QPoint(12, scaled(hasThree ? 9 : 10)),
+                QSize(place.width() - 24, scaled(hasThree ? 22 : 20)));
+    if (!row.badge.isEmpty()) {
+        const int side = scaled(row.badge.isRound() ? 28 : 16);
+        drawBadge(painter,
+                  {first.left(), place.top() + scaled(row.badge.isRound() ? 10 : 12), side, side},
+                  row.badge, ground);
+        first.setLeft(first.left() + side + 10);
+    }
     QRect second = first.translated(0, first.height());
     QRect third = second.translated(0, first.height());
-    painter.setFont(fontOf(TextRole::Small));
-    painter.setPen(colours.muted);
-    painter.drawText(first, Qt::AlignRight | Qt::AlignVCenter, row.aside);
-    first.setRight(first.right() - painter.fontMetrics().horizontalAdvance(row.aside) - gapInLine);
-    drawLine(painter, first, row.title, TextRole::Strong, colours.text, Qt::ElideMiddle);
-    // The grey line gives way to the chips before a name does.
-    const int needed = QFontMetrics(fontOf(TextRole::Body)).horizontalAdvance(row.line) +
-                       gapInLine + widthOfChips(row.chips) - spacing::half;
-    drawChips(painter, needed <= second.width() ? second : third, row, ground);
-    drawLine(painter, second, row.line, TextRole::Body, colours.text, Qt::ElideMiddle);
-    drawLine(painter, third, row.note, TextRole::Body, colours.muted, Qt::ElideRight);
+    if (row.kind == RowKind::TwoLines)
+        drawChips(painter, first, row, ground);
+    drawAside(painter, first, row.aside);
+    drawTitle(painter, first, row.title, TextRole::Strong);
+    if (row.kind == RowKind::ChipsBelow) {
+        third.translate(0, spacing::half);
+        drawChipsFrom(painter, third, chipsThatFit(row.chips, third.width()), ground);
+    }
+    if (hasThree) {
+        // The grey line gives way to the chips before a name does.
+        const int needed = QFontMetrics(fontOf(TextRole::Body)).horizontalAdvance(row.line) +
+                           gapInLine + widthOfChips(row.chips) - spacing::half;
+        drawChips(painter, needed <= second.width() ? second : third, row, ground);
+        drawLine(painter, second, row.line, TextRole::Body, colours.text, Qt::ElideMiddle);
+    }
+    drawLine(painter, hasThree ? third : second, row.note, TextRole::Body, colours.muted,
+             Qt::ElideRight);
+}
+
+void drawGroupHeading(QPainter &painter, QRect room, const ListRow &row)
+{
+    const Colours &colours = coloursFor(currentPalette());
+    room.setTop(room.bottom() - scaled(27));
+    const int chip =
+        row.groupChip.text.isEmpty() ? 0 : widthOfChips({row.groupChip}) + spacing::half;
+    drawLine(painter, room.adjusted(0, 0, -chip, 0), row.group, TextRole::Section,
+             row.kind == RowKind::Name ? colours.text : colours.muted, Qt::ElideMiddle);
+    if (chip == 0)
+        return;
+    room.setLeft(room.left() + spacing::one +
+                 std::min(painter.fontMetrics().horizontalAdvance(row.group), room.width() - chip));
+    drawChipsFrom(painter, room, {row.groupChip}, colours.surface);
 }
 
 } // namespace
 
+int heightOf(const ListRow &row)
+{
+    if (row.kind == RowKind::Name || row.kind == RowKind::Event)
+        return scaled(row.kind == RowKind::Name ? 34 : 39);
+    const bool hasThree =
+        row.kind == RowKind::ThreeLines || (row.kind == RowKind::ChipsBelow && !row.chips.empty());
+    return scaled(hasThree ? 85 : 61);
+}
+
+int heightOfGroupHeading()
+{
+    return scaled(36);
+}
+
 QString spokenText(const ListRow &row)
 {
-    QStringList parts{row.line, row.title};
+    QStringList parts{row.group,        row.groupChip.text, row.time,
+                      row.badge.number, row.line,           row.title.text};
     for (const Chip &chip : row.chips)
         parts.append(chip.text);
     parts << row.aside << row.note;
@@ -116,19 +231,19 @@ RowDelegate::RowDelegate(RowAt rowAt, QObject *parent)
     : QStyledItemDelegate(parent), m_rowAt(std::move(rowAt))
 {}
 
-int RowDelegate::rowHeight()
-{
-    return scaled(85);
-}
-
 void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                         const QModelIndex &index) const
 {
     const Colours &colours = coloursFor(currentPalette());
-    const QRect place = option.rect.adjusted(spacing::one, 0, -spacing::one, -1);
+    const ListRow row = m_rowAt(index);
+    const int above = std::max(0, option.rect.height() - heightOf(row));
+    const QRect place = option.rect.adjusted(spacing::one, above, -spacing::one, -1);
     const bool isSelected = option.state.testFlag(QStyle::State_Selected);
     painter->save();
     painter->setClipRect(option.rect);
+    if (above > 0)
+        drawGroupHeading(*painter,
+                         {place.left() + 12, option.rect.top(), place.width() - 24, above}, row);
     if (isSelected) {
         drawSelection(*painter, place, colours.selection, option.widget->hasFocus());
         // The colour of the selection alone has little contrast.
@@ -140,13 +255,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     } else if (option.state.testFlag(QStyle::State_MouseOver)) {
         drawSelection(*painter, place, colours.alternate, false);
     }
-    drawRow(*painter, place, m_rowAt(index), isSelected ? colours.selection : colours.surface);
+    drawRow(*painter, place, row, isSelected ? colours.selection : colours.surface);
     painter->restore();
-}
-
-QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &) const
-{
-    return {0, rowHeight()};
 }
 
 } // namespace sb::console

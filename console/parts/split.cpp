@@ -80,7 +80,10 @@ void Split::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     const bool isNarrow = window()->width() < scaled(1100);
-    const int list = std::clamp(width() * 2 / 5, scaled(400), scaled(451));
+    const int list = m_listWidth == ListWidth::Wide
+                         ? width() - std::max(scaled(419), width() / 3)
+                         : std::clamp(width() * 2 / 5, scaled(400),
+                                      scaled(m_listWidth == ListWidth::Long ? 451 : 400));
     m_list.setMinimumWidth(isNarrow ? 0 : list);
     m_list.setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : list);
     if (std::exchange(m_isNarrow, isNarrow) == isNarrow)

@@ -24,6 +24,11 @@ public:
     /// In a narrow window, the detail takes the place of the list, and gets the focus.
     void openDetail();
 
+    /// The list has 451 pixels for long rows, 400 for short ones, or all but the detail's 419.
+    enum class ListWidth { Long, Short, Wide };
+
+    void setListWidth(ListWidth width) { m_listWidth = width; }
+
     /// Room for one of the two.
     [[nodiscard]] QSize minimumSizeHint() const override;
 
@@ -45,6 +50,7 @@ private:
     QGridLayout *m_grid;
     QFrame *m_pane;
     QPushButton *m_back;
+    ListWidth m_listWidth = ListWidth::Long;
     bool m_isNarrow = false;
     bool m_isAtDetail = false;
 };

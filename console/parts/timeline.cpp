@@ -22,7 +22,8 @@ constexpr int sizeOfMarker = 24;
 class People final : public QLabel
 {
 public:
-    People(const QStringList &names, QWidget *parent) : QLabel(parent)
+    People(const QStringList &names, bool isColumn, QWidget *parent)
+        : QLabel(parent), m_isColumn(isColumn)
     {
         for (const QString &name : names)
             m_names.append(oneLine(name));
@@ -43,7 +44,7 @@ protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        painter.setPen(coloursFor(currentPalette()).muted);
+        painter.setPen(toneColour(m_isColumn ? Tone::Neutral : Tone::Muted, currentPalette()));
         const QList<QRect> places = placesIn(width());
         for (qsizetype at = 0; at < places.size(); ++at) {
             const int side = places[at].height();
@@ -62,7 +63,7 @@ private:
         QPoint next;
         for (const QString &name : m_names) {
             const int needed = side + spacing::one + fontMetrics().horizontalAdvance(name) + 1;
-            if (next.x() > 0 && next.x() + needed > room)
+            if (next.x() > 0 && (m_isColumn || next.x() + needed > room))
                 next = {0, next.y() + side + spacing::half};
             places.append({next, QSize(std::min(needed, room), side)});
             next.rx() += needed + spacing::two;
@@ -70,6 +71,7 @@ private:
         return places;
     }
 
+    bool m_isColumn;
     QStringList m_names;
 };
 
@@ -97,6 +99,11 @@ void drawMarker(QPainter &painter, const QRect &place, const TimelineEntry &entr
 
 } // namespace
 
+QWidget *makePeople(const QStringList &names, bool isColumn, QWidget *parent)
+{
+    return new People(names, isColumn, parent);
+}
+
 Timeline::Timeline(QWidget *parent) : QWidget(parent), m_column(new QVBoxLayout(this))
 {
     m_column->setContentsMargins(scaled(sizeOfMarker) + 12, 0, 0, 0);
@@ -113,6 +120,10 @@ void Timeline::show(const std::vector<TimelineEntry> &entries)
     m_steps.erase(stale, m_steps.end());
     while (m_steps.size() < entries.size())
         addStep(entries[m_steps.size()]);
+    for (std::size_t at = 0; at < entries.size(); ++at) {
+        m_steps[at].title->show(inOneLine(entries[at].title));
+        m_steps[at].action->show(entries[at].action, entries[at].title.text);
+    }
     renewTimes();
     update();
 }
@@ -140,11 +151,20 @@ void Timeline::addStep(const TimelineEntry &entry)
     line->setContentsMargins(0, scaled(2), 0, scaled(1));
     line->setSpacing(spacing::one);
     line->addWidget(title, 1);
+    auto *action = new ActionButton(step);
+    line->addWidget(action, 0, Qt::AlignTop);
     line->addWidget(time, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(step);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(entry.people.isEmpty() ? spacing::half : 2);
     column->addLayout(line);
+    if (!entry.note.isEmpty()) {
+        auto *note = new TextBlock(tr("Remark"), step);
+        setTone(*note, u"muted"_s);
+        note->show(entry.note, true);
+        column->setSpacing(0);
+        column->addWidget(note);
+    }
     if (!entry.detail.isEmpty()) {
         // The frame shows where a person's text ends, so that no line of it passes for an event.
         auto *frame = new QFrame(step);
@@ -158,10 +178,11 @@ void Timeline::addStep(const TimelineEntry &entry)
         column->addWidget(frame);
     }
     if (!entry.people.isEmpty())
-        column->addWidget(new People(entry.people, step));
+        column->addWidget(makePeople(entry.people, false, step));
     m_column->addWidget(step);
     step->show();
-    m_steps.push_back({.entry = entry, .widget = step, .time = time});
+    m_steps.push_back(
+        {.entry = entry, .widget = step, .title = title, .action = action, .time = time});
 }
 
 void Timeline::paintEvent(QPaintEvent *)

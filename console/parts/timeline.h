@@ -1,8 +1,8 @@
 // Steps along a line, oldest first, each with what its actor has written.
 #pragma once
 
+#include "console/parts/action.h"
 #include "console/style/colours.h"
-#include "console/style/sentence.h"
 #include "shared/core/timestamp.h"
 
 #include <optional>
@@ -12,6 +12,8 @@
 #include <QVBoxLayout>
 
 namespace sb::console {
+
+class TextBlock;
 
 struct TimelineEntry
 {
@@ -23,13 +25,21 @@ struct TimelineEntry
     QString icon = {};
     Tone tone = Tone::Muted;
     Sentence title = {};
+    /// Grey, below the title.
+    QString note = {};
+    /// The words of a person, in a frame.
     QString detail = {};
     /// Those who can take the step.
     QStringList people = {};
     std::optional<core::Timestamp> at = {};
+    /// Stands before the time.
+    Action action = {};
 
     bool operator==(const TimelineEntry &) const = default;
 };
+
+/// Returns a widget with the names and their initials. `isColumn` gives each name a line.
+[[nodiscard]] QWidget *makePeople(const QStringList &names, bool isColumn, QWidget *parent);
 
 class Timeline final : public QWidget
 {
@@ -48,6 +58,8 @@ private:
     {
         TimelineEntry entry = {};
         QWidget *widget = nullptr;
+        TextBlock *title = nullptr;
+        ActionButton *action = nullptr;
         QLabel *time = nullptr;
     };
 

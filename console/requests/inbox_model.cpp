@@ -163,7 +163,7 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     // Spoken with the address, because some people can choose their name.
     const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
     const QString reason = isSet ? reasonsOf(set.requests).join(u" · "_s) : first.justification;
-    ListRow shown{.person = requesterNameText(first),
+    ListRow shown{.badge = {.person = requesterNameText(first)},
                   .title = oneLine(isSet ? environmentOf(first, m_projectName) : summary.place),
                   .line =
                       (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)

@@ -38,7 +38,8 @@ InboxPage::InboxPage(const PageContext &context, QWidget *parent)
       m_filters(new RequestFilters(session(), this)), m_export(new QPushButton(tr("Export…"), this))
 {
     panel().showAsRows(std::bind_front(&InboxModel::rowAt, &model()),
-                       tr("Secret, key, person or reason"), *m_filters);
+                       tr("Secret, key, person or reason"), 1);
+    panel().addAboveRows(*m_filters);
     TableView &list = panel().view();
     list.setAccessibleDescription(tr("A approves, and R rejects. The right arrow key shows each of "
                                      "alike requests. The menu key shows more actions."));

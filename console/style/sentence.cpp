@@ -14,6 +14,14 @@ Sentence &Sentence::add(const QString &part, Stress stress)
     return *this;
 }
 
+Sentence &Sentence::addLink(const QString &part, const Callback &open, Stress stress)
+{
+    if (!open || part.isEmpty())
+        return add(part, stress);
+    marks.push_back({.from = text.size(), .size = part.size(), .stress = stress, .open = open});
+    return add(part);
+}
+
 Sentence &Sentence::addItem(const QString &part, Stress stress)
 {
     if (part.isEmpty())

@@ -2,13 +2,25 @@
 // escaping.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include <QString>
 
 namespace sb::console {
 
-enum class Stress { None, Bold, Muted, Alarm, Link };
+enum class Stress { None, Bold, Muted, Alarm, Link, Mono };
+
+/// What a link or a button does. Two are equal if both are set or both are empty. So a part that
+/// looks the same keeps its widgets, and takes only the new function.
+struct Callback : std::function<void()>
+{
+    using std::function<void()>::function;
+
+    Callback(std::function<void()> run) : std::function<void()>(std::move(run)) {}
+
+    bool operator==(const Callback &other) const { return !*this == !other; }
+};
 
 struct Sentence
 {
@@ -17,6 +29,8 @@ struct Sentence
         qsizetype from = 0;
         qsizetype size = 0;
         Stress stress = Stress::None;
+        /// Makes the range a link.
+        Callback open = {};
 
         bool operator==(const Mark &) const = default;
     };
@@ -26,6 +40,8 @@ struct Sentence
     Sentence(QString plain) : text(std::move(plain)) {}
 
     Sentence &add(const QString &part, Stress stress = Stress::None);
+    /// Without `open`, the part is no link. `Page::linkTo` leads to another page.
+    Sentence &addLink(const QString &part, const Callback &open, Stress stress = Stress::None);
     /// Adds a part that is not empty, after a dot that separates it from earlier parts.
     Sentence &addItem(const QString &part, Stress stress = Stress::None);
 

@@ -160,7 +160,7 @@ void ColumnFitter::fit()
 {
     m_soon.stop();
     // The style is known only when the table is visible.
-    if (m_isFitting || !m_view.table() || !m_view.isVisible())
+    if (m_isFitting || !m_view.table() || !m_view.isVisible() || m_view.showsRows())
         return;
     QHeaderView &header = *m_view.horizontalHeader();
     m_whole.resize(static_cast<std::size_t>(header.count()));

@@ -183,7 +183,14 @@ QVariant RowTableModelBase::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole:
         return oneLine(cellText(row, column).left(maxShown));
+    case Qt::AccessibleTextRole: {
+        const std::optional<QString> spoken = spokenTextOf(row);
+        return spoken ? QVariant(*spoken) : QVariant();
+    }
     case Qt::ToolTipRole: {
+        // As markup, a tool tip has several lines.
+        if (const std::optional<QString> spoken = spokenTextOf(row))
+            return QStringLiteral("<p>%1</p>").arg(spoken->toHtmlEscaped());
         const std::optional<QString> tip = cellToolTip(row, column);
         return unhidden(tip ? *tip : cellText(row, column)).toHtmlEscaped();
     }

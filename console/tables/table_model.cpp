@@ -22,10 +22,15 @@ void TableModel::fail(const QString &problem)
 
 QString TableModel::searchText(int row) const
 {
-    QString text;
+    QString text = spokenTextOf(row).value_or(QString()).toLower() + u'\n';
     for (int column = 0; column < columnCount(); ++column)
         text += cellSearchText(row, column) + QLatin1Char('\n');
     return text;
+}
+
+std::optional<QString> TableModel::spokenTextOf(int row) const
+{
+    return m_spokenText ? std::optional(m_spokenText(row)) : std::nullopt;
 }
 
 int TableModel::rowOf(const QString &id) const

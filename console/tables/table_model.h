@@ -5,6 +5,7 @@
 #include "console/style/colours.h"
 
 #include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -103,6 +104,11 @@ public:
     [[nodiscard]] virtual QString rowId(int row) const = 0;
     /// Returns the searchable text of a cell in lower case: the shown text and the exported text.
     [[nodiscard]] virtual QString cellSearchText(int row, int column) const = 0;
+
+    /// For a list of rows: `text` returns all that a row shows. Screen readers, tool tips and the
+    /// search use it.
+    void setSpokenText(std::function<QString(int row)> text) { m_spokenText = std::move(text); }
+
     /// Returns the searchable text of all cells.
     [[nodiscard]] QString searchText(int row) const;
     /// Returns the row as the server sent it, or its columns if that is not available.
@@ -117,7 +123,11 @@ Q_SIGNALS:
 protected:
     void setState(State state, const QString &problem = {});
 
+    /// Nothing without `setSpokenText`.
+    [[nodiscard]] std::optional<QString> spokenTextOf(int row) const;
+
 private:
+    std::function<QString(int row)> m_spokenText;
     State m_state = State::Empty;
     QString m_problem;
     bool m_hasMore = false;

@@ -122,6 +122,7 @@ void TablePanel::find()
         if (const auto *panel = qobject_cast<const TablePanel *>(each))
             wanted = panel;
     }
+    wanted->m_tools->show();
     wanted->m_quickFilter->setFocus(Qt::ShortcutFocusReason);
     wanted->m_quickFilter->selectAll();
 }
@@ -142,22 +143,26 @@ QWidget &TablePanel::takeTools()
 }
 
 void TablePanel::showAsRows(const std::function<ListRow(int row)> &rowAt,
-                            const QString &placeholder, QWidget &filters)
+                            const QString &placeholder, int firstExported)
 {
-    m_showsRows = true;
+    m_firstExported = firstExported;
     m_view->showAsRows(rowAt);
     m_options->hide();
     m_quickFilter->setProperty("role", u"search"_s);
     m_quickFilter->setMaximumWidth(QWIDGETSIZE_MAX);
     m_quickFilter->setToolTip(tr("Shows the rows that contain all words (Ctrl+F)"));
-    showPlaceholder(placeholder);
+    showPlaceholder(placeholder.isEmpty() ? tr("Search") : placeholder);
+    m_tools->setVisible(!placeholder.isEmpty());
     // The empty space before the field.
     delete m_bar->takeAt(0);
     m_bar->setContentsMargins(12, 12, 12, 1);
     m_count->setContentsMargins(20, spacing::half, 0, spacing::one);
-    auto *column = static_cast<QVBoxLayout *>(layout());
-    column->insertWidget(1, &filters);
-    column->setSpacing(3);
+    layout()->setSpacing(3);
+}
+
+void TablePanel::addAboveRows(QWidget &widget)
+{
+    static_cast<QVBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_busy), &widget);
 }
 
 void TablePanel::shortenOptions()
@@ -376,9 +381,9 @@ void TablePanel::chooseExport()
 void TablePanel::exportTo(const QString &path)
 {
     std::vector<int> columns = m_view->wantedColumns();
-    if (m_showsRows) {
-        columns.resize(static_cast<std::size_t>(m_model.columnCount() - 1));
-        std::iota(columns.begin(), columns.end(), 1);
+    if (m_firstExported) {
+        columns.resize(static_cast<std::size_t>(m_model.columnCount() - *m_firstExported));
+        std::iota(columns.begin(), columns.end(), *m_firstExported);
     }
     auto *writing = new TableExport(*m_filter, columns, path, this);
     connect(writing, &TableExport::finished, this,

@@ -45,10 +45,12 @@ public:
     /// list. Call it after setRowName.
     void shortenOptions();
 
-    /// Shows rows in place of columns, below a search field with that placeholder. Files then have
-    /// all columns but the first. `filters` stands below the search field.
+    /// Shows rows in place of columns, below a search field with that placeholder. Without one, the
+    /// field appears only after Ctrl+F. Files have all columns from `firstExported` on.
     void showAsRows(const std::function<ListRow(int row)> &rowAt, const QString &placeholder,
-                    QWidget &filters);
+                    int firstExported = 0);
+    /// Adds filters or a note between the search field and the rows.
+    void addAboveRows(QWidget &widget);
 
     /// Returns the height of the panel with that number of rows in the list.
     [[nodiscard]] int heightFor(int rows) const;
@@ -126,7 +128,8 @@ private:
     QTimer m_searchPause;
     /// Number of rows to search before the user must confirm.
     int m_searchLimit = 0;
-    bool m_showsRows = false;
+    /// Only a list of rows has it.
+    std::optional<int> m_firstExported;
 };
 
 } // namespace sb::console

@@ -213,15 +213,55 @@ void TableView::setTable(TableFilterModel &model)
 void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
 {
     setProperty("role", u"rows"_s);
-    setItemDelegate(new RowDelegate(
-        [this, rowAt](const QModelIndex &index) {
-            return rowAt(m_table->mapToSource(index).row());
-        },
-        this));
+    m_columnsOfRows = wantedColumns();
+    m_rowAt = [this, rowAt](int row) {
+        return rowAt(m_table->mapToSource(m_table->index(row, 0)).row());
+    };
+    setItemDelegate(
+        new RowDelegate([this](const QModelIndex &index) { return m_rowAt(index.row()); }, this));
     viewport()->setAttribute(Qt::WA_Hover);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     horizontalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(RowDelegate::rowHeight());
+    for (int column = 0; column < m_table->columnCount(); ++column)
+        setColumnHidden(column, column > 0);
+    horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
+    verticalHeader()->setMinimumSectionSize(0);
+    const auto fit = [this] { fitRowsAround(this->rowAt(0)); };
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, fit);
+    connect(m_table, &TableFilterModel::rowsChanged, this, fit);
+    connect(m_table, &QAbstractItemModel::dataChanged, this, fit);
+}
+
+void TableView::fitRowsAround(int row)
+{
+    if (!showsRows() || m_table->rowCount() == 0 || std::exchange(m_isFittingRows, true))
+        return;
+    const int usual = heightOf({.kind = m_rowAt(0).kind});
+    if (verticalHeader()->defaultSectionSize() != usual)
+        verticalHeader()->setDefaultSectionSize(usual);
+    const int page = viewport()->height() / usual + 2;
+    const int first = std::max(0, row - page);
+    const int end = std::min(m_table->rowCount(), row + 2 * page);
+    QString group = first > 0 && first < end ? m_rowAt(first - 1).group : QString();
+    bool hasChanged = false;
+    for (int at = first; at < end; ++at) {
+        const ListRow shown = m_rowAt(at);
+        const bool isFirst = std::exchange(group, shown.group) != shown.group && !group.isEmpty();
+        // The search field has a margin of its own.
+        const int heading = heightOfGroupHeading() - (at == 0 ? spacing::one : 0);
+        const int height = heightOf(shown) + (isFirst ? heading : 0);
+        hasChanged = hasChanged || rowHeight(at) != height;
+        setRowHeight(at, height);
+    }
+    if (hasChanged)
+        updateGeometries();
+    m_isFittingRows = false;
+}
+
+void TableView::scrollTo(const QModelIndex &index, ScrollHint hint)
+{
+    fitRowsAround(index.row());
+    QTableView::scrollTo(index, hint);
 }
 
 void TableView::keepPlaceDuring(const std::function<void()> &change)
@@ -242,6 +282,7 @@ void TableView::keepPlaceDuring(const std::function<void()> &change)
     if (!now.isValid())
         return;
     executeDelayedItemsLayout();
+    fitRowsAround(now.row());
     updateGeometries();
     verticalScrollBar()->setValue(verticalHeader()->sectionPosition(now.row()) - offset);
 }
@@ -567,6 +608,7 @@ void TableView::resizeEvent(QResizeEvent *event)
         current.isValid() && current.top() >= 0 && current.bottom() < event->oldSize().height();
     QTableView::resizeEvent(event);
     m_fitter->fit();
+    fitRowsAround(rowAt(0));
     // The details that open below the list must not hide the row that they belong to.
     if (wasVisible)
         scrollTo(currentIndex());

@@ -28,6 +28,10 @@ public:
     /// TableModel.
     void showAsRows(const std::function<ListRow(int row)> &rowAt);
 
+    [[nodiscard]] bool showsRows() const { return static_cast<bool>(m_rowAt); }
+
+    void scrollTo(const QModelIndex &index, ScrollHint hint = EnsureVisible) override;
+
     /// Calls `change`, which replaces rows. The row at the upper edge then stays where it was.
     void keepPlaceDuring(const std::function<void()> &change);
 
@@ -35,7 +39,10 @@ public:
     [[nodiscard]] std::vector<int> shownColumns() const;
 
     /// Returns also the columns for which the window has no room. Copies and files have them, too.
-    [[nodiscard]] std::vector<int> wantedColumns() const { return m_fitter->wantedColumns(); }
+    [[nodiscard]] std::vector<int> wantedColumns() const
+    {
+        return showsRows() ? m_columnsOfRows : m_fitter->wantedColumns();
+    }
 
     /// Returns the row of the TableModel, or -1.
     [[nodiscard]] int currentSourceRow() const;
@@ -109,11 +116,17 @@ private:
     void addFilters(QMenu &menu, int column);
     void noticeLoss();
     void followTexts();
+    /// Gives the displayed rows near that one their height. Asking all rows would stop the window.
+    void fitRowsAround(int row);
 
     TableFilterModel *m_table = nullptr;
     ColumnFitter *m_fitter;
+    /// Gets a displayed row.
+    std::function<ListRow(int row)> m_rowAt;
+    std::vector<int> m_columnsOfRows;
     std::set<int> m_groupColumns;
     bool m_isRestoring = false;
+    bool m_isFittingRows = false;
     bool m_hasCurrent = false;
 };
 

@@ -22,7 +22,9 @@ Banner::Banner(QWidget *parent)
     layout->setContentsMargins(14, scaled(10), 14, scaled(9));
     layout->setSpacing(10);
     layout->addWidget(m_icon, 0, Qt::AlignTop);
-    layout->addWidget(m_text, 1);
+    auto *middle = new QVBoxLayout;
+    middle->addWidget(m_text);
+    layout->addLayout(middle, 1);
     layout->addWidget(m_action, 0, Qt::AlignTop);
     connect(m_action, &QPushButton::clicked, this, &Banner::actionTriggered);
     hide();
@@ -37,6 +39,15 @@ void Banner::show(Tone tone, const Sentence &text, const QString &action)
     m_action->setVisible(!action.isEmpty());
     setTone(*this, toneName(tone));
     setVisible(true);
+}
+
+void Banner::makeRoomForButton(bool hasButton)
+{
+    const int lowered = hasButton ? scaled(5) : 0;
+    m_icon->setFixedHeight(scaled(20) + 2 * lowered);
+    layout()->itemAt(1)->layout()->setContentsMargins(0, lowered, 0, lowered);
+    layout()->setContentsMargins(14, scaled(hasButton ? 7 : 10), hasButton ? 10 : 14,
+                                 scaled(hasButton ? 7 : 9));
 }
 
 } // namespace sb::console

@@ -20,6 +20,9 @@ public:
     /// Without an `action`, no button is shown.
     void show(Tone tone, const Sentence &text, const QString &action = {});
 
+    /// For a button with a frame that the owner adds. The text then stands at its middle.
+    void makeRoomForButton(bool hasButton);
+
     [[nodiscard]] QString text() const { return m_text->text(); }
 
 Q_SIGNALS:

@@ -30,7 +30,8 @@ qsizetype placeInText(const QString &text, int inDocument)
     return at;
 }
 
-/// The address of a link that calls the function of the block.
+/// The address of a link that calls the function of the block. With a number after it, the link
+/// calls the function of that mark.
 const QString ownLink = u"#open"_s;
 
 QTextCursor cursorAround(QTextDocument *document, const Sentence::Mark &mark)
@@ -51,12 +52,14 @@ QTextCharFormat formatOf(Stress stress, const QString &address)
         format.setFontWeight(QFont::DemiBold);
     if (stress == Stress::Muted || stress == Stress::Alarm)
         format.setForeground(stress == Stress::Muted ? colours.muted : colours.bad);
+    if (stress == Stress::Mono)
+        format.setFontFamilies({fontOf(TextRole::Mono).family()});
     if (address.isEmpty())
         return format;
     format.setAnchor(true);
     format.setAnchorHref(address);
     format.setForeground(colours.accent);
-    if (address != ownLink) {
+    if (!address.startsWith(ownLink)) {
         format.setFontUnderline(true);
         format.setToolTip(
             TextBlock::tr("Opens %1 in your browser").arg(QUrl(address).host(QUrl::FullyEncoded)));
@@ -90,8 +93,8 @@ void TextBlock::show(const Sentence &sentence, bool hasLinks, const std::functio
 {
     const bool wasLink = static_cast<bool>(std::exchange(m_open, open));
     // An unchanged text keeps its selection.
-    if (m_sentence != sentence || m_hasLinks != hasLinks || wasLink != static_cast<bool>(open)) {
-        m_sentence = sentence;
+    if (std::exchange(m_sentence, sentence) != sentence || m_hasLinks != hasLinks ||
+        wasLink != static_cast<bool>(open)) {
         m_hasLinks = hasLinks;
         // QTextEdit would give the new text the format of a link that the cursor is in.
         document()->setPlainText(unhidden(sentence.text));
@@ -116,8 +119,12 @@ void TextBlock::applyMarks()
         if (!address.isEmpty())
             m_links.push_back({.range = range, .address = address});
     };
-    for (const Sentence::Mark &mark : marks)
-        apply(mark, mark.stress == Stress::Link && m_open ? ownLink : QString());
+    for (std::size_t at = 0; at < marks.size(); ++at) {
+        if (marks[at].open)
+            apply(marks[at], ownLink + QString::number(at));
+        else
+            apply(marks[at], marks[at].stress == Stress::Link && m_open ? ownLink : QString());
+    }
     for (const TextLink &link : m_hasLinks ? linksIn(toPlainText()) : std::vector<TextLink>())
         apply({.from = link.from, .size = link.size}, link.url.toString(QUrl::FullyEncoded));
     viewport()->setMouseTracking(true);
@@ -170,9 +177,11 @@ void TextBlock::keyPressEvent(QKeyEvent *event)
 
 void TextBlock::follow(const QString &address)
 {
-    if (address == ownLink) {
+    if (address.startsWith(ownLink)) {
         // A copy, because the call may show another text here.
-        const std::function<void()> open = m_open;
+        const std::function<void()> open =
+            address == ownLink ? m_open
+                               : m_sentence.marks.at(address.mid(ownLink.size()).toUInt()).open;
         open();
     } else if (!QDesktopServices::openUrl(QUrl(address))) {
         QToolTip::showText(mapToGlobal(QPoint()),
@@ -194,6 +203,12 @@ void TextBlock::mouseReleaseEvent(QMouseEvent *event)
     // Whoever selects an address wants to copy it.
     if (event->button() == Qt::LeftButton && !address.isEmpty() && !textCursor().hasSelection())
         follow(address);
+}
+
+void TextBlock::fitWidthToText()
+{
+    m_fitsWidth = true;
+    forgetHeights();
 }
 
 void TextBlock::setIsName(bool isName)
@@ -226,6 +241,11 @@ void TextBlock::changeEvent(QEvent *event)
 void TextBlock::forgetHeights()
 {
     m_heights.clear();
+    if (m_fitsWidth) {
+        const std::unique_ptr<QTextDocument> copy(document()->clone());
+        copy->setTextWidth(-1);
+        setMaximumWidth(qCeil(copy->idealWidth()) + 2);
+    }
     updateGeometry();
 }
 
@@ -244,13 +264,14 @@ int TextBlock::heightForWidth(int width) const
 
 QSize TextBlock::sizeHint() const
 {
-    const int width = fontMetrics().averageCharWidth() * 40;
+    const int width = m_fitsWidth ? maximumWidth() : fontMetrics().averageCharWidth() * 40;
     return {width, heightForWidth(width)};
 }
 
 QSize TextBlock::minimumSizeHint() const
 {
-    return {fontMetrics().averageCharWidth() * 12, fontMetrics().height() + 2};
+    return {std::min(maximumWidth(), fontMetrics().averageCharWidth() * 12),
+            fontMetrics().height() + 2};
 }
 
 } // namespace sb::console

@@ -25,6 +25,9 @@ public:
 
     [[nodiscard]] const QString &text() const { return m_sentence.text; }
 
+    /// Limits the width to that of the text in one line, so that a neighbour follows it closely.
+    void fitWidthToText();
+
     /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
     /// direction of its script.
     void setIsName(bool isName);
@@ -58,6 +61,7 @@ private:
 
     Sentence m_sentence;
     bool m_hasLinks = false;
+    bool m_fitsWidth = false;
     std::function<void()> m_open;
     std::vector<Link> m_links;
     qsizetype m_focusedLink = -1;

@@ -1,0 +1,87 @@
+#include "console/pages/detail_loader.h"
+
+#include "console/style/tr.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+DetailLoader::DetailLoader(const std::function<void()> &changed)
+{
+    m_telling.setSingleShot(true);
+    m_telling.callOnTimeout(this, changed);
+}
+
+void DetailLoader::follow(const QString &id)
+{
+    if (std::exchange(m_id, id) != id)
+        m_entries.clear();
+}
+
+void DetailLoader::expire()
+{
+    for (auto &[key, entry] : m_entries)
+        entry.isCurrent = false;
+}
+
+CallSlot *DetailLoader::begin(const QString &key)
+{
+    Entry &entry = m_entries[key];
+    if (entry.isCurrent)
+        return nullptr;
+    if (m_calledId != m_id) {
+        // The calls for the former object come first. Only slow ones are given up.
+        if (!m_isSlow &&
+            std::ranges::any_of(m_calls, [](const auto &call) { return call.second->isRunning(); }))
+            return nullptr;
+        for (const auto &[former, call] : std::exchange(m_calls, {})) {
+            call->cancel();
+            call->deleteLater();
+        }
+        m_calledId = m_id;
+        m_isSlow = false;
+    }
+    CallSlot *&call = m_calls[key];
+    if (!call) {
+        call = new CallSlot(this);
+        connect(call, &CallSlot::slowChanged, this, [this](bool isSlow) {
+            m_isSlow = m_isSlow || isSlow;
+            if (isSlow && m_calledId != m_id)
+                m_telling.start();
+        });
+    }
+    if (call->isRunning())
+        return nullptr;
+    entry.isCurrent = true;
+    return call;
+}
+
+void DetailLoader::take(const QString &id, const QString &key, std::any value)
+{
+    if (id == m_id)
+        m_entries[key] = {.value = std::move(value), .isCurrent = m_entries[key].isCurrent};
+    m_telling.start();
+}
+
+void DetailLoader::fail(const QString &id, const QString &key, const client::ApiError &error)
+{
+    m_telling.start();
+    // A sign-in cancels calls, and then refreshes the page.
+    if (id != m_id || error.kind == client::ApiError::Kind::Cancelled)
+        return;
+    Entry &entry = m_entries[key];
+    // The window tells of a server that is away, and what is shown can stay.
+    if (!error.isServerAway())
+        entry.value.reset();
+    entry.problem = problemText(error);
+    entry.status = error.status;
+}
+
+QString DetailLoader::textOf(const Entry &entry)
+{
+    if (entry.value.has_value())
+        return {};
+    return entry.problem.isEmpty() ? console::tr("Loading…") : entry.problem;
+}
+
+} // namespace sb::console

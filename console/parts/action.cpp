@@ -1,0 +1,35 @@
+#include "console/parts/action.h"
+
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+ActionButton::ActionButton(QWidget *parent) : QPushButton(parent)
+{
+    setAutoDefault(false);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    hide();
+    connect(this, &QPushButton::clicked, this, [this] {
+        // A copy, because the call may show another action here.
+        if (const Callback run = m_run)
+            run();
+    });
+}
+
+void ActionButton::show(const Action &action, const QString &subject)
+{
+    m_run = action.run;
+    setObjectName(action.name);
+    // The text may have a name with an ampersand.
+    setText(QString(action.text).replace(u'&', u"&&"_s));
+    setToolTip(action.what);
+    setAccessibleDescription(subject);
+    setTone(*this, action.isButton ? u"inline"_s : u"inlineLink"_s);
+    setVisible(!action.text.isEmpty());
+}
+
+} // namespace sb::console
+
+#include "moc_action.cpp"

@@ -1,0 +1,40 @@
+// Shows a Section. A page without a list, such as the overview, can put it into its own layout.
+#pragma once
+
+#include "console/parts/card.h"
+#include "console/parts/story.h"
+
+#include <QPointer>
+
+namespace sb::console {
+
+class SectionView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit SectionView(QWidget *parent = nullptr);
+
+    /// What has not changed keeps its focus. An empty section hides the view.
+    void show(const Section &section);
+
+    [[nodiscard]] Card &card() { return *m_card; }
+
+private:
+    void showBoxes(const std::vector<PeopleBox> &boxes);
+    void showWidget(QWidget *widget);
+
+    QVBoxLayout *m_column;
+    QWidget *m_heading;
+    TextBlock *m_title;
+    ActionButton *m_action;
+    Card *m_card;
+    QWidget *m_boxRow = nullptr;
+    std::vector<PeopleBox> m_boxes;
+    std::vector<TextBlock *> m_boxTitles;
+    Timeline *m_timeline;
+    QPointer<QWidget> m_widget;
+    TextBlock *m_text;
+};
+
+} // namespace sb::console
