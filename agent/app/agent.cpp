@@ -72,8 +72,7 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
     }
     if (config.reportsKeyNames)
         m_api.addAbility(u"inspect"_s);
-    if (m_lock)
-        m_api.addAbility(u"orders"_s);
+    m_api.addAbility(m_lock ? u"orders"_s : api::deleteAbility.toString());
     m_nextClaim.setSingleShot(true);
     connect(&m_lockCheck, &QTimer::timeout, this, &Agent::checkLock);
     connect(&m_beat, &QTimer::timeout, this, &Agent::beat);

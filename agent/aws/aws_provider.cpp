@@ -174,11 +174,6 @@ ListedSecret awsListedFrom(const JsonNode &secret)
             .updatedAt = timeIn(secret, u"LastChangedDate")};
 }
 
-core::Failure overtaken()
-{
-    return failure(ErrorCode::Conflict, u"The secret has changed in the meantime."_s);
-}
-
 core::Failure awsNonsense()
 {
     return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
@@ -199,7 +194,9 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
                      .body = std::move(body),
                      .timeout = timeout,
                      .maxResponseSize = maxAwsResponseSize,
-                     .stop = stop};
+                     .stop = stop,
+                     // A second call could delete a version that was written since the first.
+                     .mustNotRepeat = operation == "DeleteSecret"};
     auto answer = m_aws.send(wanted);
     core::wipe(wanted.body);
     if (!answer)
@@ -227,6 +224,7 @@ Result<AwsProvider::Facts> AwsProvider::describe(const QString &name, const std:
                  .tags = tagsIn(secret),
                  .owner = textIn(secret, u"OwningService"),
                  .primaryRegion = textIn(secret, u"PrimaryRegion"),
+                 .hasReplicas = !elementsIn(secret, u"ReplicationStatus").empty(),
                  .isDeleted = timeIn(secret, u"DeletedDate").has_value(),
                  .isPending =
                      !versionWith(secret, u"VersionIdsToStages", u"AWSPENDING"_s).isEmpty()};
@@ -250,21 +248,31 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
     if (const auto fit = checkAwsTarget(target); !fit)
         return failure(fit);
     const auto absentOr = [&](const core::Error &error) -> Result<StoredSecret> {
-        if (error.code != ErrorCode::NotFound)
+        if (error.code != ErrorCode::NotFound && !isAwsDeletion(error))
             return failure(error);
         StoredSecret missing = missingInAws(target);
         missing.place = u"in the region "_s + m_region;
+        if (isAwsDeletion(error)) {
+            missing.place += u", where it is marked for deletion"_s;
+            missing.whyReadOnly = error.message;
+        }
         return missing;
     };
     bool isPending = false;
-    const bool isDescribed =
-        target.config.contains("tagFilter"_L1) || !target.patchedKeys.isEmpty();
+    const bool isDescribed = target.config.contains("tagFilter"_L1) ||
+                             !target.patchedKeys.isEmpty() || !target.deleteRequestId.isNull();
     if (isDescribed) {
         const auto facts = describe(target.secretRef, stop);
         if (!facts)
             return absentOr(facts.error());
         if (const auto fit = checkTags(target, facts->tags); !fit)
             return failure(fit);
+        if (facts->isDeleted) {
+            auto deleted = absentOr(awsDeletion().value());
+            if (!facts->current.isEmpty())
+                deleted->kept = KeptVersion{.version = facts->current};
+            return deleted;
+        }
         isPending = facts->isPending;
     }
     JsonWriter json;
@@ -277,7 +285,7 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
     if (answer && secret)
         secret->times.createdAt = timeIn(answer->root(), u"CreatedDate");
     // AWS answers the same for a secret that has no value yet.
-    if (secret && !secret->exists)
+    if (!answer && answer.error().code == ErrorCode::NotFound)
         secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
     if (secret && isPending)
         secret->remark =
@@ -421,7 +429,7 @@ WriteResult AwsProvider::write(const Target &target, const StoredSecret &before,
     const auto facts = describe(target.secretRef, stop);
     const bool isMissing = !facts && facts.error().code == ErrorCode::NotFound;
     if (isMissing && before.exists)
-        return notWritten(overtaken());
+        return notWritten(changedMeanwhile());
     if (!facts && !isMissing)
         return notWritten(failure(facts));
     if (facts) {
@@ -438,7 +446,7 @@ WriteResult AwsProvider::write(const Target &target, const StoredSecret &before,
     const QString version = awsVersionOf(before);
     const Draft draft{.id = draftId(target.jobId, version), .value = std::move(*value)};
     if (!isMissing && facts->current != version)
-        return notWritten(overtaken());
+        return notWritten(changedMeanwhile());
     if ((isMissing || version.isEmpty()) && !maySend(target))
         return notWritten(claimEnded());
     if (!isMissing)
@@ -535,7 +543,7 @@ Result<void> AwsProvider::promote(const QString &name, const QString &draft, con
     if (facts->current == draft || facts->previous == draft)
         return {};
     // AWS is eventually consistent, so `before` may only seem to be current. The patch reads again.
-    return overtaken();
+    return changedMeanwhile();
 }
 
 void AwsProvider::abandon(const QString &name, const QString &draft)

@@ -18,7 +18,8 @@ public:
     /// Makes no call. `random` must outlive this object.
     AwsProvider(aws::Settings settings, crypto::RandomSource &random);
 
-    /// A secret that is not a JSON object has the single key `value`.
+    /// A secret that is not a JSON object has the single key `value`. A secret that is marked for
+    /// deletion does not exist.
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
                                                   const std::stop_token &stop) override;
     [[nodiscard]] core::Result<StoredSecret> readEarlier(const Target &target,
@@ -36,6 +37,11 @@ public:
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) override;
+    /// Marks the secret for deletion in 30 days.
+    [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
+                                         const std::stop_token &stop) override;
+    [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
+                                          const std::stop_token &stop) override;
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
@@ -61,6 +67,7 @@ private:
         QString owner = {};
         /// Region that accepts changes. Other regions have replicas.
         QString primaryRegion = {};
+        bool hasReplicas = false;
         bool isDeleted = false;
         /// A version has the label AWSPENDING of a rotation.
         bool isPending = false;
@@ -76,6 +83,9 @@ private:
     [[nodiscard]] core::Result<codec::JsonDocument>
     call(const QByteArray &operation, QByteArray body, const std::stop_token &stop,
          std::chrono::milliseconds timeout = std::chrono::seconds(15));
+    /// Makes a call that may take effect.
+    [[nodiscard]] WriteStep<void> change(const Target &target, const QByteArray &operation,
+                                         QByteArray body, const std::stop_token &stop);
     /// Fails with NotFound if the secret does not exist.
     [[nodiscard]] core::Result<Facts> describe(const QString &name, const std::stop_token &stop);
     /// Returns the version that this job has written before. Empty if there is none. Fails if the

@@ -124,9 +124,15 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
 
 core::Failure awsDeletion()
 {
-    return failure(ErrorCode::InvalidValue,
-                   u"The secret is marked for deletion in AWS. Restore it with “aws secretsmanager "
-                   "restore-secret”, then request the change again."_s);
+    return failure(
+        ErrorCode::WrongState,
+        u"The secret is marked for deletion in AWS. Undo the request that has deleted it, or "
+        "else use “aws secretsmanager restore-secret”. Then request the change again."_s);
+}
+
+bool isAwsDeletion(const core::Error &error)
+{
+    return error.code == ErrorCode::WrongState;
 }
 
 core::Failure awsRefusal(const HttpsResponse &answer, const AwsCall &call)

@@ -26,5 +26,6 @@ struct AwsCall
 
 /// Returns the message for a secret that is marked for deletion.
 [[nodiscard]] core::Failure awsDeletion();
+[[nodiscard]] bool isAwsDeletion(const core::Error &error);
 
 } // namespace sb::agent

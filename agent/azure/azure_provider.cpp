@@ -180,11 +180,25 @@ Result<AzureVersion> AzureProvider::currentOf(const QString &name, const std::st
     return std::move(versions.front());
 }
 
+Result<StoredSecret> AzureProvider::readMissing(const Target &target, const std::stop_token &stop)
+{
+    StoredSecret missing =
+        missingInCloud(target, u"in the key vault "_s + m_vault.settings().vault.host());
+    if (target.deleteRequestId.isNull())
+        return missing;
+    const auto deleted = m_vault.getDeleted(target.secretRef, stop);
+    if (!deleted && deleted.error().code != ErrorCode::NotFound)
+        return failure(deleted);
+    if (deleted)
+        missing.kept = KeptVersion{.version = deleted->version, .times = azureTimesOf(*deleted)};
+    return missing;
+}
+
 Result<StoredSecret> AzureProvider::readNewest(const Target &target, const std::stop_token &stop)
 {
     const auto current = currentOf(target.secretRef, stop);
     if (!current && current.error().code == ErrorCode::NotFound)
-        return missingInCloud(target, u"in the key vault "_s + m_vault.settings().vault.host());
+        return readMissing(target, stop);
     if (!current)
         return failure(current);
     if (current->isManaged)
@@ -305,8 +319,7 @@ WriteStep<Settled> AzureProvider::addVersion(const Target &target, const StoredS
     if (!current)
         current = AzureVersion{.name = target.secretRef};
     if (current->version != before.shownVersion)
-        return notWritten(
-            failure(ErrorCode::Conflict, u"The secret has changed in the meantime."_s));
+        return notWritten(changedMeanwhile());
     const auto expires = nextExpiryOf(target, *current, *known, bytes, stop);
     if (!expires)
         return notWritten(failure(expires));
@@ -321,6 +334,27 @@ WriteStep<Settled> AzureProvider::addVersion(const Target &target, const StoredS
     if (aftermath.replaced == before.shownVersion)
         aftermath.replaced.reset();
     return writtenAs(*own, std::move(aftermath));
+}
+
+WriteStep<void> AzureProvider::remove(const Target &target, const StoredSecret &before,
+                                      const std::stop_token &stop)
+{
+    const auto current = currentOf(target.secretRef, stop);
+    if (!current)
+        return notWritten(failure(current));
+    if (current->version != before.shownVersion)
+        return notWritten(changedMeanwhile());
+    if (!current->isRecoverable)
+        return notWritten(failure(
+            ErrorCode::InvalidValue,
+            u"This key vault could not bring the secret back. Turn on soft-delete for the key vault, then request the delete again."_s));
+    return m_vault.remove(target, stop);
+}
+
+WriteStep<void> AzureProvider::restore(const Target &target, const StoredSecret &,
+                                       const std::stop_token &stop)
+{
+    return m_vault.recover(target, stop);
 }
 
 Result<Settled> AzureProvider::findByValues(const Target &target, const Versions &later,

@@ -23,6 +23,11 @@ public:
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
            const std::stop_token &stop) override;
+    /// Refuses in a vault that would not keep the deleted secret.
+    [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
+                                         const std::stop_token &stop) override;
+    [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
+                                          const std::stop_token &stop) override;
     /// Returns tags as labels. Leaves out the keys of certificates.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
@@ -49,6 +54,8 @@ private:
                                                 const core::SecretBytes &bytes,
                                                 const std::stop_token &stop) override;
 
+    [[nodiscard]] core::Result<StoredSecret> readMissing(const Target &target,
+                                                         const std::stop_token &stop);
     /// Also returns a version that is disabled, but without its value.
     [[nodiscard]] core::Result<AzureVersion> currentOf(const QString &name,
                                                        const std::stop_token &stop);

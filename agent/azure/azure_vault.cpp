@@ -89,7 +89,8 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
     if (response.status == 401)
         return storeTrouble(u"The key vault rejects a new token of this agent. Check that both "
                             "belong to the same tenant."_s);
-    if (right == "set"_L1 && isVaultReadOnly(codes, textIn(error, u"message")))
+    if (right != "get"_L1 && right != "list"_L1 &&
+        isVaultReadOnly(codes, textIn(error, u"message")))
         return writeTrouble(
             u"The key vault is read-only, as after a failover. Wait for Azure to end that."_s);
     if (response.status == 403)
@@ -102,8 +103,9 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
                 codes.front()));
     if (codes.contains(u"ObjectIsDeletedButRecoverable"_s))
         return failure(ErrorCode::InvalidValue,
-                       u"The secret is deleted, but Azure still keeps it. Recover it with “az "
-                       "keyvault secret recover”, then request the change again."_s);
+                       u"The secret is deleted, but Azure still keeps it. Undo the request that "
+                       u"has deleted it, or else use “az "
+                       "keyvault secret recover”. Then request the change again."_s);
     if (response.status == 409)
         return failure(ErrorCode::Unavailable, u"Azure is busy with this secret."_s);
     return failure(
@@ -145,7 +147,9 @@ std::optional<AzureVersion> azureEntryFrom(const JsonNode &entry)
                         .created = seconds(u"created"),
                         .expires = seconds(u"exp"),
                         .isManaged = managed && managed->isBool() && managed->toBool(),
-                        .isEnabled = !enabled || !enabled->isBool() || enabled->toBool()};
+                        .isEnabled = !enabled || !enabled->isBool() || enabled->toBool(),
+                        .isRecoverable =
+                            textIn(attributes, u"recoveryLevel").contains("Recoverable"_L1)};
 }
 
 Result<AzureVersion> azureVersionFrom(const Result<JsonDocument> &document)
@@ -158,6 +162,13 @@ Result<AzureVersion> azureVersionFrom(const Result<JsonDocument> &document)
         return azureNonsense();
     version->value = value->toSecret();
     return std::move(*version);
+}
+
+WriteStep<void> azureOutcomeOf(CloudChannel::Change sent, const QString &right)
+{
+    if (const auto document = azureDocument(std::move(sent.response), right); !document)
+        return writeFailure(document.error(), sent.mayBeDone);
+    return {};
 }
 
 } // namespace
@@ -173,7 +184,7 @@ AzureVault::AzureVault(AzureSettings settings)
 QUrl AzureVault::urlOf(const QString &path, const QString &moreQuery) const
 {
     QUrl url = m_settings.vault;
-    url.setPath(u"/secrets"_s + path);
+    url.setPath(path);
     url.setQuery(u"api-version=7.4"_s + moreQuery);
     return url;
 }
@@ -181,7 +192,7 @@ QUrl AzureVault::urlOf(const QString &path, const QString &moreQuery) const
 Result<AzureVersion> AzureVault::get(const QString &name, const QString &version,
                                      const std::stop_token &stop)
 {
-    const QString path = u'/' + name + (version.isEmpty() ? QString() : u'/' + version);
+    const QString path = u"/secrets/"_s + name + (version.isEmpty() ? QString() : u'/' + version);
     return azureVersionFrom(azureDocument(m_channel.get(urlOf(path), stop), u"get"_s));
 }
 
@@ -196,17 +207,44 @@ WriteStep<AzureVersion> AzureVault::put(const Target &target, const AzureVersion
             .field(u"exp", std::int64_t{draft.expires})
             .endObject();
     json.key(u"value").utf8(viewOf(draft.value)).endObject();
-    auto sent = m_channel.change(target, CloudChannel::Method::Put, urlOf(u'/' + draft.name),
-                                 json.take(), stop);
+    auto sent = m_channel.change(target, CloudChannel::Method::Put,
+                                 urlOf(u"/secrets/"_s + draft.name), json.take(), stop);
     auto made = azureVersionFrom(azureDocument(std::move(sent.response), u"set"_s));
     if (!made)
         return writeFailure(made.error(), sent.mayBeDone);
     return std::move(*made);
 }
 
+Result<AzureVersion> AzureVault::getDeleted(const QString &name, const std::stop_token &stop)
+{
+    const auto document =
+        azureDocument(m_channel.get(urlOf(u"/deletedsecrets/"_s + name), stop), u"get"_s);
+    if (!document)
+        return failure(document);
+    auto version = azureEntryFrom(document->root());
+    if (!version || version->version.isEmpty())
+        return azureNonsense();
+    return std::move(*version);
+}
+
+WriteStep<void> AzureVault::remove(const Target &target, const std::stop_token &stop)
+{
+    const QUrl url = urlOf(u"/secrets/"_s + target.secretRef);
+    return azureOutcomeOf(m_channel.change(target, CloudChannel::Method::Delete, url, {}, stop),
+                          u"delete"_s);
+}
+
+WriteStep<void> AzureVault::recover(const Target &target, const std::stop_token &stop)
+{
+    const QUrl url = urlOf(u"/deletedsecrets/%1/recover"_s.arg(target.secretRef));
+    return azureOutcomeOf(m_channel.change(target, CloudChannel::Method::Post, url, {}, stop),
+                          u"recover"_s);
+}
+
 QUrl AzureVault::firstPage(const QString &name) const
 {
-    return urlOf(name.isEmpty() ? QString() : u"/%1/versions"_s.arg(name), u"&maxresults=25"_s);
+    return urlOf(name.isEmpty() ? u"/secrets"_s : u"/secrets/%1/versions"_s.arg(name),
+                 u"&maxresults=25"_s);
 }
 
 Result<AzureVault::Page> AzureVault::page(const QUrl &url, const std::stop_token &stop)

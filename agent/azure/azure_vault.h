@@ -23,6 +23,8 @@ struct AzureVersion
     /// It is the private key of a certificate.
     bool isManaged = false;
     bool isEnabled = true;
+    /// The vault would keep the secret for some days after a delete.
+    bool isRecoverable = false;
 };
 
 /// Errors are those of Provider, NotFound for a secret or version that does not exist, and
@@ -48,6 +50,13 @@ public:
     /// Adds a version, and creates the secret if necessary. See CloudChannel::change().
     [[nodiscard]] WriteStep<AzureVersion> put(const Target &target, const AzureVersion &draft,
                                               const std::stop_token &stop);
+    /// Returns the last version of a deleted secret, without its value. Returns NotFound also while
+    /// Azure is still deleting the secret.
+    [[nodiscard]] core::Result<AzureVersion> getDeleted(const QString &name,
+                                                        const std::stop_token &stop);
+    /// Azure completes these two calls after its response.
+    [[nodiscard]] WriteStep<void> remove(const Target &target, const std::stop_token &stop);
+    [[nodiscard]] WriteStep<void> recover(const Target &target, const std::stop_token &stop);
     /// Returns the first page of the versions of a secret, which have no order. Without a name, it
     /// is that of all secrets.
     [[nodiscard]] QUrl firstPage(const QString &name = {}) const;

@@ -3,12 +3,14 @@
 #include "agent/file/file_rights.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/await.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/sha256.h"
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <fcntl.h>
 #include <sys/file.h>
@@ -263,6 +265,17 @@ std::optional<std::int64_t> setChangeTime(int file, const StoredSecret &before)
     return ::futimens(file, times.data()) == 0 ? std::optional(next) : std::nullopt;
 }
 
+/// For a directory in which a file was renamed. That has taken effect, so no fault is a refusal any
+/// more.
+WriteStep<void> syncRenamed(int directory)
+{
+    if (::fsync(directory) == 0)
+        return {};
+    return maybeWritten(
+        failure(ErrorCode::Unavailable, u"The file of the secret cannot be synced to the disk: "_s +
+                                            QString::fromUtf8(std::strerror(errno)) + u'.'));
+}
+
 WriteResult replaceAt(const Target &target, const Place &place, const StoredSecret &before,
                       const SecretBytes &content)
 {
@@ -297,12 +310,74 @@ WriteResult replaceAt(const Target &target, const Place &place, const StoredSecr
     }
     if (::renameat(directory, beside.constData(), directory, place.name.constData()) != 0)
         return lostOrRefused(systemFailure(u"The file of the secret cannot be replaced"_s));
-    // The new content is in place, so no fault is a refusal any more.
-    if (::fsync(directory) != 0)
-        return maybeWritten(failure(ErrorCode::Unavailable,
-                                    u"The file of the secret cannot be synced to the disk: "_s +
-                                        QString::fromUtf8(std::strerror(errno)) + u'.'));
+    if (const auto synced = syncRenamed(directory); !synced)
+        return WriteFailure(synced.error());
     return Written{.version = QString::number(*changed)};
+}
+
+QByteArray deletedNameOf(const Target &target)
+{
+    return ".deleted-" + core::toText(target.deleteRequestId).toLatin1();
+}
+
+/// Returns the `shownVersion` of a file, or an empty text if no regular file has this name.
+Result<QString> shownVersionAt(int directory, const QByteArray &name)
+{
+    struct stat facts = {};
+    if (::fstatat(directory, name.constData(), &facts, AT_SYMLINK_NOFOLLOW) != 0 && errno != ENOENT)
+        return systemFailure(u"The file of the secret cannot be examined"_s);
+    return S_ISREG(facts.st_mode) ? QString::number(changeTimeOf(facts)) : QString();
+}
+
+/// Never replaces a file. Sets errno if it returns false.
+bool renameToFreeName(int directory, const QByteArray &from, const QByteArray &to)
+{
+    if (::renameat2(directory, from.constData(), directory, to.constData(), RENAME_NOREPLACE) == 0)
+        return true;
+    if (errno != EINVAL && errno != ENOSYS)
+        return false;
+    // NFS lacks that flag. There, only the root's lock keeps writers out between these two calls.
+    struct stat facts = {};
+    if (::fstatat(directory, to.constData(), &facts, AT_SYMLINK_NOFOLLOW) == 0)
+        errno = EEXIST;
+    return errno == ENOENT &&
+           ::renameat(directory, from.constData(), directory, to.constData()) == 0;
+}
+
+enum class FileMove { Delete, Restore };
+
+/// Renames the file of a secret to its deleted name or back, if the file has this `shownVersion`.
+WriteStep<void> moveSecret(const QString &root, const Target &target, FileMove move,
+                           const QString &version, const std::stop_token &stop)
+{
+    const auto place = placeOf(root, target, Missing::IsAnError);
+    if (!place)
+        return notWritten(failure(place));
+    const auto lock = lockRoot(root, stop);
+    if (!lock)
+        return notWritten(failure(lock));
+    const int directory = place->directory.number();
+    const QByteArray from = move == FileMove::Delete ? place->name : deletedNameOf(target);
+    const QByteArray to = move == FileMove::Delete ? deletedNameOf(target) : place->name;
+    const auto found = shownVersionAt(directory, from);
+    if (!found || *found != version)
+        return notWritten(found ? changedMeanwhile() : failure(found));
+    if (!maySend(target))
+        return notWritten(claimEnded());
+    if (!renameToFreeName(directory, from, to)) {
+        if (errno == EEXIST)
+            return notWritten(
+                failure(ErrorCode::InvalidValue,
+                        u"The file %1 exists already, and the agent replaces no file."_s.arg(
+                            core::quoted(QFile::decodeName(to)))));
+        return lostOrRefused(
+            systemFailure(u"The file of the secret cannot be renamed in its directory"_s));
+    }
+    // A program that ignores the lock may have written the file at the last moment.
+    if (move == FileMove::Delete && shownVersionAt(directory, to).value_or(version) != version &&
+        renameToFreeName(directory, to, from))
+        return notWritten(changedMeanwhile());
+    return syncRenamed(directory);
 }
 
 /// Checks that a file can be created in the root and synced to disk.
@@ -338,7 +413,27 @@ Result<StoredSecret> FileProvider::read(const Target &target, const std::stop_to
         return StoredSecret{};
     if (!place)
         return failure(place);
-    return readAt(*place);
+    auto stored = readAt(*place);
+    if (!stored || stored->exists || target.deleteRequestId.isNull())
+        return stored;
+    const auto kept = shownVersionAt(place->directory.number(), deletedNameOf(target));
+    if (!kept)
+        return failure(kept);
+    if (!kept->isEmpty())
+        stored->kept = KeptVersion{.version = *kept};
+    return stored;
+}
+
+WriteStep<void> FileProvider::remove(const Target &target, const StoredSecret &before,
+                                     const std::stop_token &stop)
+{
+    return moveSecret(m_root, target, FileMove::Delete, before.shownVersion, stop);
+}
+
+WriteStep<void> FileProvider::restore(const Target &target, const StoredSecret &deleted,
+                                      const std::stop_token &stop)
+{
+    return moveSecret(m_root, target, FileMove::Restore, deleted.kept.value().version, stop);
 }
 
 Result<void> FileProvider::probe(const std::stop_token &)
@@ -381,8 +476,7 @@ WriteResult FileProvider::replace(const Target &target, const StoredSecret &befo
     if (!now)
         return notWritten(failure(now));
     if (now->exists != before.exists || now->version != before.version)
-        return notWritten(
-            failure(ErrorCode::Conflict, u"The secret has changed in the meantime."_s));
+        return notWritten(changedMeanwhile());
     return replaceAt(target, *place, *now, content);
 }
 

@@ -20,6 +20,12 @@ public:
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) override;
+    /// Renames the file to `.deleted-REQUEST_ID` in its directory, where the file keeps its
+    /// readers. No secret has such a name, because it does not end with `.json`.
+    [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
+                                         const std::stop_token &stop) override;
+    [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
+                                          const std::stop_token &stop) override;
 
     /// Lists every `<ref>.json` below the root. Follows no link, but names it as left out. The
     /// version is the modification time, because a digest would reveal something about the content.

@@ -354,7 +354,7 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
     if (bytes.isEmpty())
         return notWritten(
             failure(ErrorCode::InvalidValue, u"Google does not accept an empty value."_s));
-    const auto changed = failure(ErrorCode::Conflict, u"The secret has changed in the meantime."_s);
+    const auto changed = changedMeanwhile();
     bool mayBeAdded = false;
     const auto add = [&]() -> Result<JsonDocument> {
         // The content, too: a secret that is created again has the same numbers.

@@ -1,5 +1,6 @@
 #include "agent/jobs/job_execution.h"
 
+#include "agent/jobs/delete_job.h"
 #include "agent/jobs/discovery.h"
 #include "agent/jobs/job_work.h"
 #include "agent/jobs/patch_job.h"
@@ -165,6 +166,8 @@ Result<ParsedJob> parseJob(const client::ClaimedJob &claimed)
 Result<JobResult> executeJob(const JobTools &tools, const ParsedJob &job, JobState &state,
                              const std::stop_token &stop)
 {
+    if (isDeleteOrRestore(job))
+        return deleteOrRestore(tools, job, state, stop);
     if (job.jobType == "patch"_L1)
         return patch(tools, job, state, stop);
     if (job.jobType == "read"_L1)

@@ -10,6 +10,7 @@
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
+using client::ApiCallback;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
@@ -61,6 +62,11 @@ Result<Work> workFrom(const JobTools &tools, const ParsedJob &job)
 core::Failure invalidJob(const QString &fault)
 {
     return failure(ErrorCode::InvalidValue, u"The job is not valid: %1."_s.arg(fault));
+}
+
+core::Failure stopped()
+{
+    return failure(ErrorCode::Unavailable, u"The agent was stopped."_s);
 }
 
 core::Failure noStore(const Stores &stores, const QString &type, const QString &cluster)
@@ -121,6 +127,32 @@ Result<StoredSecret> readTarget(const JobTools &tools, const Work &work, JobStat
         stored = failure(allowed);
     state.lastRead = stored ? stateOfRead(tools, work, *stored) : std::nullopt;
     return stored;
+}
+
+Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
+                         const client::WriteRecord &write, const std::stop_token &stop)
+{
+    const auto recorded =
+        callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> done) {
+            tools.api.recordWrite(job.claim, write, context, std::move(done));
+        });
+    // Approvers or an earlier claim have seen a secret, and there is none any more.
+    if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
+        return failure(ErrorCode::InvalidValue, recorded.error().error.message);
+    // A server of an older version does not know the call. It knows `renew`, which proves the
+    // claim.
+    if (!recorded && recorded.error().status == 404) {
+        const auto renewed = callWithRetry<std::chrono::milliseconds>(
+            tools.random, stop, [&](QObject *context, ApiCallback<std::chrono::milliseconds> done) {
+                tools.api.renew(job.claim, context, std::move(done));
+            });
+        return renewed ? Result<void>()
+                       : Result<void>(
+                             serverRefusal(u"The claim of the job cannot be renewed."_s, renewed));
+    }
+    return recorded ? Result<void>()
+                    : Result<void>(serverRefusal(u"The version of the secret cannot be recorded."_s,
+                                                 recorded));
 }
 
 } // namespace sb::agent

@@ -24,6 +24,8 @@ struct Work
 /// `fault` is a sentence without its full stop, such as `it has no values`.
 [[nodiscard]] core::Failure invalidJob(const QString &fault);
 
+[[nodiscard]] core::Failure stopped();
+
 /// Says which store the agent lacks for a job.
 [[nodiscard]] core::Failure noStore(const Stores &stores, const QString &type,
                                     const QString &cluster);
@@ -42,6 +44,11 @@ struct Work
 /// the job is no longer allowed once the store has answered.
 [[nodiscard]] core::Result<StoredSecret> readTarget(const JobTools &tools, const Work &work,
                                                     JobState &state, const std::stop_token &stop);
+
+/// Tells the server which version this agent has read. Without its consent nothing is written.
+[[nodiscard]] core::Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
+                                             const client::WriteRecord &write,
+                                             const std::stop_token &stop);
 
 /// Keeps the code ClaimLost, after which this agent must not report the job's outcome.
 template <typename T>

@@ -12,7 +12,6 @@
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
-using client::ApiCallback;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
@@ -34,11 +33,6 @@ struct PatchJob
     QString mark = {};
     const std::stop_token &stop;
 };
-
-core::Failure stopped()
-{
-    return failure(ErrorCode::Unavailable, u"The agent was stopped."_s);
-}
 
 /// Begins with a space, or is empty.
 QString placeText(const StoredSecret &missing)
@@ -182,37 +176,6 @@ bool areKeysAsBefore(const PatchJob &run, const StoredSecret &before, const Stor
                       });
 }
 
-/// Tells the server which version this agent has read. Without its consent nothing is written.
-Result<void> record(const PatchJob &run, const StoredSecret &before)
-{
-    const JobTools &tools = run.tools;
-    const auto recorded =
-        callWithRetry<void>(tools.random, run.stop, [&](QObject *context, ApiCallback<void> done) {
-            tools.api.recordWrite(
-                run.job.claim,
-                {.version = before.shownVersion, .exists = before.exists, .mark = run.mark},
-                context, std::move(done));
-        });
-    // Approvers or an earlier claim have seen a secret, and there is none any more.
-    if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
-        return failure(ErrorCode::InvalidValue, recorded.error().error.message);
-    // A server of an older version does not know the call. It knows `renew`, which proves the
-    // claim.
-    if (!recorded && recorded.error().status == 404) {
-        const auto renewed = callWithRetry<std::chrono::milliseconds>(
-            tools.random, run.stop,
-            [&](QObject *context, ApiCallback<std::chrono::milliseconds> done) {
-                tools.api.renew(run.job.claim, context, std::move(done));
-            });
-        return renewed ? Result<void>()
-                       : Result<void>(
-                             serverRefusal(u"The claim of the job cannot be renewed."_s, renewed));
-    }
-    return recorded ? Result<void>()
-                    : Result<void>(serverRefusal(u"The version of the secret cannot be recorded."_s,
-                                                 recorded));
-}
-
 /// A stored secret with the changes of a patch.
 struct Merged
 {
@@ -300,7 +263,9 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     if (const auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
         !kept)
         return failure(kept);
-    auto recorded = record(run, before);
+    auto recorded = recordWrite(
+        tools, run.job, {.version = before.shownVersion, .exists = before.exists, .mark = run.mark},
+        run.stop);
     if (recorded && tools.order)
         recorded = tools.order->beforeWrite({.version = before.shownVersion, .mark = run.mark});
     if (!recorded)

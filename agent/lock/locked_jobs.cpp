@@ -1,5 +1,6 @@
 #include "agent/lock/locked_jobs.h"
 
+#include "agent/jobs/delete_job.h"
 #include "agent/jobs/discovery.h"
 #include "agent/jobs/job_work.h"
 #include "agent/lock/order_job.h"
@@ -59,6 +60,10 @@ Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores, con
 Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools, const ParsedJob &job,
                                    JobState &state, const std::stop_token &stop)
 {
+    // Neither an order nor a place of the lock file can allow these jobs.
+    if (isDeleteOrRestore(job))
+        return lock::notInLock(
+            u"An agent with a lock file neither deletes nor restores a secret."_s);
     const auto file = guard.current();
     if (!file)
         return failure(file);

@@ -64,8 +64,9 @@ CloudChannel::Change CloudChannel::change(const Target &target, Method method, c
         request.stop = {};
         if (!maySend(target))
             return claimEnded();
-        auto response =
-            method == Method::Put ? m_fresh.put(request, body) : m_fresh.post(request, body);
+        auto response = method == Method::Delete ? m_fresh.remove(request)
+                        : method == Method::Put  ? m_fresh.put(request, body)
+                                                 : m_fresh.post(request, body);
         isSent = !response || mayBeDone(response->status);
         return response;
     };

@@ -20,7 +20,7 @@ public:
         QString caSetting = {};
     };
 
-    enum class Method { Post, Put };
+    enum class Method { Post, Put, Delete };
 
     struct Change
     {

@@ -50,7 +50,8 @@ StoredSecret missingInCloud(const Target &target, const QString &place)
 Result<StoredSecret> disabledInCloud(const Target &target, const QString &version,
                                      const QString &cloud)
 {
-    if (!target.isWhole || target.patchedKeys.isEmpty())
+    const bool replacesAll = target.isWhole && !target.patchedKeys.isEmpty();
+    if (!replacesAll && target.deleteRequestId.isNull())
         return failure(ErrorCode::InvalidValue,
                        u"The newest version is disabled in %1. Enable it there, or replace the "
                        "whole secret with a change of the key “value”."_s.arg(cloud));

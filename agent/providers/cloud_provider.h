@@ -15,7 +15,7 @@ namespace sb::agent {
 /// `place` is as in StoredSecret.
 [[nodiscard]] StoredSecret missingInCloud(const Target &target, const QString &place);
 /// For a secret whose newest version is disabled, as after a leak. Only a patch of the whole
-/// content can do without that version. `cloud` is `Azure` or `Google`.
+/// content, a delete and a restore can do without that version. `cloud` is `Azure` or `Google`.
 [[nodiscard]] core::Result<StoredSecret>
 disabledInCloud(const Target &target, const QString &version, const QString &cloud);
 

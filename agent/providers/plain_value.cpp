@@ -33,7 +33,7 @@ core::Result<SecretBytes> onlyValueIn(const SecretBytes &content)
         return failure(
             ErrorCode::InvalidValue,
             u"The secret is not a JSON object, so its only key “value” cannot be removed. "
-            "Delete the secret in its store instead."_s);
+            "Delete the secret instead."_s);
     if (members->size() != 1 || members->front().name != api::keyOfPlainSecret ||
         !members->front().text)
         return failure(

@@ -30,6 +30,18 @@ core::Failure claimEnded()
     return core::failure(core::ErrorCode::ClaimLost, u"The claim of this job has ended."_s);
 }
 
+core::Failure changedMeanwhile()
+{
+    return core::failure(core::ErrorCode::Conflict, u"The secret has changed in the meantime."_s);
+}
+
+core::Failure cannotDelete()
+{
+    return core::failure(core::ErrorCode::InvalidValue,
+                         u"This kind of secret store cannot bring a deleted secret back, so the "
+                         "agent deletes none. Delete the secret in its store."_s);
+}
+
 bool isTrouble(const core::Error &error)
 {
     return error.code == core::ErrorCode::PlaceDown || isStoreTrouble(error);
@@ -91,6 +103,16 @@ std::optional<Outline> Provider::outlineOf(const Target &, const StoredSecret &,
     if (!bundle)
         return std::nullopt;
     return Outline{.form = u"keys"_s, .keys = bundle->keys()};
+}
+
+WriteStep<void> Provider::remove(const Target &, const StoredSecret &, const std::stop_token &)
+{
+    return notWritten(cannotDelete());
+}
+
+WriteStep<void> Provider::restore(const Target &, const StoredSecret &, const std::stop_token &)
+{
+    return notWritten(cannotDelete());
 }
 
 core::Result<Settled> Provider::settle(const Target &, const QString &version,

@@ -60,6 +60,8 @@ struct Target
     std::optional<core::Timestamp> dueAt = {};
     /// The `shownVersion` whose values an undo restores.
     QString restoredVersion = {};
+    /// Set for a delete and for its restore: the request of the delete.
+    QUuid deleteRequestId = {};
 };
 
 /// `write` calls this right before it sends a change that may take effect. After `false` it must
@@ -72,6 +74,10 @@ struct Target
 }
 
 [[nodiscard]] core::Failure claimEnded();
+/// The Conflict of a write that another writer has overtaken.
+[[nodiscard]] core::Failure changedMeanwhile();
+/// For a store without ProviderType::canDelete.
+[[nodiscard]] core::Failure cannotDelete();
 
 /// Form of the values in a secret's content.
 enum class ValueForm {
@@ -79,6 +85,14 @@ enum class ValueForm {
     Text,
     /// Bytes in base64. Any value can be written.
     Base64,
+};
+
+/// The version of a deleted secret that a restore would bring back.
+struct KeptVersion
+{
+    /// A `shownVersion`.
+    QString version = {};
+    VersionTimes times = {};
 };
 
 struct StoredSecret
@@ -107,9 +121,11 @@ struct StoredSecret
     /// Listings leave it out.
     bool isUnlisted = false;
     /// The store does not give out this version, so `content` has no keys. Only a patch that
-    /// replaces the whole content gets such a secret.
+    /// replaces the whole content, a delete and a restore get such a secret.
     bool isDisabled = false;
     VersionTimes times = {};
+    /// For a secret that does not exist. Only a read with Target::deleteRequestId must set it.
+    std::optional<KeptVersion> kept = {};
 };
 
 /// A secret without its values.
@@ -316,6 +332,17 @@ public:
     [[nodiscard]] virtual WriteResult write(const Target &target, const StoredSecret &before,
                                             const core::SecretBytes &content,
                                             const std::stop_token &stop) = 0;
+
+    /// Deletes the secret so that `restore` can bring it back, or else refuses. Never destroys a
+    /// value. `before` is from a read of this target. No later version is deleted, as far as the
+    /// store can promise that. Errors are those of `write`. This implementation and the next are
+    /// for stores that cannot delete.
+    [[nodiscard]] virtual WriteStep<void> remove(const Target &target, const StoredSecret &before,
+                                                 const std::stop_token &stop);
+    /// Brings back the version that `deleted`, from a read of this target, has as `kept`. Never
+    /// replaces a secret.
+    [[nodiscard]] virtual WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
+                                                  const std::stop_token &stop);
 
     /// False if `write` can only notice another writer, and not keep from replacing its version.
     [[nodiscard]] virtual bool bindsWrites() const { return true; }

@@ -8,6 +8,7 @@
 #include "shared/api/location.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <utility>
@@ -178,9 +179,10 @@ Result<VaultProvider::Entry> VaultProvider::entryOf(const Target &target) const
             "slashes."_s);
     if (const QString fault = api::validateStoreName(u"vault", ref); !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
+    const QString name = below(m_settings.kvPrefix, ref);
     return Entry{.mount = place->mount,
-                 .path = u"/v1/"_s + vaultPath(place->mount) + u"/data/"_s +
-                         vaultPath(below(m_settings.kvPrefix, ref))};
+                 .name = name,
+                 .path = u"/v1/"_s + vaultPath(place->mount) + u"/data/"_s + vaultPath(name)};
 }
 
 Result<HttpResponse> VaultProvider::call(VaultChannel &channel, const VaultCall &wanted,
@@ -354,8 +356,12 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
     if (response->status == 404) {
         if (const auto absent = checkIsAbsence(*response); !absent)
             return failure(absent);
-        return StoredSecret{.version = QString::number(version.value_or(0)),
-                            .shownVersion = QString::number(version.value_or(0))};
+        const QString number = QString::number(version.value_or(0));
+        StoredSecret missing{.version = number, .shownVersion = number};
+        if (version && !metadataIn(*response).value("destroyed"_L1).toBool())
+            missing.kept = KeptVersion{.version = number,
+                                       .times = versionTimesIn(memberJson(outer, u"metadata"_s))};
+        return missing;
     }
     auto content = memberJson(outer, u"data"_s);
     if (!version || !content)
@@ -490,6 +496,48 @@ std::optional<WriteResult> VaultProvider::patch(VaultChannel &channel, const Ent
         return notWritten(
             failure(ErrorCode::Conflict, u"The secret was deleted in the meantime."_s));
     return outcomeOf(*response, entry.mount);
+}
+
+WriteStep<void> VaultProvider::remove(const Target &target, const StoredSecret &before,
+                                      const std::stop_token &stop)
+{
+    return markVersion(target, u"delete"_s, before.shownVersion, stop);
+}
+
+WriteStep<void> VaultProvider::restore(const Target &target, const StoredSecret &deleted,
+                                       const std::stop_token &stop)
+{
+    return markVersion(target, u"undelete"_s, deleted.kept.value().version, stop);
+}
+
+WriteStep<void> VaultProvider::markVersion(const Target &target, const QString &action,
+                                           const QString &version, const std::stop_token &stop)
+{
+    const auto entry = entryOf(target);
+    if (!entry)
+        return notWritten(failure(entry));
+    VaultChannel channel(m_settings);
+    if (const auto token = m_session.token(channel.sender(), stop); !token)
+        return notWritten(failure(token));
+    if (!maySend(target))
+        return notWritten(claimEnded());
+    const QString path = entry->mount + u'/' + action + u'/' + entry->name;
+    const auto response =
+        call(channel,
+             {.method = "POST"_ba,
+              .path = u"/v1/"_s + vaultPath(path),
+              .body = R"({"versions":[)" + QByteArray::number(version.toLongLong()) + "]}"},
+             stop);
+    if (!response)
+        return lostOrRefused(failure(response));
+    if (response->status == 403)
+        return notWritten(failure(
+            ErrorCode::Forbidden,
+            u"The agent's policy in Vault needs the capability “update” on the path %1."_s.arg(
+                core::quoted(path))));
+    if (response->status != 200 && response->status != 204)
+        return lostOrRefused(vaultRefusal(*response));
+    return {};
 }
 
 Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,

@@ -33,6 +33,12 @@ public:
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) override;
+    /// Deletes only the version of `before`. So a restore revives no version that somebody else has
+    /// deleted.
+    [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
+                                         const std::stop_token &stop) override;
+    [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
+                                          const std::stop_token &stop) override;
     /// Reads the version that follows `version`, because a write can only have made that one.
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
@@ -65,6 +71,8 @@ private:
     struct Entry
     {
         QString mount = {};
+        /// Path below the mount, with all prefixes.
+        QString name = {};
         /// Path of the secret's data for a VaultCall.
         QString path = {};
     };
@@ -86,6 +94,9 @@ private:
                                                    const StoredSecret &before,
                                                    const core::SecretBytes &content,
                                                    const std::stop_token &stop);
+    /// `action` is `delete` or `undelete`.
+    [[nodiscard]] WriteStep<void> markVersion(const Target &target, const QString &action,
+                                              const QString &version, const std::stop_token &stop);
     /// Runs the calls in parallel. Each answer has status 200, 403 or 404.
     [[nodiscard]] core::Result<std::vector<client::HttpResponse>>
     callAll(VaultChannel &channel, const std::vector<VaultCall> &wanted,

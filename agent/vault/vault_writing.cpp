@@ -55,8 +55,7 @@ bool isNoPatch(int status)
 WriteResult outcomeOf(const HttpResponse &response, const QString &mount)
 {
     if (isLostCas(response))
-        return notWritten(
-            failure(ErrorCode::Conflict, u"The secret has changed in the meantime."_s));
+        return notWritten(changedMeanwhile());
     // KV version 1 answers 204. It has stored the body as an entry of its own.
     if (response.status == 204)
         return maybeWritten(failure(

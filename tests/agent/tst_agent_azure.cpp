@@ -315,7 +315,7 @@ private Q_SLOTS:
         m_vault->remove(u"gone"_s);
         for (const auto &[name, cause] :
              {std::pair(u"off"_s, u"is disabled"_s), std::pair(u"cert"_s, u"certificate"_s),
-              std::pair(u"gone"_s, u"Recover it"_s)}) {
+              std::pair(u"gone"_s, u"Undo the request"_s)}) {
             const JobEnd end = patch(name, u"value"_s, "new");
             QVERIFY2(end.error.contains(cause) && end.wroteNothing, qPrintable(end.error));
         }

@@ -346,9 +346,9 @@ private Q_SLOTS:
         m_aws->setOwner(m_app.secretRef, {});
         m_aws->markDeleted(m_app.secretRef);
         const auto gone = m_provider->read(m_app, {});
-        QCOMPARE(gone.error().code, ErrorCode::InvalidValue);
-        QVERIFY(gone.error().message.contains("restore-secret"_L1));
-        QCOMPARE(write(m_app, before, "{}"), ErrorCode::InvalidValue);
+        QVERIFY(gone && !gone->exists && !gone->isOnlyName);
+        QVERIFY(gone->whyReadOnly.contains("restore-secret"_L1));
+        QCOMPARE(write(m_app, before, "{}"), ErrorCode::WrongState);
     }
 
     void tagsLimitTheTarget()

@@ -49,8 +49,8 @@ private Q_SLOTS:
         QTest::addColumn<bool>("waits");
         QTest::newRow("role") << 403 << u"ForbiddenByRbac"_s << u"right to set"_s << false;
         QTest::newRow("access policy") << 403 << u"AccessDenied"_s << u"right to set"_s << false;
-        QTest::newRow("deleted") << 409 << u"ObjectIsDeletedButRecoverable"_s << u"Recover"_s
-                                 << false;
+        QTest::newRow("deleted") << 409 << u"ObjectIsDeletedButRecoverable"_s
+                                 << u"Undo the request"_s << false;
         QTest::newRow("firewall") << 403 << u"ForbiddenByFirewall"_s << u"network"_s << true;
         QTest::newRow("perimeter") << 403 << u"ForbiddenByNsp"_s << u"perimeter"_s << true;
         QTest::newRow("unknown") << 403 << u"ForbiddenByNews"_s << u"ForbiddenByNews"_s << false;

@@ -3,8 +3,10 @@
 #include "agent/file/file_provider.h"
 #include "tests/support/time_limit.h"
 
+#include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/prctl.h>
@@ -19,6 +21,7 @@
 #include <QElapsedTimer>
 #include <QFile>
 #include <QJsonObject>
+#include <QScopedValueRollback>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -36,6 +39,8 @@ constexpr auto ownersFile = QFile::ReadOwner | QFile::WriteOwner;
 
 /// While this is true, directories cannot be synced, as if their file system had become read-only.
 bool isSyncBroken = false;
+/// While this is true, a rename takes no flags, as on NFS.
+bool isRenamePlain = false;
 
 QFile::Permissions rightsOf(const QString &path)
 {
@@ -116,6 +121,17 @@ extern "C" int fsync(int file)
     return static_cast<int>(::syscall(SYS_fsync, file));
 }
 
+/// Replaces the function of the C library in this program.
+extern "C" int renameat2(int from, const char *oldName, int to, const char *newName,
+                         unsigned flags) noexcept
+{
+    if (isRenamePlain && flags != 0) {
+        errno = EINVAL;
+        return -1;
+    }
+    return static_cast<int>(::syscall(SYS_renameat2, from, oldName, to, newName, flags));
+}
+
 class TestFileProvider : public QObject
 {
     Q_OBJECT
@@ -162,6 +178,89 @@ private Q_SLOTS:
         QCOMPARE(::stat(file.constData(), &facts), 0);
         QCOMPARE(int(facts.st_mode & 07777), 0644);
         QCOMPARE(facts.st_uid, mayGive ? other : ::geteuid());
+    }
+
+    void aDeletedFileIsNoSecretAndKeepsItsReaders()
+    {
+        FileProvider provider(m_root->path());
+        const Target target{.secretRef = u"app/db"_s, .deleteRequestId = QUuid::createUuid()};
+        const QString deleted =
+            u"app/.deleted-"_s + target.deleteRequestId.toString(QUuid::WithoutBraces);
+        QVERIFY(provider.write(target, {}, SecretBytes::copyOf("[1]"), {}).has_value());
+        const auto rights = ownersFile | QFile::ReadGroup;
+        QVERIFY(QFile::setPermissions(path(u"app/db.json"_s), rights));
+        QVERIFY(provider.remove(target, provider.read(target, {}).value(), {}).has_value());
+        QCOMPARE(rightsOf(path(deleted)), rights);
+
+        const auto found = provider.list(
+            {.leaveOut = [](const QString &ref, const QString &) { QFAIL(qPrintable(ref)); }}, {});
+        QVERIFY(found && found->empty());
+        for (const QString &ref :
+             {deleted, QString(deleted + u"/x"_s), QString(deleted + QChar(0))}) {
+            const auto read = provider.read({.secretRef = ref}, {});
+            QVERIFY(!read || !read->exists);
+            QCOMPARE(
+                provider.write({.secretRef = ref}, {}, SecretBytes::copyOf("{}"), {}).has_value(),
+                ref == deleted);
+        }
+        QCOMPARE(contentOf(path(deleted)), "[1]");
+        QVERIFY(provider.restore(target, provider.read(target, {}).value(), {}).has_value());
+        QCOMPARE(contentOf(path(u"app/db.json"_s)), "[1]");
+        QCOMPARE(rightsOf(path(u"app/db.json"_s)), rights);
+        QVERIFY(!QFile::exists(path(deleted)));
+    }
+
+    void aWriterWithoutTheLockLosesNoFile_data()
+    {
+        QTest::addColumn<bool>("isNfs");
+        QTest::newRow("local") << false;
+        QTest::newRow("NFS") << true;
+    }
+
+    void aWriterWithoutTheLockLosesNoFile()
+    {
+        QFETCH(bool, isNfs);
+        const QScopedValueRollback plain(isRenamePlain, isNfs);
+        FileProvider provider(m_root->path());
+        const QString file = path(u"db.json"_s);
+        const Target target{.secretRef = u"db"_s, .deleteRequestId = QUuid::createUuid()};
+        const auto writtenAtLastMoment = [&](const QByteArray &content) {
+            Target raced = target;
+            raced.holdsClaim = [=] {
+                write(file, content);
+                const std::array<timespec, 2> longAgo{};
+                return ::utimensat(AT_FDCWD, qPrintable(file), longAgo.data(), 0) == 0;
+            };
+            return raced;
+        };
+        write(file, "[1]");
+        const auto removed =
+            provider.remove(writtenAtLastMoment("[2]"), provider.read(target, {}).value(), {});
+        QVERIFY(!removed && !removed.error().mayHaveWritten);
+        QCOMPARE(contentOf(file), "[2]");
+
+        QVERIFY(provider.remove(target, provider.read(target, {}).value(), {}).has_value());
+        const auto restored =
+            provider.restore(writtenAtLastMoment("[3]"), provider.read(target, {}).value(), {});
+        QVERIFY(!restored && !restored.error().mayHaveWritten);
+        // The new file has the time of the deleted one, as after `cp -p`.
+        QVERIFY(!provider.remove(target, provider.read(target, {}).value(), {}));
+        QCOMPARE(contentOf(file), "[3]");
+        QVERIFY(QFile::remove(file));
+        QVERIFY(provider.restore(target, provider.read(target, {}).value(), {}).has_value());
+        QCOMPARE(contentOf(file), "[2]");
+    }
+
+    void nothingIsDeletedWithoutTheClaim()
+    {
+        FileProvider provider(m_root->path());
+        const Target target{.secretRef = u"db"_s,
+                            .holdsClaim = [] { return false; },
+                            .deleteRequestId = QUuid::createUuid()};
+        write(path(u"db.json"_s), "[1]");
+        QCOMPARE(provider.remove(target, provider.read(target, {}).value(), {}).error().code,
+                 ErrorCode::ClaimLost);
+        QCOMPARE(contentOf(path(u"db.json"_s)), "[1]");
     }
 
     /// These names belong to the lock, to bundles and to temporary files.

@@ -84,6 +84,8 @@ Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &
          .body = call.body},
         credentials, {.region = region.toLatin1(), .service = m_service.name.toLatin1()}, m_now());
     request.headers.insert(request.headers.end(), signature.begin(), signature.end());
+    if (call.mustNotRepeat)
+        return outbound::HttpsClient(outbound::everyNetwork()).post(request, call.body);
     return m_client.post(request, call.body);
 }
 

@@ -25,6 +25,8 @@ struct Call
     std::chrono::milliseconds timeout{10'000};
     qint64 maxResponseSize = 64 * 1024;
     std::stop_token stop = {};
+    /// Uses a new connection, because libcurl sends a call again if a kept one has died.
+    bool mustNotRepeat = false;
 };
 
 /// Blocks the caller. Thread-safe.

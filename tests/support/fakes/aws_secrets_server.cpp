@@ -97,6 +97,24 @@ void AwsSecretsServer::setPrimaryRegion(const QString &name, const QString &regi
     m_secrets.at(name).primaryRegion = region;
 }
 
+void AwsSecretsServer::addReplica(const QString &name, const QString &region)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_secrets.at(name).replicaRegion = region;
+}
+
+void AwsSecretsServer::destroy(const QString &name)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_secrets.erase(name);
+}
+
+bool AwsSecretsServer::isDeleted(const QString &name) const
+{
+    const std::scoped_lock lock(m_mutex);
+    return !m_secrets.contains(name) || m_secrets.at(name).isDeleted;
+}
+
 QByteArray AwsSecretsServer::content(const QString &name) const
 {
     const std::scoped_lock lock(m_mutex);
@@ -219,10 +237,21 @@ ScriptedResponse AwsSecretsServer::perform(const QByteArray &operation, const QJ
         return describe(name, secret);
     if (operation == "ListSecretVersionIds")
         return listVersions(secret, body);
+    if (operation == "RestoreSecret") {
+        secret.isDeleted = false;
+        return awsResponse({{u"Name"_s, name}});
+    }
     if (secret.isDeleted)
         return awsRefusal(u"InvalidRequestException"_s,
                           u"You can't perform this operation on the secret because it was marked "
                           "for deletion."_s);
+    if (operation == "DeleteSecret") {
+        // Stricter than AWS: the manual promises exactly this window, and no force.
+        if (body != QJsonObject{{u"SecretId"_s, name}, {u"RecoveryWindowInDays"_s, 30}})
+            return awsRefusal(u"InvalidParameterException"_s);
+        secret.isDeleted = true;
+        return awsResponse({{u"Name"_s, name}});
+    }
     if (operation == "GetSecretValue" && body.contains("VersionId"_L1)) {
         const auto version = secret.versions.find(body["VersionId"_L1].toString());
         if (version == secret.versions.end())
@@ -290,6 +319,9 @@ ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &s
         answer[u"OwningService"_s] = secret.owner;
     if (!secret.primaryRegion.isEmpty())
         answer[u"PrimaryRegion"_s] = secret.primaryRegion;
+    if (!secret.replicaRegion.isEmpty())
+        answer[u"ReplicationStatus"_s] =
+            QJsonArray{QJsonObject{{u"Region"_s, secret.replicaRegion}}};
     if (secret.isDeleted)
         answer[u"DeletedDate"_s] = 1.76e9;
     return awsResponse(answer);

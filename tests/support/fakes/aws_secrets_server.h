@@ -59,7 +59,12 @@ public:
     void setOwner(const QString &name, const QString &service);
     void setTags(const QString &name, const QJsonObject &tags);
     void setPrimaryRegion(const QString &name, const QString &region);
+    void addReplica(const QString &name, const QString &region);
+    /// Removes a secret for good, like the end of its recovery window.
+    void destroy(const QString &name);
 
+    /// Also true for a secret that is destroyed.
+    [[nodiscard]] bool isDeleted(const QString &name) const;
     /// Returns the current value, text or bytes. Empty if there is none.
     [[nodiscard]] QByteArray content(const QString &name) const;
     [[nodiscard]] bool isBinary(const QString &name) const;
@@ -93,6 +98,7 @@ private:
         QJsonObject tags = {};
         QString owner = {};
         QString primaryRegion = {};
+        QString replicaRegion = {};
         bool isDeleted = false;
     };
 

@@ -35,8 +35,14 @@ QByteArray azureOperationOf(const ScriptedRequest &request)
 {
     const QStringList parts =
         QUrl::fromEncoded(request.target).path().split(u'/', Qt::SkipEmptyParts);
+    if (parts.value(0) == "deletedsecrets"_L1 && request.method == "GET")
+        return "deleted";
+    if (parts.value(0) == "deletedsecrets"_L1)
+        return request.method == "POST" && parts.value(2) == "recover"_L1 ? "recover" : "purge";
     if (parts.value(0) != "secrets"_L1)
         return "token";
+    if (request.method == "DELETE")
+        return "delete";
     if (request.method == "PUT")
         return "set";
     if (parts.size() == 1)
@@ -80,6 +86,8 @@ QString AzureVaultServer::put(const QString &name, const QByteArray &value,
     QString version = QUuid::createUuid().toString(QUuid::Id128);
     QJsonObject attributes = members[u"attributes"].toObject();
     attributes[u"enabled"] = attributes.value(u"enabled").toBool(true);
+    attributes[u"recoveryLevel"] =
+        attributes.value(u"recoveryLevel").toString(u"Recoverable+Purgeable"_s);
     attributes[u"created"] =
         attributes.value(u"created").toInteger(QDateTime::currentSecsSinceEpoch());
     QJsonObject entry = members;
@@ -93,14 +101,22 @@ QString AzureVaultServer::put(const QString &name, const QByteArray &value,
 void AzureVaultServer::remove(const QString &name)
 {
     const std::scoped_lock lock(m_mutex);
+    std::vector<QJsonObject> kept = versions(name);
     purge(name);
-    m_deleted.insert(name.toLower());
+    m_deleted[name.toLower()] = std::move(kept);
 }
 
 void AzureVaultServer::purge(const QString &name)
 {
     const std::scoped_lock lock(m_mutex);
     m_secrets.erase(name.toLower());
+    m_deleted.erase(name.toLower());
+}
+
+void AzureVaultServer::setLag(int calls)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_lag = calls;
 }
 
 std::vector<QJsonObject> AzureVaultServer::versions(const QString &name) const
@@ -208,6 +224,13 @@ ScriptedResponse AzureVaultServer::perform(const ScriptedRequest &request,
     if (QUrlQuery(target).queryItemValue(u"api-version"_s) != "7.4"_L1 ||
         (operation != "list" && !form.match(name).hasMatch()))
         return azureError(400, u"BadParameter"_s);
+    if (m_lagLeft > 0) {
+        --m_lagLeft;
+        return request.method == "GET" ? azureError(404, u"SecretNotFound"_s)
+                                       : azureError(409, u"Conflict"_s, u"ObjectIsBeingDeleted"_s);
+    }
+    if (QByteArrayList{"delete", "deleted", "recover", "purge"}.contains(operation))
+        return performOnDeleted(name.toLower(), operation);
     std::vector<QJsonObject> entries = versions(name);
     if (operation == "set") {
         const QJsonObject body = QJsonDocument::fromJson(request.body).object();
@@ -236,6 +259,25 @@ ScriptedResponse AzureVaultServer::perform(const ScriptedRequest &request,
     return found->value(u"attributes")[u"enabled"].toBool()
                ? azureResponse(*found)
                : azureError(403, u"Forbidden"_s, u"SecretDisabled"_s);
+}
+
+ScriptedResponse AzureVaultServer::performOnDeleted(const QString &name,
+                                                    const QByteArray &operation)
+{
+    if (operation == "purge")
+        qFatal("a client has tried to purge a secret");
+    const auto &held = operation == "delete" ? m_secrets : m_deleted;
+    if (!held.contains(name) || held.at(name).empty())
+        return azureError(404, u"SecretNotFound"_s);
+    QJsonObject last = held.at(name).back();
+    last.remove(u"value");
+    if (operation == "delete")
+        remove(name);
+    if (operation == "recover")
+        m_secrets.insert(m_deleted.extract(name));
+    if (operation != "deleted")
+        m_lagLeft = m_lag;
+    return azureResponse(last);
 }
 
 ScriptedResponse AzureVaultServer::page(const QUrl &target, std::vector<QJsonObject> entries) const

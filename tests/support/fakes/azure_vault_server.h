@@ -45,12 +45,15 @@ public:
     void remove(const QString &name);
     /// Deletes a secret so that its name is free.
     void purge(const QString &name);
+    /// After each delete or recovery by a client, the secret is neither there nor deleted for so
+    /// many calls.
+    void setLag(int calls);
     /// Returns all versions as Azure shows them, oldest first.
     [[nodiscard]] std::vector<QJsonObject> versions(const QString &name) const;
     [[nodiscard]] QByteArray content(const QString &name) const;
 
-    /// Decides about a fault before each call: `token`, `get`, `set`, `versions` or `list`. The
-    /// function may call methods of this object.
+    /// Decides about a fault before each call: `token`, `get`, `set`, `versions`, `list`, `delete`,
+    /// `deleted` or `recover`. The function may call methods of this object.
     void intercept(std::function<std::optional<AzureFault>(const QByteArray &operation)> fault);
     [[nodiscard]] int count(const QByteArray &operation) const;
 
@@ -60,13 +63,16 @@ private:
     ScriptedResponse answer(const ScriptedRequest &request);
     ScriptedResponse logIn(const ScriptedRequest &request);
     ScriptedResponse perform(const ScriptedRequest &request, const QByteArray &operation);
+    ScriptedResponse performOnDeleted(const QString &name, const QByteArray &operation);
     [[nodiscard]] ScriptedResponse page(const QUrl &target, std::vector<QJsonObject> entries) const;
 
     mutable std::recursive_mutex m_mutex;
     std::function<std::optional<AzureFault>(const QByteArray &)> m_fault;
     /// By their names in lower case.
     std::map<QString, std::vector<QJsonObject>> m_secrets;
-    std::set<QString> m_deleted;
+    std::map<QString, std::vector<QJsonObject>> m_deleted;
+    int m_lag = 0;
+    int m_lagLeft = 0;
     std::map<QByteArray, int> m_calls;
     std::set<QByteArray> m_tokens;
     /// Destroyed first because it is the last member. No request can then use destroyed data.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -96,6 +97,9 @@ ScriptedResponse Kv2Server::readVersion(const QByteArray &path, int version) con
     const std::vector<QByteArray> versions = history(path);
     if (version < 1 || version > static_cast<int>(versions.size()))
         return {.status = 404, .body = "{\"errors\":[]}"};
+    if (const Entry &entry = m_entries.at(path); entry.deleted.contains(version))
+        return {.status = 404,
+                .body = R"({"data":{"data":null,)" + entry.metadataOf(version, true) + "}}"};
     return {.body = "{\"data\":{\"data\":" + versions[static_cast<std::size_t>(version - 1)] + "," +
                     m_entries.at(path).metadataOf(version, false) + "}}"};
 }
@@ -111,6 +115,29 @@ void Kv2Server::undelete(const QByteArray &path)
     const std::scoped_lock lock(m_mutex);
     Entry &entry = m_entries.at(path);
     entry.json = entry.history.back();
+    entry.deleted.erase(entry.version);
+}
+
+/// Like Vault, it ignores paths and versions that it does not have.
+ScriptedResponse Kv2Server::markVersions(const QByteArray &path, const QByteArray &body,
+                                         bool isDeleted)
+{
+    const QJsonArray versions = QJsonDocument::fromJson(body).object().value(u"versions").toArray();
+    if (versions.isEmpty())
+        return vaultRefusal(400, "no version number provided");
+    const auto found = m_entries.find(path);
+    if (found == m_entries.end())
+        return {.status = 204};
+    Entry &entry = found->second;
+    for (const QJsonValue &version : versions) {
+        if (isDeleted && version.toInt() <= entry.version)
+            entry.deleted.insert(version.toInt());
+        else
+            entry.deleted.erase(version.toInt());
+        if (version.toInt() == entry.version)
+            entry.json = isDeleted ? QByteArray() : entry.history.back();
+    }
+    return {.status = 204};
 }
 
 void Kv2Server::removeMetadata(const QByteArray &path)
@@ -218,6 +245,14 @@ ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
         return describeMount(path.mid(mounts.size()) + '/');
     if (isVersion1(path))
         return answerAsVersion1(request, path);
+    QByteArrayList parts = path.split('/');
+    if (const QByteArray action = parts.value(1);
+        request.method == "POST" && (action == "delete" || action == "undelete")) {
+        parts[1] = "data";
+        const ScriptedResponse marked =
+            markVersions(parts.join('/'), request.body, action == "delete");
+        return m_isLost && m_isLost() ? ScriptedResponse{.cut = true} : marked;
+    }
     if (request.target.startsWith("/v1/") && path.contains("/metadata/")) {
         const QByteArray data = QByteArray(path).replace("/metadata/", "/data/");
         return request.method == "LIST" ? list(data) : metadata(data);

@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include <QString>
@@ -80,6 +81,8 @@ private:
         std::vector<QByteArray> history = {};
         /// When each version was created, by its number. Empty without a clock.
         std::map<int, QByteArray> times = {};
+        /// The versions that a client has deleted by their numbers.
+        std::set<int> deleted = {};
 
         [[nodiscard]] QByteArray timeOf(int number, const QByteArray &withoutClock) const;
         [[nodiscard]] QByteArray metadataOf(int number, bool isDeleted) const;
@@ -96,6 +99,7 @@ private:
     [[nodiscard]] ScriptedResponse metadata(const QByteArray &path) const;
     [[nodiscard]] ScriptedResponse list(const QByteArray &path) const;
     ScriptedResponse write(const QByteArray &path, const ScriptedRequest &request);
+    ScriptedResponse markVersions(const QByteArray &path, const QByteArray &body, bool isDeleted);
 
     mutable std::recursive_mutex m_mutex;
     std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> m_before;

@@ -117,6 +117,12 @@ QUuid ScriptedControlPlane::addJob(const QString &type, const QJsonObject &paylo
     return m_jobs.emplace(job.id, job).first->first;
 }
 
+QUuid ScriptedControlPlane::requestOf(const QUuid &job) const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_jobs.at(job).requestId;
+}
+
 std::optional<JobEnd> ScriptedControlPlane::endOf(const QUuid &job) const
 {
     const std::scoped_lock lock(m_mutex);

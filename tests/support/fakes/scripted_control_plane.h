@@ -63,6 +63,7 @@ public:
     QUuid addRead(const QString &provider, const QString &ref, const QStringList &keys);
     QUuid addJob(const QString &type, const QJsonObject &payload);
 
+    [[nodiscard]] QUuid requestOf(const QUuid &job) const;
     /// Returns nullopt until the agent has completed the job.
     [[nodiscard]] std::optional<JobEnd> endOf(const QUuid &job) const;
     [[nodiscard]] std::map<QString, QByteArray> postedFor(const QUuid &job) const;

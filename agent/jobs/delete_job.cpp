@@ -1,0 +1,256 @@
+#include "agent/jobs/delete_job.h"
+
+#include "agent/jobs/job_work.h"
+#include "agent/providers/retry.h"
+#include "shared/api/provider_types.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include <QDeadlineTimer>
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+/// AWS and Azure show a delete or restore only after a while. Meanwhile, Azure has neither the
+/// secret nor a deleted one.
+constexpr std::chrono::seconds maxDeleteLag{60};
+
+/// One claim of a delete or restore. Each call to the store follows a new read, because a blind
+/// repetition could delete what somebody has written since.
+class DeleteJob
+{
+public:
+    DeleteJob(const JobTools &tools, const ParsedJob &job, const Work &work,
+              const api::DeletedVersion &named, JobState &state)
+        : m_tools(tools), m_job(job), m_work(work), m_named(named),
+          m_store(api::factsOf(job.payload.providerType)), m_state(state)
+    {}
+
+    Result<JobResult> run(const std::stop_token &stop);
+
+private:
+    enum class Next { Send, Wait, Succeed };
+
+    [[nodiscard]] bool isDelete() const { return m_job.payload.toDelete.has_value(); }
+
+    [[nodiscard]] bool isNamed(const QString &version, const VersionTimes &times) const;
+    [[nodiscard]] QString otherVersionText(const QString &version) const;
+    [[nodiscard]] bool mayBeUnderWay() const;
+    [[nodiscard]] Result<Next> nextOfDelete(const StoredSecret &now) const;
+    [[nodiscard]] Result<Next> nextOfRestore(const StoredSecret &now) const;
+    /// Succeeds if the job is to read again, which it also does after a refusal by the store.
+    [[nodiscard]] Result<void> send(const StoredSecret &now, const std::stop_token &stop);
+    /// Fails if the job is not to go on, although its secret is not as the job wants it.
+    [[nodiscard]] Result<void> checkGoesOn() const;
+    [[nodiscard]] JobResult resultOfDelete(const KeptVersion &deleted) const;
+    [[nodiscard]] JobResult resultOfRestore() const;
+
+    const JobTools &m_tools;
+    const ParsedJob &m_job;
+    const Work &m_work;
+    const api::DeletedVersion &m_named;
+    const api::ProviderType &m_store;
+    JobState &m_state;
+    /// The secret as this claim has read it before its last call.
+    std::optional<client::SecretState> m_before;
+    /// The error of that call.
+    std::optional<core::Error> m_fault;
+    bool m_isRecorded = false;
+    /// The store has accepted the call.
+    bool m_isAccepted = false;
+    /// The last read began after the time for retries.
+    bool m_isLate = false;
+};
+
+bool DeleteJob::isNamed(const QString &version, const VersionTimes &times) const
+{
+    if (version != m_named.version)
+        return false;
+    if (m_store.hasUniqueVersions || !times.createdAt || !m_named.versionCreatedAt)
+        return true;
+    return std::abs(times.createdAt->micros - m_named.versionCreatedAt->micros) <=
+           m_store.versionTimeSlackSeconds * 1'000'000;
+}
+
+/// Ends a sentence about a version that is not the named one.
+QString DeleteJob::otherVersionText(const QString &version) const
+{
+    if (!m_store.hasReadableVersions)
+        return u"was written at another time"_s;
+    return version == m_named.version ? u"has a version %1 from another time"_s.arg(version)
+                                      : u"has version %1, not %2"_s.arg(version, m_named.version);
+}
+
+/// For a store that shows neither the secret nor a deleted one.
+bool DeleteJob::mayBeUnderWay() const
+{
+    return m_store.deletesAllVersions && m_state.isInDoubt && (m_isAccepted || !m_isLate);
+}
+
+Result<DeleteJob::Next> DeleteJob::nextOfDelete(const StoredSecret &now) const
+{
+    const auto refusal = [](const QString &why) { return failure(ErrorCode::InvalidValue, why); };
+    if (now.exists && isNamed(now.shownVersion, now.times))
+        return Next::Send;
+    if (now.exists && m_state.isInDoubt)
+        return refusal(u"The agent may have deleted the approved version, but somebody has written "
+                       "the secret since: it %1. The agent left that secret alone. Check it in "
+                       "the store."_s.arg(otherVersionText(now.shownVersion)));
+    if (now.exists)
+        return refusal(u"The secret has changed since the request: it %1. Nothing was deleted. "
+                       "Request the delete again if the secret is still to go."_s.arg(
+                           otherVersionText(now.shownVersion)));
+    if (!m_state.isInDoubt)
+        return refusal(u"The secret does not exist%1, so nothing was deleted."_s.arg(
+            now.place.isEmpty() ? QString() : u' ' + now.place));
+    if (now.kept && (m_store.deletesAllVersions || isNamed(now.kept->version, now.kept->times)))
+        return Next::Succeed;
+    if (mayBeUnderWay())
+        return Next::Wait;
+    return refusal(u"The secret is gone, but the store does not show the approved version as "
+                   "deleted. Somebody else may have deleted the secret. Check it in the store."_s);
+}
+
+Result<DeleteJob::Next> DeleteJob::nextOfRestore(const StoredSecret &now) const
+{
+    const auto refusal = [](const QString &why) { return failure(ErrorCode::InvalidValue, why); };
+    if (now.exists && isNamed(now.shownVersion, now.times))
+        return Next::Succeed;
+    if (now.exists)
+        return refusal(u"Another secret has this name now: it %1. A restore never replaces a "
+                       "secret. Request the values that you need as a change."_s.arg(
+                           otherVersionText(now.shownVersion)));
+    if (now.kept && isNamed(now.kept->version, now.kept->times))
+        return Next::Send;
+    if (now.kept)
+        return refusal(u"The deleted secret is not the one that the request has deleted: it %1. "
+                       "If you want that secret back, restore it in the store."_s.arg(
+                           otherVersionText(now.kept->version)));
+    if (mayBeUnderWay())
+        return Next::Wait;
+    return refusal(u"The store no longer keeps the deleted secret, so the agent cannot restore it. "
+                   "Request the values that you need as a change."_s);
+}
+
+Result<void> DeleteJob::send(const StoredSecret &now, const std::stop_token &stop)
+{
+    if (!std::exchange(m_isRecorded, true)) {
+        const client::WriteRecord write{.version = m_named.version, .exists = now.exists};
+        if (auto recorded = recordWrite(m_tools, m_job, write, stop); !recorded)
+            return recorded;
+    }
+    if (stop.stop_requested())
+        return stopped();
+    m_before = m_state.lastRead;
+    const WriteStep<void> sent = isDelete() ? m_work.provider->remove(m_work.target, now, stop)
+                                            : m_work.provider->restore(m_work.target, now, stop);
+    m_isAccepted = sent.has_value();
+    m_state.isInDoubt = m_state.isInDoubt || sent || sent.error().mayHaveWritten;
+    m_fault = sent ? std::nullopt : std::optional<core::Error>(sent.error());
+    if (m_fault && (isTrouble(*m_fault) || m_fault->code == ErrorCode::ClaimLost))
+        return failure(*m_fault);
+    return {};
+}
+
+Result<void> DeleteJob::checkGoesOn() const
+{
+    if (m_fault && m_fault->code != ErrorCode::Unavailable && m_fault->code != ErrorCode::Conflict)
+        return explained(isDelete() ? u"The secret cannot be deleted."_s
+                                    : u"The secret cannot be restored."_s,
+                         *m_fault);
+    if (m_isLate && m_isRecorded)
+        return placeTrouble(m_fault ? m_fault->message
+                                    : u"The store has accepted the call, but does not show the "
+                                      "result yet."_s);
+    return {};
+}
+
+JobResult DeleteJob::resultOfDelete(const KeptVersion &deleted) const
+{
+    JobResult result{.versionBefore = deleted.version,
+                     .secretBefore = m_before,
+                     .secret = client::SecretState{.exists = false}};
+    if (!m_before || m_before->version != deleted.version)
+        result.secretBefore =
+            client::SecretState{.exists = true,
+                                .version = deleted.version,
+                                .versionCreatedAt = reportableTime(deleted.times.createdAt)};
+    if (deleted.version != m_named.version)
+        result.note = u"Somebody wrote the secret at the last moment, so version %1 was deleted, "
+                      "too. An undo brings that version back."_s.arg(deleted.version);
+    return result;
+}
+
+JobResult DeleteJob::resultOfRestore() const
+{
+    JobResult result{.versionAfter = m_named.version,
+                     .secretBefore = client::SecretState{.exists = false},
+                     .secret = m_state.lastRead};
+    if (!m_state.isInDoubt) {
+        result.note = u"The secret was there already, so the agent changed nothing."_s;
+        result.secretBefore = result.secret;
+    }
+    return result;
+}
+
+Result<JobResult> DeleteJob::run(const std::stop_token &stop)
+{
+    client::Backoff backoff(
+        m_tools.random, {.first = std::chrono::milliseconds(100), .max = std::chrono::seconds(3)});
+    const QDeadlineTimer end(m_store.deletesAllVersions ? maxDeleteLag : maxRetry);
+    for (;;) {
+        const auto now = readTarget(m_tools, m_work, m_state, stop);
+        if (!now)
+            return explained(u"The secret cannot be read."_s, now.error());
+        const auto next = isDelete() ? nextOfDelete(*now) : nextOfRestore(*now);
+        if (!next)
+            return failure(next);
+        if (*next == Next::Succeed)
+            return isDelete() ? resultOfDelete(now->kept.value()) : resultOfRestore();
+        auto step = checkGoesOn();
+        if (step && *next == Next::Send && !m_isAccepted)
+            step = send(*now, stop);
+        if (!step)
+            return failure(step);
+        const int wished = std::min(m_fault ? m_fault->retryAfterSeconds : 0,
+                                    static_cast<int>(maxWishedPause.count()));
+        if (!client::pauseFor(backoff.next(wished), stop))
+            return stopped();
+        m_isLate = end.hasExpired();
+    }
+}
+
+} // namespace
+
+bool isDeleteOrRestore(const ParsedJob &job)
+{
+    return job.jobType == "patch"_L1 && (job.payload.toDelete || job.payload.toRestore);
+}
+
+Result<JobResult> deleteOrRestore(const JobTools &tools, const ParsedJob &job, JobState &state,
+                                  const std::stop_token &stop)
+{
+    const api::JobPayload &payload = job.payload;
+    auto work = workFrom(tools, job);
+    if (!work)
+        return failure(work);
+    if ((payload.toDelete && payload.toRestore) || payload.undo || !work->keys.isEmpty())
+        return invalidJob(u"a delete or restore must not do anything else"_s);
+    const api::DeletedVersion &named = payload.toDelete ? *payload.toDelete : *payload.toRestore;
+    work->target.deleteRequestId = payload.toDelete ? payload.requestId : named.requestId;
+    if (named.version.isEmpty() || work->target.deleteRequestId.isNull())
+        return invalidJob(u"it needs a version, and a restore also the request of the delete"_s);
+    if (!api::factsOf(payload.providerType).canDelete)
+        return cannotDelete();
+    return DeleteJob(tools, job, *work, named, state).run(stop);
+}
+
+} // namespace sb::agent

@@ -1,0 +1,14 @@
+// Deletes a secret so that its store can bring it back, and brings it back.
+#pragma once
+
+#include "agent/jobs/job_execution.h"
+
+namespace sb::agent {
+
+[[nodiscard]] bool isDeleteOrRestore(const ParsedJob &job);
+
+/// See executeJob(). api::DeletedVersion describes the results.
+[[nodiscard]] core::Result<JobResult> deleteOrRestore(const JobTools &tools, const ParsedJob &job,
+                                                      JobState &state, const std::stop_token &stop);
+
+} // namespace sb::agent
