@@ -7,6 +7,27 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// SQL columns of a row `s` of secrets.
+const QString secretPlaceColumns = uR"(
+    s.id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref,
+    s.store_id, sb_store_names(s.store_id) AS store_names,
+    s.kv_mount = (SELECT default_mount FROM stores WHERE id = s.store_id) AS is_in_default_mount )"_s;
+
+domain::ScopeTarget secretPlaceFrom(const Row &row)
+{
+    return {.location = {.providerType = row.text("provider_type"_L1),
+                         .clusterName = row.optionalText("cluster_name"_L1),
+                         .kvMount = row.optionalText("kv_mount"_L1),
+                         .effectiveRef = row.text("secret_ref"_L1)},
+            .isDefaultMount = row.flag("is_in_default_mount"_L1),
+            .storeId = row.optionalUuid("store_id"_L1),
+            .storeNames = row.textList("store_names"_L1)};
+}
+
+} // namespace
+
 domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
 {
     const auto timeOf = [&](QLatin1StringView name) {
@@ -33,25 +54,20 @@ domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
 std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
 {
     static const QString findSecret =
-        uR"(
-        SELECT s.id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, s.labels, s.version,
+        u"SELECT"_s + secretPlaceColumns + uR"(, s.labels, s.version,
                CASE WHEN s.missing_at IS NOT NULL THEN 'missing' ELSE s.status END AS state,
                CASE WHEN s.status <> 'unknown' THEN s.last_seen_at END AS last_seen_at,
-               s.changed_at, s.changed_outside_at, s.outside_changes, sb_secret_facts(s.id, NULL) AS facts,
-               s.store_id, sb_store_names(s.store_id) AS store_names,
-               s.kv_mount = (SELECT default_mount FROM stores WHERE id = s.store_id) AS is_in_default_mount, )"_s +
+               s.changed_at, s.changed_outside_at, s.outside_changes, sb_secret_facts(s.id, NULL) AS facts, )"_s +
         secretDateColumns + u',' + hasWaitingChange + u"AS change_waits, "_s +
         secret_names::column(u"s.store_id"_s) + u"FROM secrets s WHERE s.id = sb_secret_id(?)"_s;
 
     const auto row = tx.queryRow(findSecret, {id});
     if (!row)
         return std::nullopt;
+    const domain::ScopeTarget place = secretPlaceFrom(*row);
     SecretRow secret{
         .details = {.id = row->uuid("id"_L1),
-                    .location = {.providerType = row->text("provider_type"_L1),
-                                 .clusterName = row->optionalText("cluster_name"_L1),
-                                 .kvMount = row->optionalText("kv_mount"_L1),
-                                 .effectiveRef = row->text("secret_ref"_L1)},
+                    .location = place.location,
                     .state = api::fromWord<api::SecretState>(row->text("state"_L1)).value(),
                     .labels = row->jsonObject("labels"_L1),
                     .version = row->text("version"_L1),
@@ -59,15 +75,37 @@ std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
                     .changedAt = row->optionalTime("changed_at"_L1),
                     .changedOutsideAt = row->optionalTime("changed_outside_at"_L1),
                     .outsideChanges = row->flag("outside_changes"_L1)},
-        .storeId = row->optionalUuid("store_id"_L1),
-        .storeNames = row->textList("store_names"_L1),
-        .isInDefaultMount = row->flag("is_in_default_mount"_L1),
+        .place = place,
         .dates = secretDatesFrom(*row),
         .facts = secretFactsFrom(row->jsonObject("facts"_L1)),
         .changeWaits = row->flag("change_waits"_L1)};
     secret.details.secretName =
         secret_names::from(std::span(&*row, 1)).nameOf(secret.details.location);
     return secret;
+}
+
+std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QUuid &projectId,
+                                                       const QString &environment,
+                                                       const QString &name)
+{
+    // OFFSET makes PostgreSQL go from the project to its targets, and look up each path. A prefix
+    // may end with its slash or before it.
+    static const QString listSecrets = u"SELECT"_s + secretPlaceColumns + uR"(
+        FROM environments e
+        CROSS JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t
+        CROSS JOIN LATERAL (
+            SELECT * FROM secrets
+            WHERE provider_type = t.provider_type
+              AND secret_ref IN (t.secret_ref_prefix || :name::text, t.secret_ref_prefix || '/' || :name::text) OFFSET 0) AS s
+        WHERE e.project_id = :project AND e.name <> :environment AND s.status <> 'unknown'
+          AND (t.cluster_name IS NULL OR t.cluster_name = s.cluster_name) AND (t.kv_mount IS NULL OR t.kv_mount = s.kv_mount)
+        ORDER BY e.name, s.cluster_name, s.secret_ref, s.id)"_s;
+
+    std::vector<SecretAtPlace> secrets;
+    for (const Row &row : tx.query(
+             listSecrets, {{"name", name}, {"project", projectId}, {"environment", environment}}))
+        secrets.push_back({.id = row.uuid("id"_L1), .place = secretPlaceFrom(row)});
+    return secrets;
 }
 
 bool secret_pages::isUnseen(Transaction &tx, const std::optional<QUuid> &storeId,

@@ -3,10 +3,12 @@
 
 #include "server/inventory/discovered_secret.h"
 #include "server/inventory/secret_facts.h"
+#include "server/platform/common/scope_match.h"
 #include "server/platform/database/transaction.h"
 #include "shared/api/secret_details.h"
 
 #include <optional>
+#include <vector>
 
 namespace sb::storage {
 
@@ -14,12 +16,18 @@ struct SecretRow
 {
     /// Has the members that are columns.
     api::SecretDetails details = {};
-    std::optional<QUuid> storeId = {};
-    QStringList storeNames = {};
-    bool isInDefaultMount = false;
+    /// Has no project and no environment yet.
+    domain::ScopeTarget place = {};
     domain::SecretDates dates = {};
     domain::SecretFacts facts = {};
     bool changeWaits = false;
+};
+
+/// The place has no project and no environment yet.
+struct SecretAtPlace
+{
+    QUuid id = {};
+    domain::ScopeTarget place = {};
 };
 
 /// Reads the result of the SQL function sb_secret_facts.
@@ -29,6 +37,11 @@ namespace secret_pages {
 
 /// Also finds a secret by the ID of a row that is merged into it.
 [[nodiscard]] std::optional<SecretRow> find(Transaction &tx, const QUuid &id);
+/// Lists the secrets that have `name` below a target of the project's other environments, by
+/// environment. A more precise target may claim some of them.
+[[nodiscard]] std::vector<SecretAtPlace> listNamesakes(Transaction &tx, const QUuid &projectId,
+                                                       const QString &environment,
+                                                       const QString &name);
 /// Whether a discovery has listed the place of a secret that has no row.
 [[nodiscard]] bool isUnseen(Transaction &tx, const std::optional<QUuid> &storeId,
                             const api::Location &location);

@@ -14,6 +14,7 @@
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 #include <QDate>
@@ -57,6 +58,39 @@ QString historyNoteFor(const domain::Caller &caller, QDate archivedBefore)
     return sentences.join(u' ');
 }
 
+/// Returns `db` for `shop/prod/db`, whether the target is `shop/prod/` or `shop/prod`.
+QString nameBelow(const domain::EnvironmentClaim &claim, const api::Location &location)
+{
+    const QString rest = location.effectiveRef.mid(claim.target.secretRefPrefix.size());
+    return rest.startsWith(u'/') ? rest.mid(1) : rest;
+}
+
+QStringList siblingsOf(Transaction &tx, const domain::Caller &caller, const PlacedSecret &secret)
+{
+    // Nothing tells which of the targets that are whole paths belong together.
+    if (secret.nameInEnvironment.isEmpty())
+        return {};
+    const domain::ScopeTarget &own = secret.place;
+    const auto namesakes = storage::secret_pages::listNamesakes(
+        tx, own.projectId.value(), own.environment.value(), secret.nameInEnvironment);
+    if (namesakes.empty())
+        return {};
+    QStringList refs;
+    for (const storage::SecretAtPlace &other : namesakes)
+        refs.append(other.place.location.effectiveRef);
+    const auto claims = storage::environments::listClaimsOn(tx, refs);
+    QStringList ids;
+    for (const auto &[id, place] : namesakes) {
+        const domain::EnvironmentClaim *claim = domain::winningClaim(claims, place.location);
+        if (claim && claim->projectId == own.projectId && claim->environment != own.environment &&
+            nameBelow(*claim, place.location) == secret.nameInEnvironment &&
+            domain::holdsFor(caller, permissions::secretList, domain::claimedPlace(place, claims)))
+            ids.append(core::toText(id));
+    }
+    ids.removeDuplicates();
+    return ids;
+}
+
 Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
 {
     const auto secret = findListableSecret(tx, caller, id);
@@ -93,6 +127,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
                                        .changeWaits = secret->changeWaits,
                                        .isChangedOutside = details.changedOutsideAt.has_value()},
                                       now);
+    details.siblings = siblingsOf(tx, caller, *secret);
     details.historyNote = historyNoteFor(caller, storage::reports::archivedBefore(tx));
 
     const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);
@@ -128,12 +163,11 @@ Result<PlacedSecret> findListableSecret(Transaction &tx, const domain::Caller &c
     PlacedSecret secret{std::move(*row)};
     const api::Location &location = secret.details.location;
     const auto claims = storage::environments::listClaimsOn(tx, {location.effectiveRef});
-    secret.place = domain::placesMeant({}, location, claims).front();
-    secret.place.storeId = secret.storeId;
-    secret.place.storeNames = secret.storeNames;
-    secret.place.isDefaultMount = secret.isInDefaultMount;
-    if (const domain::EnvironmentClaim *claim = domain::winningClaim(claims, location))
+    secret.place = domain::claimedPlace(secret.place, claims);
+    if (const domain::EnvironmentClaim *claim = domain::winningClaim(claims, location)) {
         secret.maxAgeSeconds = claim->maxAgeSeconds;
+        secret.nameInEnvironment = nameBelow(*claim, location);
+    }
     if (!domain::holdsFor(caller, permissions::secretList, secret.place))
         return notVisible(u"secret");
     return secret;

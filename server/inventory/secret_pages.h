@@ -6,12 +6,13 @@
 
 namespace sb::services {
 
-/// A secret with the place that scopes are matched against.
+/// A secret whose place has its project and environment, so that scopes can be matched against it.
 struct PlacedSecret : storage::SecretRow
 {
-    domain::ScopeTarget place = {};
     /// Of its environment.
     std::int64_t maxAgeSeconds = 0;
+    /// Its path below the target of its environment. Empty without one.
+    QString nameInEnvironment = {};
 };
 
 [[nodiscard]] core::Result<PlacedSecret>

@@ -1,6 +1,7 @@
 // Calls about secrets, stores and projects read about as many rows as they return, also beside a
 // thousand other teams.
 #include "server/agents/store_repository.h"
+#include "server/inventory/secret_page_repository.h"
 #include "server/inventory/secret_repository.h"
 #include "server/inventory/secret_state_repository.h"
 #include "server/projects/environment_repository.h"
@@ -133,6 +134,10 @@ private Q_SLOTS:
         const QUuid id(idOf("team007/prod/1"));
         checkFew("the secret", 1, [&](Transaction &tx) {
             return storage::secrets::find(tx, project, id) ? 1U : 0U;
+        });
+        checkFew("its namesakes", 2, [&](Transaction &tx) {
+            return storage::secret_pages::listNamesakes(tx, QUuid(idOf("team7")), u"prod"_s, u"1"_s)
+                .size();
         });
         checkFew("its targets", 2, [](Transaction &tx) {
             return storage::environments::listClaimsOn(tx, {u"team000/dev/3"_s}).size();
