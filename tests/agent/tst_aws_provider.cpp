@@ -351,6 +351,15 @@ private Q_SLOTS:
         QCOMPARE(write(m_app, before, "{}"), ErrorCode::WrongState);
     }
 
+    void nothingIsDeletedWithoutTheClaim()
+    {
+        m_aws->put(m_app.secretRef, "{}");
+        Target lost = m_app;
+        lost.holdsClaim = [] { return false; };
+        QCOMPARE(m_provider->remove(lost, stored(lost), {}).error().code, ErrorCode::ClaimLost);
+        QCOMPARE(m_aws->count("DeleteSecret"), 0);
+    }
+
     void tagsLimitTheTarget()
     {
         m_aws->put(m_app.secretRef, "{}");

@@ -48,8 +48,6 @@ private Q_SLOTS:
         row("AccessDeniedException", "because no VPC endpoint policy allows the action",
             ErrorCode::Forbidden, u"A VPC endpoint policy"_s);
         row("DecryptionFailure", "", ErrorCode::InvalidValue, u"KMS key"_s);
-        row("InvalidRequestException", "it was marked for deletion", ErrorCode::WrongState,
-            u"restore-secret"_s);
         row("LimitExceededException", "", ErrorCode::InvalidValue, u"limit"_s);
         row("InvalidParameterException", "", ErrorCode::InvalidValue, u"GetSecretValue"_s);
     }

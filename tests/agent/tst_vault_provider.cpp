@@ -71,6 +71,17 @@ private Q_SLOTS:
         QCOMPARE(vault.version(appPath), 2);
     }
 
+    void nothingIsDeletedWithoutTheClaim()
+    {
+        Kv2Server vault;
+        vault.put(appPath, "{}");
+        VaultProvider provider(settingsFor(vault), m_random);
+        const Target lost{.secretRef = app.secretRef, .holdsClaim = [] { return false; }};
+        const auto removed = provider.remove(lost, provider.read(app, {}).value(), {});
+        QCOMPARE(removed.error().code, ErrorCode::ClaimLost);
+        QCOMPARE(vault.content(appPath), "{}"_ba);
+    }
+
     void aSecretThatIsMissingIsMadeOnce()
     {
         Kv2Server vault;
