@@ -1,7 +1,9 @@
-#include "console/agents/create_agent_dialog.h"
+#include "console/agents/agents.h"
+
+#include "console/agents/agent_secret_dialog.h"
 #include "console/agents/revoke_agent_dialog.h"
-#include "console/pages/records.h"
-#include "console/tables/columns.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -36,60 +38,6 @@ Tone agentTone(const Agent &agent)
     if (agent.status == AgentStatus::Active)
         return agent.lastSeenAt ? Tone::Good : Tone::Info;
     return agent.status == AgentStatus::Stale ? Tone::Warning : Tone::Muted;
-}
-
-QString agentIcon(const Agent &agent)
-{
-    if (agent.status == AgentStatus::Active && storesInTrouble(agent) > 0)
-        return u"warning"_s;
-    if (agent.status == AgentStatus::Active)
-        return agent.lastSeenAt ? u"done"_s : u"clock"_s;
-    return agent.status == AgentStatus::Stale ? u"warning"_s : u"cancel"_s;
-}
-
-std::vector<Column<Agent>> agentColumns()
-{
-    return {nameColumn(u"name"_s, tr("Name"), 200, &Agent::name),
-            {.id = u"status"_s,
-             .title = tr("Status"),
-             .text = agentStatusText,
-             .width = 160,
-             .exact = [](const Agent &row) { return row.status.text(); },
-             .tone = agentTone,
-             .icon = agentIcon},
-            timeColumn(u"last_seen"_s, tr("Last seen"), 128, &Agent::lastSeenAt),
-            textColumn(u"scope"_s, tr("Serves"), 240, agentScopeText),
-            {.id = u"jobs"_s,
-             .title = tr("Jobs"),
-             .text = [](const Agent &row) { return QString::number(row.claimedJobs); },
-             .width = 72,
-             .alignment = Qt::AlignRight | Qt::AlignVCenter,
-             .less = [](const Agent &left,
-                        const Agent &right) { return left.claimedJobs < right.claimedJobs; }},
-            textColumn(u"version"_s, tr("Version"), 160, &Agent::agentVersion),
-            timeColumn(u"created"_s, tr("Created"), 144, &Agent::createdAt),
-            {.id = u"key"_s,
-             .title = tr("Key fingerprint"),
-             .text = [](const Agent &row) { return row.publicKeySha256.left(16); },
-             .width = 168,
-             .isHidden = true,
-             .isMono = true,
-             .toolTip = &Agent::publicKeySha256,
-             .exact = &Agent::publicKeySha256},
-            idColumn<Agent>()};
-}
-
-std::vector<Fact> agentFacts(const Agent &agent)
-{
-    return {{tr("Status"), agentStatusText(agent)},
-            {tr("Last seen"), agent.lastSeenAt ? exactText(*agent.lastSeenAt) : tr("never")},
-            {tr("Serves"), agentScopeText(agent)},
-            {tr("Stores"), storesText(agent)},
-            {.name = tr("Store note"), .value = agent.storeNote, .isWarning = true},
-            {tr("Running jobs"), QString::number(agent.claimedJobs)},
-            {tr("Version"), agent.agentVersion},
-            {tr("Created"), exactText(agent.createdAt)},
-            {tr("Key fingerprint"), agent.publicKeySha256, true}};
 }
 
 } // namespace
@@ -147,50 +95,51 @@ QString agentStatusText(const Agent &agent)
     return tr("offline for %1").arg(spanText(std::chrono::seconds(seconds)));
 }
 
-PageEntry agentsPage()
+Chip chipOfAgent(const Agent &agent)
 {
-    return pageOf({.id = u"agents"_s,
-                   .title = tr("Agents"),
-                   .icon = u"agents"_s,
-                   .permission = model::permissions::agentList},
-                  agents);
+    return {agentStatusText(agent), agentTone(agent)};
 }
 
-Record<Agent> agents(Session &session, NameDirectory & /*names*/)
+std::vector<Fact> agentFacts(const Agent &agent)
 {
-    const bool mayRevoke = session.may(model::permissions::agentRevoke);
-    Record<Agent> record{
-        .one = tr("agent"),
-        .many = tr("agents"),
-        .empty = {.title = tr("No agents"),
-                  .detail = tr("An agent runs next to a secret store and reads and writes its "
-                               "secrets.")},
-        .columns = agentColumns(),
-        .title = &Agent::name,
-        .facts = agentFacts,
-        .list = callOf(session, &BrokerApis::agents, &client::AgentRegistryApi::list),
-        .actions = {
+    return {{tr("Last seen"), agent.lastSeenAt ? exactText(*agent.lastSeenAt) : tr("never")},
+            {tr("Serves"), agentScopeText(agent)},
+            {tr("Stores"), storesText(agent)},
+            {tr("Running jobs"), QString::number(agent.claimedJobs)},
+            {tr("Version"), agent.agentVersion},
+            {tr("Created"), exactText(agent.createdAt)},
+            {tr("Key fingerprint"), agent.publicKeySha256, true}};
+}
+
+QString lastSeenText(const Agent &agent)
+{
+    if (!agent.lastSeenAt)
+        return tr("Created %1").arg(relativeText(agent.createdAt));
+    return Sentence(tr("Last seen %1").arg(relativeText(*agent.lastSeenAt)))
+        .addItem(agent.agentVersion.isEmpty() ? QString()
+                                              : tr("version %1").arg(oneLine(agent.agentVersion)))
+        .text;
+}
+
+std::vector<RecordAction<Agent>> agentActions(Session &session)
+{
+    std::vector<RecordAction<Agent>> actions;
+    if (session.may(model::permissions::agentMint))
+        actions.push_back({.name = u"replaceSecret"_s,
+                           .text = tr("Replace secret…"),
+                           .what = tr("Gives the agent a new secret, which is shown once"),
+                           .dialog = std::bind_front(replaceAgentSecret, std::ref(session))});
+    if (session.may(model::permissions::agentRevoke))
+        actions.push_back(
             {.name = u"revoke"_s,
-             .text = tr("&Revoke agent…"),
+             .text = tr("Revoke…"),
              .what = tr("The agent can never connect again"),
              .dialog =
-                 [&](const Agent &agent, QWidget *parent) {
+                 [&session](const Agent &agent, QWidget *parent) {
                      return new RevokeAgentDialog(session, agent, parent);
                  },
-             .notice = [](const Agent &agent) { return tr("%1 was revoked.").arg(agent.name); },
-             .isShown =
-                 [=](const Agent &agent) {
-                     return mayRevoke && agent.status != AgentStatus::Revoked;
-                 },
-             .isDangerous = true}}};
-    if (session.may(model::permissions::agentMint))
-        record.creation = {.name = u"newAgent"_s,
-                           .text = tr("&Create agent…"),
-                           .what = tr("Shows its token and its configuration"),
-                           .dialog = [&](const Agent &, QWidget *parent) {
-                               return new CreateAgentDialog(session, parent);
-                           }};
-    return record;
+             .notice = [](const Agent &agent) { return tr("%1 was revoked.").arg(agent.name); }});
+    return actions;
 }
 
 } // namespace sb::console

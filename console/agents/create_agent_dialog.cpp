@@ -7,10 +7,9 @@
 #include "shared/api/provider_types.h"
 #include "shared/client/base_url.h"
 #include "shared/client/http_client.h"
-#include "shared/core/private_file.h"
+#include "shared/model/permission.h"
 
 #include <QClipboard>
-#include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QUrl>
@@ -70,21 +69,20 @@ QString storeFieldProblem(const QString &provider, const QString &value, const Q
 
 } // namespace
 
-CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, Purpose purpose)
+CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, Purpose purpose,
+                                     const NewAgent &preset)
     : FormFields(session, tr("Create agent"), tr("&Create agent"), parent),
-      m_snippet(new QPlainTextEdit(this)),
-      m_saveIdentity(new QPushButton(icon(u"save"_s), tr("Save &identity file…"), this))
+      m_snippet(new QPlainTextEdit(this)), m_state(new Banner(this))
 {
     const bool isForStore = purpose == Purpose::OneStore;
     setObjectName(isForStore ? u"connectStoreDialog"_s : u"mintAgentDialog"_s);
     if (isForStore)
         askForStore();
     else
-        askForAgent();
+        askForAgent(preset);
     tellEffect([this](const NewAgent &agent) { return RuleEffect{preparations(agent)}; });
-    fillFields({.providers = isForStore ? QStringList{u"vault"_s} : QStringList()});
+    fillFields(isForStore ? NewAgent{.providers = {u"vault"_s}} : preset);
     makeTools();
-    setMinimumWidth(640);
 }
 
 void CreateAgentDialog::askForStore()
@@ -107,19 +105,24 @@ void CreateAgentDialog::askForStore()
     addStores(Purpose::OneStore);
 }
 
-void CreateAgentDialog::askForAgent()
+void CreateAgentDialog::askForAgent(const NewAgent &preset)
 {
     line(u"name"_s, tr("&Name"), &NewAgent::name,
          {.tip = tr("Shown in lists and in the audit trail"), .whenEmpty = tr("Enter a name.")});
-    words(u"scope/clusters"_s, tr("Store na&me"), &NewAgent::clusters,
-          {.hint = tr("Name of its store, such as prod-eu. The agents of one store share it."),
-           .placeholder = tr("Same as the name")});
-    std::vector<TickList::Choice> providers;
-    providers.reserve(api::providerTypes.size());
-    for (const api::ProviderType &type : api::providerTypes)
-        providers.emplace_back(type.label.toString(), type.name.toString());
-    ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
-          {.tip = tr("The agent gets only jobs for the providers with a tick")});
+    if (preset.clusters.isEmpty()) {
+        words(u"scope/clusters"_s, tr("Store na&me"), &NewAgent::clusters,
+              {.hint = tr("Name of its store, such as prod-eu. The agents of one store share it."),
+               .placeholder = tr("Same as the name")});
+        std::vector<TickList::Choice> providers;
+        providers.reserve(api::providerTypes.size());
+        for (const api::ProviderType &type : api::providerTypes)
+            providers.emplace_back(type.label.toString(), type.name.toString());
+        ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
+              {.tip = tr("The agent gets only jobs for the providers with a tick")});
+    } else {
+        setHeading(tr("Add an agent to the store “%1”").arg(oneLine(preset.clusters.front())));
+        sendButton().setText(tr("Add a&gent"));
+    }
     addStores(Purpose::AnyAgent);
     fold(tr("Shows how the agent signs in"));
     const Choices logins{{tr("Token that works once (recommended)"), true}, {tr("Secret"), false}};
@@ -182,10 +185,6 @@ void CreateAgentDialog::makeTools()
     m_snippet->setAccessibleName(tr("Configuration of the agent"));
     m_snippet->setTabChangesFocus(true);
     m_snippet->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_saveIdentity->setObjectName(u"saveIdentity"_s);
-    m_saveIdentity->setAutoDefault(false);
-    m_saveIdentity->setToolTip(tr("File with ID and secret for the agent. Only you can read it"));
-    connect(m_saveIdentity, &QPushButton::clicked, this, &CreateAgentDialog::saveIdentity);
     auto *copy = new QPushButton(icon(u"copy"_s), tr("Copy con&figuration"), this);
     copy->setObjectName(u"copyConfiguration"_s);
     copy->setAutoDefault(false);
@@ -197,10 +196,12 @@ void CreateAgentDialog::makeTools()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing::one);
     row->addWidget(makeLabel(TextRole::Heading, tr("Configuration"), head), 1);
-    row->addWidget(m_saveIdentity);
+    row->addWidget(&identityButton());
     row->addWidget(copy);
     addTool(head);
     addTool(m_snippet);
+    m_state->setObjectName(u"connection"_s);
+    addTool(m_state);
 }
 
 void CreateAgentDialog::send()
@@ -233,6 +234,7 @@ void CreateAgentDialog::send()
 void CreateAgentDialog::showToken(client::InvitedAgent agent)
 {
     Q_EMIT made(agent.id);
+    awaitAgent(agent.id, agent.name);
     showConfiguration(true);
     setWarning(tr("This token is shown only once. Store it before you close this window."),
                tr("I have s&tored the token"));
@@ -246,19 +248,19 @@ void CreateAgentDialog::showToken(client::InvitedAgent agent)
 void CreateAgentDialog::showIdentity(client::MintedAgent agent)
 {
     Q_EMIT made(agent.id);
-    m_id = agent.id;
-    m_mintedName = agent.name;
+    awaitAgent(agent.id, agent.name);
     showConfiguration(false);
-    showSecret(tr("Secret of “%1”").arg(oneLine(agent.name)),
-               tr("On the agent's machine, install the identity file and add the configuration. %1")
-                   .arg(preparations(typed())),
-               std::move(agent.secret));
+    showAgentSecret(
+        agent.id, agent.name,
+        tr("On the agent's machine, install the identity file and add the configuration. %1")
+            .arg(preparations(typed())),
+        std::move(agent.secret));
 }
 
 void CreateAgentDialog::showConfiguration(bool hasToken)
 {
     setHeading(tr("Agent created"));
-    m_saveIdentity->setVisible(!hasToken);
+    identityButton().setVisible(!hasToken);
     // With room for the frame and a scroll bar.
     m_snippet->setFixedHeight(
         QFontMetrics(m_snippet->font()).lineSpacing() * m_snippet->blockCount() + spacing::four);
@@ -275,27 +277,31 @@ void CreateAgentDialog::copyConfiguration()
     secret().copyText(core::SecretBytes::takeFrom(text), configurationOnClipboard);
 }
 
-void CreateAgentDialog::saveIdentity()
+void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
 {
-    // The secret view owns the file dialog, which closes when the secret is cleared.
-    auto *dialog = new QFileDialog(&secret(), tr("Save identity file"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->selectFile(u"identity.json"_s);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        if (secret().lines().value().isEmpty())
+    m_state->show(
+        Tone::Info,
+        tr("Waiting for %1… You can close this window before it connects.").arg(oneLine(name)));
+    auto *pause = new QTimer(this);
+    auto *look = new CallSlot(this);
+    const auto judge = [this, pause](const ApiResult<api::Agent> &answer) {
+        // The window tells of a server that is away, and the next call tries again.
+        if (!answer || !answer->lastSeenAt)
             return;
-        const core::SecretBytes json =
-            client::agentIdentity(m_id, m_mintedName, secret().lines().value());
-        const std::string_view bytes = json.view();
-        const auto written = core::writePrivateFile(
-            path, QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
-        if (!written)
-            return showProblem(tr("The file was not saved: %1").arg(written.error().message));
-        clearProblem();
-        setStored();
+        pause->stop();
+        m_state->show(Tone::Good, tr("%1 has connected.").arg(oneLine(answer->name)));
+    };
+    pause->callOnTimeout(this, [this, id, look, judge] {
+        if (look->isRunning() || !session().isSignedIn())
+            return;
+        QObject *context = look->start();
+        session().agents().get(id, context, look->ending<api::Agent>(judge));
     });
-    dialog->open();
+    // Each refused call would be an event of the audit trail.
+    if (session().may(model::permissions::agentList))
+        pause->start(std::chrono::seconds(2));
+    else
+        m_state->hide();
 }
 
 } // namespace sb::console

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "console/agents/agent_configuration.h"
+#include "console/agents/agent_secret_dialog.h"
 #include "console/forms/form_fields.h"
-#include "console/forms/once_dialog.h"
 
 #include <QPlainTextEdit>
 
 namespace sb::console {
 
-class CreateAgentDialog final : public FormFields<NewAgent, OnceDialog>
+class CreateAgentDialog final : public FormFields<NewAgent, AgentSecretDialog>
 {
     Q_OBJECT
 
@@ -18,15 +18,15 @@ public:
     /// `OneStore` asks only for what a store needs.
     enum class Purpose { AnyAgent, OneStore };
 
-    /// `session` outlives this.
+    /// `session` outlives this. If `preset` has a store, the agent is for that one.
     explicit CreateAgentDialog(Session &session, QWidget *parent = nullptr,
-                               Purpose purpose = Purpose::AnyAgent);
+                               Purpose purpose = Purpose::AnyAgent, const NewAgent &preset = {});
 
 protected:
     void send() override;
 
 private:
-    void askForAgent();
+    void askForAgent(const NewAgent &preset);
     void askForStore();
     void addStores(Purpose purpose);
     void makeTools();
@@ -35,12 +35,11 @@ private:
     void showIdentity(client::MintedAgent agent);
     void showConfiguration(bool hasToken);
     void copyConfiguration();
-    void saveIdentity();
+    /// Says whether the new agent has connected.
+    void awaitAgent(const QUuid &id, const QString &name);
 
     QPlainTextEdit *m_snippet;
-    QPushButton *m_saveIdentity;
-    QUuid m_id;
-    QString m_mintedName;
+    Banner *m_state;
 };
 
 } // namespace sb::console

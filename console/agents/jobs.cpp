@@ -1,4 +1,5 @@
 // Queued, running and finished jobs of agents.
+#include "console/agents/agents.h"
 #include "console/agents/discovery_watch.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
@@ -87,25 +88,39 @@ int attemptsOf(const Job &job)
     return std::max(job.attempts, hasRun ? 1 : 0);
 }
 
-std::vector<Fact> jobFacts(const Job &job, const NameOf &nameOf)
+/// Returns e.g. `Change`.
+QString titleOfJobType(const Job &job)
 {
-    // A small window shows only the first ones without scrolling.
-    return {{tr("Status"), wordOfJobStatus(job.status)},
-            {tr("Message"), jobMessage(job)},
-            {tr("Attempts"), QString::number(attemptsOf(job))},
+    const QString word = wordOfJobType(job.type);
+    return word.left(1).toUpper() + word.mid(1);
+}
+
+Story storyOfJob(const Job &job, RecordPageBase &page)
+{
+    const QString agent = page.names()(job.claimedBy.value_or(QUuid()));
+    const auto labelled = [](const QString &label, const QString &text) {
+        return CardLine{.name = label, .lead = label, .text = oneLine(text)};
+    };
+    return {
+        .caption = titleOfJobType(job),
+        .title = oneLine(jobSubjectText(job)),
+        .chips = {{wordOfJobStatus(job.status), jobTone(job)}},
+        .line = tr("Created %1").arg(relativeText(job.createdAt)),
+        .notes = {{.tone = job.error.isEmpty() ? Tone::Info : Tone::Bad, .text = jobMessage(job)}},
+        .sections = {{.name = u"job"_s,
+                      .rest = {labelled(tr("Requester"), job.requesterName),
+                               labelled(tr("Agent"), agent),
+                               labelled(tr("Attempts"), QString::number(attemptsOf(job)))}}},
+        .details = {
             {tr("Created"), exactText(job.createdAt)},
             {tr("Last changed"), exactText(job.updatedAt)},
-            {tr("Action"), wordOfJobType(job.type)},
-            {tr("Secret"), job.shownName(), true},
-            {tr("Requester"), job.requesterName},
             {tr("Can run on"), jobScopeText(job)},
-            {tr("Agent"), nameOf(job.claimedBy.value_or(QUuid()))},
             {tr("Working until"), job.claimExpiresAt ? exactText(*job.claimExpiresAt) : QString()},
             {tr("Request ID"), job.requestId ? core::toText(*job.requestId) : QString(), true},
             // The events of a request have its ID.
             {tr("Correlation ID"),
              job.requestId == job.correlationId ? QString() : core::toText(job.correlationId),
-             true}};
+             true}}};
 }
 
 class JobsPage final : public RecordPage<Job>
@@ -122,11 +137,7 @@ public:
             .empty = {.title = tr("No jobs"),
                       .detail = tr("Approved requests become jobs for agents.")},
             .columns = jobColumns(nameOf),
-            .title =
-                [](const Job &job) {
-                    return tr("%1: %2").arg(jobSubjectText(job), wordOfJobStatus(job.status));
-                },
-            .facts = [=](const Job &job) { return jobFacts(job, nameOf); },
+            .sections = storyOfJob,
             .names = {NameDirectory::Kind::Agents},
             .list =
                 [this](const client::PageRequest &page, QObject *caller,
@@ -139,12 +150,12 @@ public:
             .actions = {{.name = u"showRequest"_s,
                          .text = tr("Show re&quest"),
                          .what = tr("Opens the request that this job executes"),
-                         .icon = u"requests"_s,
                          .run =
                              [this](const Job &job) {
                                  Q_EMIT pageWanted(u"inbox"_s, core::toText(*job.requestId));
                              },
-                         .isShown = [](const Job &job) { return job.requestId.has_value(); }}}};
+                         .isShown = [](const Job &job) { return job.requestId.has_value(); },
+                         .place = ActionPlace::Button}}};
         if (session().may(model::permissions::secretList))
             record.actions.push_back(
                 {.name = u"showSecret"_s,
@@ -168,6 +179,14 @@ public:
         addFilter(1, *m_status, u"status"_s, tr("Status"), tr("Shows only jobs with this status"));
     }
 
+    void open(const QString &filter) override
+    {
+        // They could hide the job of a link.
+        m_type->setCurrentIndex(0);
+        m_status->setCurrentIndex(0);
+        RecordPage::open(filter);
+    }
+
 private:
     QComboBox *m_type;
     QComboBox *m_status;
@@ -180,6 +199,17 @@ QString jobMessage(const Job &job)
     if (!job.error.isEmpty())
         return job.error;
     return job.result ? (job.result->text + u' ' + job.note).trimmed() : job.note;
+}
+
+CardLine lineOfJob(const Job &job, const Callback &open)
+{
+    Sentence title = Sentence().addLink(titleOfJobType(job), open);
+    if (!job.secretRef.isEmpty())
+        title.add(u' ' + oneLine(job.shownName()));
+    return {.title = title,
+            .note = oneLine(jobMessage(job)),
+            .aside = relativeText(job.createdAt),
+            .status = {wordOfJobStatus(job.status), jobTone(job)}};
 }
 
 std::vector<Column<Job>> jobColumns(const NameOf &nameOf)

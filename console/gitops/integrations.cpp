@@ -2,7 +2,6 @@
 #include "console/forms/form_fields.h"
 #include "console/forms/password_field.h"
 #include "console/forms/record_form.h"
-#include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/model/permission.h"
@@ -38,51 +37,38 @@ Tone healthTone(const ArgocdEndpoint &endpoint)
     return endpoint.healthError.isEmpty() ? Tone::Good : Tone::Bad;
 }
 
-QString healthIcon(const ArgocdEndpoint &endpoint)
-{
-    if (!endpoint.enabled)
-        return u"cancel"_s;
-    if (!endpoint.lastHealthAt)
-        return u"clock"_s;
-    return endpoint.healthError.isEmpty() ? u"done"_s : u"error"_s;
-}
-
 std::vector<Column<ArgocdEndpoint>> endpointColumns()
 {
     return {nameColumn(u"name"_s, tr("Name"), 176, &ArgocdEndpoint::name),
             textColumn(u"url"_s, tr("Address"), 304, &ArgocdEndpoint::baseUrl),
-            {.id = u"health"_s,
-             .title = tr("Status"),
-             .text = healthText,
-             .width = 152,
-             .toolTip =
-                 [](const ArgocdEndpoint &row) {
-                     return row.healthError.isEmpty() ? healthText(row) : row.healthError;
-                 },
-             .tone = healthTone,
-             .icon = healthIcon},
+            textColumn(u"health"_s, tr("Status"), 152, healthText),
             timeColumn(u"asked"_s, tr("Last checked"), 128, &ArgocdEndpoint::lastHealthAt)};
 }
 
-/// The words are ArgoCD's health and sync states.
-Tone toneOfWord(const QString &word)
+ListRow rowOfEndpoint(const ArgocdEndpoint &endpoint)
 {
-    if (word == "Healthy"_L1 || word == "Synced"_L1)
-        return Tone::Good;
-    if (word == "Degraded"_L1 || word == "Missing"_L1)
-        return Tone::Bad;
-    return word == "OutOfSync"_L1 ? Tone::Warning : Tone::Muted;
+    return {.kind = RowKind::TwoLines,
+            .badge = {.icon = u"integration"_s, .tone = Tone::Muted},
+            .title = oneLine(endpoint.name),
+            .chips = {{healthText(endpoint), healthTone(endpoint)}},
+            .note = oneLine(endpoint.baseUrl)};
 }
 
-std::vector<Fact> endpointFacts(const ArgocdEndpoint &endpoint)
+/// The words are ArgoCD's health states.
+Tone toneOfWord(const QString &word)
 {
-    return {
-        {tr("Address"), endpoint.baseUrl, true},
-        {tr("Status"), healthText(endpoint)},
-        {tr("Last error"), endpoint.healthError},
-        {tr("Last checked"), endpoint.lastHealthAt ? exactText(*endpoint.lastHealthAt) : QString()},
-        {tr("Certificate name"), endpoint.tlsServerName},
-        {tr("Added"), exactText(endpoint.createdAt)}};
+    if (word == "Healthy"_L1)
+        return Tone::Good;
+    return word == "Degraded"_L1 || word == "Missing"_L1 ? Tone::Bad : Tone::Muted;
+}
+
+/// Returns the name in bold, and the parts that are set in grey.
+Sentence titleOfApplication(const QString &name, QStringList parts)
+{
+    parts.removeAll(QString());
+    return Sentence()
+        .add(oneLine(name), Stress::Bold)
+        .add(parts.isEmpty() ? QString() : u"  "_s + oneLine(parts.join(u" · "_s)), Stress::Muted);
 }
 
 Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
@@ -217,37 +203,21 @@ public:
                     done(std::move(answer));
                 });
         };
-        start(std::move(record));
-        const auto changed = [this](const QString &notice) {
-            tell({.text = notice});
-            reload();
+        record.sections = [this](const ArgocdEndpoint &endpoint, RecordPageBase &) {
+            return storyOf(endpoint);
         };
-        m_mappings =
-            new RecordPanel<GitopsAppMapping>(u"mappings"_s, tr("Mappings"), mappings(), this);
-        m_mappings->setChanged(changed);
-        addPanel(0, *m_mappings, tr("&Mappings"));
-        if (m_mayEdit) {
-            m_applications = new RecordPanel<ArgocdApplication>(
-                u"applications"_s, tr("Applications"), applications(), this);
-            m_applications->setChanged(changed);
-            addPanel(1, *m_applications, tr("A&pplications"));
-            // Other applications are fetched when the user opens their tab.
-            connect(&detail().tabs(), &QTabWidget::currentChanged, this, [this] {
-                if (m_applications->rows().state() == TableModel::State::Empty)
-                    fetchApplications();
-            });
-        }
-        detail().tabs().setCurrentIndex(0);
-        connect(&names(), &NameDirectory::changed, this, &IntegrationsPage::refreshPanels);
-    }
-
-    ~IntegrationsPage() override
-    {
-        // The panels show names and mappings, so they are deleted before those. The tabs must not
-        // react to that.
-        detail().tabs().disconnect(this);
-        delete m_mappings;
-        delete m_applications;
+        if (m_mayEdit)
+            record.actions.push_back(
+                {.name = u"newMapping"_s,
+                 .text = tr("Map appl&ication…"),
+                 .what = tr("Names the secrets that it uses, so that it is checked after a change"),
+                 .dialog =
+                     [this](const ArgocdEndpoint &endpoint, QWidget *window) {
+                         return newMapping(session(), names(), {.endpointId = endpoint.id}, window);
+                     },
+                 .notice = always(tr("Application mapped.")),
+                 .place = ActionPlace::Main});
+        start(std::move(record));
     }
 
     [[nodiscard]] bool isOffered() const override { return m_support == Support::Yes; }
@@ -261,24 +231,8 @@ public:
 protected:
     void fetchRelated() override
     {
-        if (!isOffered())
-            return;
-        RecordPage::fetchRelated();
-        m_mappings->reload();
-    }
-
-    void showRow(int row) override
-    {
-        RecordPage::showRow(row);
-        const QUuid id = model().at(row).id;
-        if (id == m_shown)
-            return;
-        m_shown = id;
-        m_mappings->showKnown(ownMappings());
-        if (m_applications) {
-            m_applications->clear();
-            fetchApplications();
-        }
+        if (isOffered())
+            RecordPage::fetchRelated();
     }
 
 private:
@@ -292,194 +246,138 @@ private:
         Q_EMIT offerChanged();
     }
 
-    void refreshPanels()
-    {
-        m_mappings->rows().refreshTexts();
-        if (m_applications)
-            m_applications->rows().refreshTexts();
-    }
+    using Mappings = client::Page<GitopsAppMapping>;
+    using Applications = client::Page<ArgocdApplication>;
 
-    /// Returns those of the selected server.
-    std::vector<GitopsAppMapping> ownMappings() const
+    Story storyOf(const ArgocdEndpoint &endpoint)
     {
-        std::vector<GitopsAppMapping> own;
-        std::copy_if(m_known.begin(), m_known.end(), std::back_inserter(own),
-                     [this](const auto &mapping) { return mapping.endpointId == m_shown; });
-        return own;
-    }
-
-    /// Fetches the mappings of all servers, and returns those of the selected one.
-    void fetchMappings(const QString &cursor, QObject *context,
-                       const PeopleCallback<client::Page<GitopsAppMapping>> &done,
-                       const std::vector<GitopsAppMapping> &before)
-    {
-        session().apis().gitops.mappings(
-            {.limit = largestPage, .cursor = cursor}, context,
-            [=, this](ApiResult<client::Page<GitopsAppMapping>> answer) {
-                if (!answer)
-                    return done(std::move(answer));
-                std::vector<GitopsAppMapping> all = before;
-                std::move(answer->items.begin(), answer->items.end(), std::back_inserter(all));
-                if (!answer->nextCursor.isEmpty())
-                    return fetchMappings(answer->nextCursor, context, done, all);
-                m_known = std::move(all);
-                done(client::Page<GitopsAppMapping>{.items = ownMappings()});
-                refreshPanels();
+        const auto all = load<Mappings>(
+            u"mappings"_s, [this](QObject *context, const PeopleCallback<Mappings> &done) {
+                fetchWhole<GitopsAppMapping>(
+                    callOf(session(), &BrokerApis::gitops, &GitopsApi::mappings), context, done);
             });
+        std::vector<GitopsAppMapping> own = all ? all->items : std::vector<GitopsAppMapping>();
+        std::erase_if(own,
+                      [&](const GitopsAppMapping &each) { return each.endpointId != endpoint.id; });
+        Section mappings{.name = u"mappings"_s, .title = tr("Mappings"), .text = all.text};
+        for (const GitopsAppMapping &mapping : own)
+            mappings.lines.push_back(lineOf(mapping));
+        if (all && own.empty())
+            mappings.text = tr("None yet. A mapping names the secrets that an application uses. "
+                               "After a change, the application is checked.");
+        const auto &checked = endpoint.lastHealthAt;
+        return {.caption = tr("ArgoCD server"),
+                .title = oneLine(endpoint.name),
+                .chips = {{healthText(endpoint), healthTone(endpoint)}},
+                .line = Sentence(oneLine(endpoint.baseUrl))
+                            .addItem(checked ? tr("Checked %1").arg(relativeText(*checked))
+                                             : QString()),
+                .notes = {{.tone = Tone::Bad, .text = endpoint.healthError}},
+                .sections = {mappings, m_mayEdit ? applicationsOf(endpoint, own) : Section()},
+                .details = {{tr("Last checked"), checked ? exactText(*checked) : QString()},
+                            {tr("Certificate name"), endpoint.tlsServerName},
+                            {tr("Added"), exactText(endpoint.createdAt)}}};
     }
 
-    /// Returns the secrets that the application uses according to its mappings.
-    QString secretsOf(const ArgocdApplication &application)
+    QString secretsOf(const GitopsAppMapping &mapping)
     {
-        QStringList secrets;
-        for (const GitopsAppMapping &mapping : ownMappings()) {
-            if (isMapped(application, mapping, m_applications->rows().rows()))
-                secrets.append(boundsText(api::rulesOf(mapping), std::cref(names())));
+        return oneLine(boundsText(api::rulesOf(mapping), std::cref(names())));
+    }
+
+    CardLine lineOf(const GitopsAppMapping &mapping)
+    {
+        CardLine line{.title =
+                          titleOfApplication(mapping.applicationName,
+                                             {mapping.applicationNamespace, mapping.projectName}),
+                      .note = secretsOf(mapping)};
+        if (m_mayEdit)
+            line.actions = {actionFor(
+                mapping,
+                RecordAction<GitopsAppMapping>{
+                    .name = u"deleteMapping"_s,
+                    .text = tr("Remove…"),
+                    .what = tr("The application is no longer checked after a change"),
+                    .question = mappingRemoval,
+                    .call = callById(session(), &BrokerApis::gitops, &GitopsApi::removeMapping),
+                    .notice = always(tr("Mapping removed."))})};
+        return line;
+    }
+
+    /// The server asks ArgoCD for them, so they come only on demand. The first call shows whether
+    /// the address and the token of a new server are right, and does not wait for that.
+    Section applicationsOf(const ArgocdEndpoint &endpoint,
+                           const std::vector<GitopsAppMapping> &mappings)
+    {
+        if (m_askedId != endpoint.id && endpoint.enabled && !endpoint.lastHealthAt)
+            askForApplications(endpoint.id);
+        const bool isAsked = m_askedId == endpoint.id;
+        Section section{.name = u"applications"_s,
+                        .title = tr("Applications"),
+                        .action = {.name = u"listApplications"_s,
+                                   .text = isAsked ? tr("List again") : tr("List"),
+                                   .run =
+                                       [this, id = endpoint.id] {
+                                           askForApplications(id);
+                                           showCurrentRow();
+                                       },
+                                   .what = tr("Asks ArgoCD for its applications")},
+                        .text = isAsked ? m_applicationText : tr("ArgoCD has not been asked yet.")};
+        for (const ArgocdApplication &each :
+             isAsked ? m_applications : std::vector<ArgocdApplication>()) {
+            Sentence note(oneLine(each.syncStatus));
+            for (const GitopsAppMapping &mapping : mappings)
+                note.addItem(isMapped(each, mapping, m_applications) ? secretsOf(mapping)
+                                                                     : QString());
+            const GitopsAppMapping mapping{.endpointId = endpoint.id,
+                                           .applicationName = each.name,
+                                           .applicationNamespace = each.applicationNamespace,
+                                           .projectName = each.project};
+            const auto dialog = [this, mapping](QWidget *window) {
+                return newMapping(session(), names(), mapping, window);
+            };
+            section.lines.push_back(
+                {.title = titleOfApplication(
+                     each.name, {each.applicationNamespace, each.project, each.destinationCluster}),
+                 .note = note,
+                 .status = {oneLine(each.healthStatus), toneOfWord(each.healthStatus)},
+                 .actions = {{.name = u"mapApplication"_s,
+                              .text = tr("Map…"),
+                              .run = opening(dialog, tr("Application mapped.")),
+                              .what = tr("Names the secrets that it uses")}}});
         }
-        return secrets.join(u"; "_s);
+        return section;
     }
 
-    /// True for an ArgoCD server whose address and token were never used.
-    bool isUnchecked()
+    void askForApplications(const QUuid &id)
     {
-        const int row = model().rowOf(core::toText(m_shown));
-        return row >= 0 && model().at(row).enabled && !model().at(row).lastHealthAt;
-    }
-
-    void fetchApplications()
-    {
-        // The first call shows whether the address and the token of a new server are right, so it
-        // does not wait until the user opens the tab.
-        if (!m_shown.isNull() && (m_applications->isVisible() || isUnchecked()))
-            m_applications->reload();
-    }
-
-    QDialog *map(const GitopsAppMapping &mapping, QWidget *parent)
-    {
-        return newMapping(session(), names(), mapping, parent);
-    }
-
-    Record<GitopsAppMapping> mappings();
-    Record<ArgocdApplication> applications();
-
-    bool m_mayEdit;
-    RecordPanel<GitopsAppMapping> *m_mappings = nullptr;
-    RecordPanel<ArgocdApplication> *m_applications = nullptr;
-    /// Mappings of all servers.
-    std::vector<GitopsAppMapping> m_known;
-    Support m_support = Support::Unknown;
-    QUuid m_shown;
-};
-
-Record<GitopsAppMapping> IntegrationsPage::mappings()
-{
-    Record<GitopsAppMapping> record{
-        .one = tr("mapping"),
-        .many = tr("mappings"),
-        .empty = {.icon = u"secret"_s,
-                  .title = tr("No mappings"),
-                  .detail = tr("A mapping names the secrets that an application uses. After a "
-                               "change, the application is checked.")},
-        .columns = mappingColumns(std::cref(names())),
-        .list = [this](const client::PageRequest &, QObject *context,
-                       const PeopleCallback<client::Page<GitopsAppMapping>> &done) {
-            fetchMappings({}, context, done, {});
-        }};
-    if (!m_mayEdit)
-        return record;
-    record.empty.action = tr("Map application…");
-    record.creation = {
-        .name = u"newMapping"_s,
-        .text = tr("Map appl&ication…"),
-        .what = tr("Names the secrets that it uses, so that it is checked after a change"),
-        .icon = u"add"_s,
-        .dialog = [this](const GitopsAppMapping &,
-                         QWidget *parent) { return map({.endpointId = m_shown}, parent); },
-        .notice = always(tr("Application mapped."))};
-    record.actions = {{.name = u"deleteMapping"_s,
-                       .text = tr("R&emove…"),
-                       .what = tr("The application is no longer checked after a change"),
-                       .question = mappingRemoval,
-                       .call = callById(session(), &BrokerApis::gitops, &GitopsApi::removeMapping),
-                       .notice = always(tr("Mapping removed.")),
-                       .isDangerous = true}};
-    return record;
-}
-
-Record<ArgocdApplication> IntegrationsPage::applications()
-{
-    const auto list = [this](const client::PageRequest &, QObject *context,
-                             const PeopleCallback<client::Page<ArgocdApplication>> &done) {
+        m_askedId = id;
+        m_applications.clear();
+        m_applicationText = tr("Loading…");
+        QObject *context = m_applicationCall.start();
         session().apis().gitops.applications(
-            m_shown, context, [this, done](ApiResult<client::Page<ArgocdApplication>> answer) {
-                done(std::move(answer));
+            id, context,
+            m_applicationCall.ending<Applications>([this](ApiResult<Applications> answer) {
+                m_applicationText = answer ? QString() : problemText(answer.error());
+                if (answer)
+                    m_applications = std::move(answer->items);
+                if (answer && m_applications.empty())
+                    m_applicationText = tr("The token of this server can read no application.");
+                showCurrentRow();
                 // The call has updated the endpoint's health.
                 refresh();
-            });
-    };
-    const auto dialog = [this](const ArgocdApplication &application, QWidget *parent) {
-        return map({.endpointId = m_shown,
-                    .applicationName = application.name,
-                    .applicationNamespace = application.applicationNamespace,
-                    .projectName = application.project},
-                   parent);
-    };
-    return {.one = tr("application"),
-            .many = tr("applications"),
-            .empty = {.icon = u"integration"_s,
-                      .title = tr("No applications"),
-                      .detail = tr("Check which applications the token of this ArgoCD server can "
-                                   "read.")},
-            .columns =
-                applicationColumns([this](const ArgocdApplication &row) { return secretsOf(row); }),
-            .list = list,
-            .actions = {{.name = u"mapApplication"_s,
-                         .text = tr("Map appl&ication…"),
-                         .what = tr("Names the secrets that it uses, so that it is checked after a "
-                                    "change"),
-                         .icon = u"add"_s,
-                         .dialog = dialog,
-                         .notice = always(tr("Application mapped.")),
-                         .isUsual = true}}};
-}
+            }));
+    }
+
+    bool m_mayEdit;
+    Support m_support = Support::Unknown;
+    /// The server whose applications these are, or why there are none.
+    QUuid m_askedId;
+    std::vector<ArgocdApplication> m_applications;
+    QString m_applicationText;
+    CallSlot m_applicationCall{this};
+};
 
 } // namespace
-
-std::vector<Column<ArgocdApplication>>
-applicationColumns(const std::function<QString(const ArgocdApplication &)> &secretsOf)
-{
-    const auto text = [](const QString &id, const QString &title, int width, int rank,
-                         QString ArgocdApplication::*member) -> Column<ArgocdApplication> {
-        return {.id = id, .title = title, .text = member, .width = width, .rank = rank};
-    };
-    const auto state = [](const QString &id, const QString &title,
-                          QString ArgocdApplication::*member) -> Column<ArgocdApplication> {
-        return {.id = id,
-                .title = title,
-                .text = member,
-                .width = 112,
-                .tone = [=](const ArgocdApplication &row) { return toneOfWord(row.*member); }};
-    };
-    return {nameColumn(u"name"_s, tr("Application"), 200, &ArgocdApplication::name),
-            text(u"namespace"_s, tr("Namespace"), 128, 1, &ArgocdApplication::applicationNamespace),
-            text(u"project"_s, tr("ArgoCD project"), 144, 2, &ArgocdApplication::project),
-            text(u"cluster"_s, tr("Cluster"), 144, 3, &ArgocdApplication::destinationCluster),
-            state(u"health"_s, tr("Health"), &ArgocdApplication::healthStatus),
-            state(u"sync"_s, tr("Sync"), &ArgocdApplication::syncStatus),
-            {.id = u"secrets"_s, .title = tr("Uses secrets"), .text = secretsOf, .width = 200}};
-}
-
-std::vector<Column<GitopsAppMapping>> mappingColumns(const NameOf &nameOf)
-{
-    return {
-        nameColumn(u"application"_s, tr("Application"), 200, &GitopsAppMapping::applicationName),
-        {.id = u"rules"_s,
-         .title = tr("Uses secrets"),
-         .text = [=](const GitopsAppMapping &row) { return boundsText(api::rulesOf(row), nameOf); },
-         .width = 400},
-        textColumn(u"namespace"_s, tr("Namespace"), 128, &GitopsAppMapping::applicationNamespace),
-        textColumn(u"project"_s, tr("ArgoCD project"), 144, &GitopsAppMapping::projectName)};
-}
 
 bool isMapped(const ArgocdApplication &application, const GitopsAppMapping &mapping,
               const std::vector<ArgocdApplication> &all)
@@ -514,8 +412,8 @@ Record<ArgocdEndpoint> endpoints(Session &session)
                   .detail =
                       tr("With ArgoCD, requests show whether applications use the new values.")},
         .columns = endpointColumns(),
-        .title = &ArgocdEndpoint::name,
-        .facts = endpointFacts,
+        .searchHint = tr("Name or address"),
+        .row = rowOfEndpoint,
         .names = {NameDirectory::Kind::Projects, NameDirectory::Kind::Environments}};
     if (!session.may(model::permissions::integrationEdit))
         return record;
@@ -529,7 +427,6 @@ Record<ArgocdEndpoint> endpoints(Session &session)
         {.name = u"enableEndpoint"_s,
          .text = tr("E&nable…"),
          .what = tr("Checks the rollout of changes again"),
-         .icon = u"done"_s,
          .question = endpointEnabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, true),
          .notice = always(tr("ArgoCD server enabled.")),
@@ -537,7 +434,6 @@ Record<ArgocdEndpoint> endpoints(Session &session)
         {.name = u"disableEndpoint"_s,
          .text = tr("Disa&ble…"),
          .what = tr("Stops checks until it is enabled again"),
-         .icon = u"cancel"_s,
          .question = endpointDisabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, false),
          .notice = always(tr("ArgoCD server disabled.")),

@@ -9,6 +9,5 @@ namespace sb::console {
 
 [[nodiscard]] std::vector<Column<api::SecretHistoryEntry>> historyColumns();
 [[nodiscard]] std::vector<Column<api::SecretKey>> secretKeyColumns();
-[[nodiscard]] std::vector<Column<api::Store>> storeColumns();
 
 } // namespace sb::console

@@ -1,12 +1,14 @@
-// The secret stores that agents have reported.
+// The secret stores with their agents, and the agents that serve no store.
+#include "console/agents/agents.h"
 #include "console/agents/create_agent_dialog.h"
 #include "console/agents/discovery_watch.h"
 #include "console/forms/form_dialog.h"
-#include "console/inventory/secret_page_columns.h"
 #include "console/pages/records.h"
-#include "console/requests/request_words.h"
 #include "console/tables/columns.h"
 #include "console/texts/workflow_text.h"
+#include "console/widgets/banner.h"
+#include "shared/api/provider_types.h"
+#include "shared/client/server_features.h"
 #include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
 
@@ -17,6 +19,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
+using api::Agent;
 using api::Store;
 
 namespace {
@@ -28,45 +31,113 @@ QString storeTitle(const Store &store)
                                 : u"%1 · %2"_s.arg(store.providerType, store.name);
 }
 
-ShownStatus statusOfStore(const Store &store)
+/// A store, or an agent that serves none. Such a row has the ID and the name of the agent.
+struct StoreRow : Store
 {
-    const auto isOnline = [](const api::StoreAgent &agent) {
-        return agent.status == api::AgentStatus::Active;
-    };
-    if (store.agentCount == 0)
-        return {tr("no agent"), u"cancel"_s, Tone::Muted};
-    if (!store.trouble.isEmpty())
-        return {tr("in trouble"), u"error"_s, Tone::Bad};
-    // An older server tells no health, and lists only the first agents.
-    if (store.hasHealth(api::StoreHealth::Offline) ||
-        (std::ssize(store.agents) == store.agentCount &&
-         std::ranges::none_of(store.agents, isOnline)))
-        return {tr("offline"), u"offline"_s, Tone::Bad};
-    if (!store.nameNote.isEmpty())
-        return {tr("check name"), u"warning"_s, Tone::Warning};
-    if (!store.mountNote.isEmpty())
-        return {tr("check mount"), u"warning"_s, Tone::Warning};
-    if (store.hasHealth(api::StoreHealth::Failing))
-        return {tr("discovery fails"), u"warning"_s, Tone::Warning};
-    if (store.hasHealth(api::StoreHealth::Unchecked))
-        return {tr("not checked"), u"clock"_s, Tone::Warning};
-    return {tr("online"), u"done"_s, Tone::Good};
+    bool isAgent = false;
+    std::vector<Agent> servedBy = {};
+
+    bool operator==(const StoreRow &) const = default;
+};
+
+QString nameOfType(const Store &store)
+{
+    const auto type = std::ranges::find_if(api::providerTypes, [&](const api::ProviderType &each) {
+        return each.name == store.providerType;
+    });
+    return type == api::providerTypes.end() ? oneLine(store.providerType) : type->label.toString();
 }
 
-QString storeAgentsText(const Store &store)
+QString titleOfRow(const StoreRow &row)
 {
-    QStringList lines;
-    for (const api::StoreAgent &agent : store.agents) {
-        QStringList parts{agent.status == api::AgentStatus::Active ? tr("online") : tr("offline")};
-        if (!agent.defaultMount.isEmpty())
-            parts.append(tr("default mount “%1”").arg(agent.defaultMount));
-        if (!agent.trouble.isEmpty())
-            parts.append(agent.trouble);
-        lines.append(u"%1: %2"_s.arg(oneLine(agent.name), oneLine(parts.join(u", "_s))));
+    return oneLine(row.name.isEmpty() ? storeTitle(row) : row.name);
+}
+
+Chip healthOf(const StoreRow &store)
+{
+    if (store.isAgent)
+        return chipOfAgent(store.servedBy.front());
+    if (store.agentCount == 0)
+        return {tr("no agent"), Tone::Neutral};
+    if (!store.trouble.isEmpty())
+        return {tr("in trouble"), Tone::Bad};
+    // An older server tells no health.
+    if (store.health ? store.hasHealth(api::StoreHealth::Offline)
+                     : std::ranges::none_of(store.servedBy, &Agent::isOnline))
+        return {tr("offline"), Tone::Bad};
+    if (!store.nameNote.isEmpty())
+        return {tr("check name"), Tone::Warning};
+    if (!store.mountNote.isEmpty())
+        return {tr("check mount"), Tone::Warning};
+    if (store.hasHealth(api::StoreHealth::Failing))
+        return {tr("discovery fails"), Tone::Warning};
+    if (store.hasHealth(api::StoreHealth::Unchecked))
+        return {tr("not checked"), Tone::Info};
+    return {tr("online"), Tone::Good};
+}
+
+bool serves(const Agent &agent, const Store &store)
+{
+    if (std::ranges::count(store.agents, agent.id, &api::StoreAgent::id) > 0)
+        return true;
+    // The store lists only its first agents.
+    return store.agentCount > std::ssize(store.agents) &&
+           agent.status != api::AgentStatus::Revoked &&
+           std::ranges::any_of(agent.stores, [&store](const api::AgentStore &each) {
+               return each.providerType == store.providerType &&
+                      (each.clusterName == store.name || store.aliases.contains(each.clusterName));
+           });
+}
+
+/// Returns the heading of an agent without a store, and the place of that heading.
+std::pair<int, QString> groupOfAgent(const Agent &agent)
+{
+    if (agent.status == api::AgentStatus::Revoked)
+        return {2, tr("Revoked agents")};
+    return agent.lastSeenAt ? std::pair(1, tr("Agents without a store"))
+                            : std::pair(0, tr("Not connected yet"));
+}
+
+std::vector<StoreRow> rowsOfStores(const std::vector<Store> &stores, std::vector<Agent> agents)
+{
+    std::vector<StoreRow> rows;
+    QSet<QUuid> placed;
+    std::ranges::sort(agents, {}, [](const Agent &agent) {
+        return std::pair(groupOfAgent(agent).first, agent.name);
+    });
+    for (const Store &store : stores) {
+        rows.push_back({store});
+        for (const Agent &agent : agents) {
+            if (!serves(agent, store))
+                continue;
+            rows.back().servedBy.push_back(agent);
+            placed.insert(agent.id);
+        }
     }
-    if (store.agentCount > lines.size())
-        lines.append(tr("and %1 more").arg(store.agentCount - lines.size()));
-    return lines.isEmpty() ? tr("None") : lines.join(u'\n');
+    for (const Agent &agent : agents) {
+        if (!placed.contains(agent.id))
+            rows.push_back(
+                {{.id = agent.id, .name = agent.name, .source = agent.source}, true, {agent}});
+    }
+    return rows;
+}
+
+ListRow rowOfStore(const StoreRow &row)
+{
+    ListRow shown{.kind = RowKind::TwoLines,
+                  .badge = {.icon = row.isAgent ? u"agents"_s : u"store"_s, .tone = Tone::Muted},
+                  .title = titleOfRow(row),
+                  .chips = {healthOf(row)}};
+    if (row.isAgent) {
+        shown.group = groupOfAgent(row.servedBy.front()).second;
+        shown.note = lastSeenText(row.servedBy.front());
+    } else {
+        shown.note =
+            QStringList{nameOfType(row), counted(row.secretCount, tr("secret"), tr("secrets")),
+                        counted(row.agentCount, tr("agent"), tr("agents"))}
+                .join(u" · "_s);
+    }
+    return shown;
 }
 
 QString discoveryModeText(const Store &store)
@@ -79,75 +150,89 @@ QString discoveryModeText(const Store &store)
     return seconds == hour ? tr("hourly") : tr("every %1").arg(durationText(seconds));
 }
 
-std::vector<Fact> storeFacts(const Store &store)
+std::vector<Fact> storeFacts(const StoreRow &store)
 {
     QStringList aliases = store.aliases;
     std::ranges::replace(aliases, QString(), tr("no name"));
-    return {{.name = tr("Trouble"), .value = store.trouble, .isWarning = true},
-            {.name = tr("Name note"), .value = store.nameNote, .isWarning = true},
-            {.name = tr("Mount"), .value = store.mountNote, .isWarning = true},
-            {.name = tr("Discovery note"),
-             .value = store.hasHealth(api::StoreHealth::Unchecked) && store.discoveryNote.isEmpty()
-                          ? store.healthText
-                          : store.discoveryNote,
-             .isWarning = store.needsAttention()},
-            {tr("Former names"), aliases.join(u", "_s)},
-            {tr("Agents"), storeAgentsText(store)},
-            {tr("Secrets"), QString::number(store.secretCount)},
-            {tr("Default mount"), store.defaultMount},
-            {tr("Automatic discovery"), discoveryModeText(store)},
-            {tr("Last discovery"),
-             store.lastDiscoveryAt ? exactText(*store.lastDiscoveryAt) : tr("never")},
-            {tr("First reported"), exactText(store.createdAt)}};
+    std::vector<Fact> facts{{tr("Former names"), aliases.join(u", "_s)},
+                            {tr("Default mount"), store.defaultMount},
+                            {tr("Last discovery"), store.lastDiscoveryAt
+                                                       ? exactText(*store.lastDiscoveryAt)
+                                                       : tr("never")},
+                            {tr("First reported"), exactText(store.createdAt)}};
+    for (const Agent &agent : store.servedBy) {
+        QStringList lines{oneLine(agent.name), tr("ID: %1").arg(core::toText(agent.id))};
+        for (const Fact &fact : agentFacts(agent)) {
+            if (!fact.value.isEmpty())
+                lines.append(fact.name + u": "_s + fact.value);
+        }
+        facts.push_back({tr("Agent"), lines.join(u'\n')});
+    }
+    return facts;
 }
 
-} // namespace
-
-std::vector<Column<Store>> storeColumns()
+std::vector<Column<StoreRow>> storeColumns()
 {
-    const auto count = [](const QString &id, const QString &title,
-                          int Store::*number) -> Column<Store> {
-        return {.id = id,
-                .title = title,
-                .text = [=](const Store &row) { return QString::number(row.*number); },
-                .width = 72,
-                .rank = 1,
-                .alignment = Qt::AlignRight | Qt::AlignVCenter,
-                .less = [=](const Store &left,
-                            const Store &right) { return left.*number < right.*number; }};
+    const auto ofStore = [](const QString &id, const QString &title,
+                            QString (*text)(const Store &)) -> Column<StoreRow> {
+        return {.id = id, .title = title, .text = [text](const StoreRow &row) {
+                    return row.isAgent ? QString() : text(row);
+                }};
+    };
+    const auto agentsText = [](const StoreRow &row) {
+        QStringList agents;
+        for (const Agent &agent : row.servedBy)
+            agents.append(u"%1 (%2)"_s.arg(agent.name, agentStatusText(agent)));
+        return agents.join(u", "_s);
     };
     return {
-        {.id = u"name"_s, .title = tr("Store"), .text = storeTitle, .width = 176, .isName = true},
+        ofStore(u"name"_s, tr("Store"), storeTitle),
         {.id = u"status"_s,
          .title = tr("Status"),
-         .text = [](const Store &row) { return statusOfStore(row).text; },
-         .width = 128,
-         .tone = [](const Store &row) { return statusOfStore(row).tone; },
-         .icon = [](const Store &row) { return statusOfStore(row).icon; }},
-        count(u"agents"_s, tr("Agents"), &Store::agentCount),
-        count(u"secrets"_s, tr("Secrets"), &Store::secretCount),
-        {.id = u"automatic"_s,
-         .title = tr("Discovery"),
-         .text = discoveryModeText,
-         .width = 120,
-         .rank = 2},
-        timeColumn(u"discovered"_s, tr("Last discovery"), 128, &Store::lastDiscoveryAt,
-                   tr("never")),
-        {.id = u"note"_s,
-         .title = tr("Note"),
-         .text =
-             [](const Store &row) {
-                 return QStringList{row.trouble, row.nameNote, row.mountNote, row.discoveryNote}
-                     .join(u' ')
-                     .simplified();
-             },
-         .width = 240,
-         .rank = 3}};
+         .text = [](const StoreRow &row) { return healthOf(row).text; }},
+        {.id = u"agents"_s, .title = tr("Agents"), .text = agentsText},
+        ofStore(u"secrets"_s, tr("Secrets"),
+                [](const Store &store) { return QString::number(store.secretCount); }),
+        ofStore(u"automatic"_s, tr("Discovery"), discoveryModeText),
+        ofStore(u"discovered"_s, tr("Last discovery"),
+                [](const Store &store) {
+                    return store.lastDiscoveryAt ? exactText(*store.lastDiscoveryAt) : QString();
+                }),
+        ofStore(u"note"_s, tr("Note"), [](const Store &store) {
+            return QStringList{store.trouble, store.nameNote, store.mountNote, store.discoveryNote}
+                .join(u' ')
+                .simplified();
+        })};
 }
 
-namespace {
+/// Leaves out what the grey line says.
+std::vector<Note> notesOfStore(const Store &store, const QString &line)
+{
+    std::vector<Note> notes;
+    const auto add = [&](Tone tone, const QString &text) {
+        if (!line.contains(text))
+            notes.push_back({.tone = tone, .text = text});
+    };
+    for (const QString &text : {store.trouble, store.nameNote, store.mountNote, store.lockNote})
+        add(Tone::Bad, text);
+    add(store.needsAttention() ? Tone::Bad : Tone::Info, store.discoveryNote);
+    add(Tone::Info, store.lockText);
+    return notes;
+}
 
-RecordAction<Store> discoverySwitch(Session &session, bool isOn)
+bool isJobOf(const api::Job &job, const Store &store)
+{
+    if (job.storeId)
+        return job.storeId == store.id;
+    // A discovery that somebody has started has only a scope.
+    const QString name = job.agentScope.value("cluster_name"_L1).toString();
+    const QUuid agent = job.claimedBy.value_or(QUuid());
+    return job.agentScope.value("provider"_L1).toString() == store.providerType &&
+           (name.isEmpty() ? std::ranges::count(store.agents, agent, &api::StoreAgent::id) > 0
+                           : name == store.name || store.aliases.contains(name));
+}
+
+RecordAction<StoreRow> discoverySwitch(Session &session, bool isOn)
 {
     const QString verb = isOn ? tr("Enable") : tr("Disable");
     const QString effect =
@@ -169,7 +254,8 @@ RecordAction<Store> discoverySwitch(Session &session, bool isOn)
             callById(session, &BrokerApis::inventory, &client::InventoryApi::setAutoDiscover, isOn),
         .notice =
             always(isOn ? tr("Automatic discovery enabled.") : tr("Automatic discovery disabled.")),
-        .isShown = [=](const Store &store) { return store.autoDiscover != isOn; }};
+        .isShown = [=](const Store &store) { return store.autoDiscover != isOn; },
+        .place = ActionPlace::Menu};
 }
 
 Confirmation mountConfirmation(Session &session, const Store &store)
@@ -231,17 +317,35 @@ private:
     QLineEdit *m_name;
 };
 
-std::vector<RecordAction<Store>> storeActions(Session &session, Page &page)
+RecordAction<StoreRow> agentAdding(Session &session)
 {
-    std::vector<RecordAction<Store>> actions;
+    return {.name = u"addAgent"_s,
+            .text = tr("&Add agent…"),
+            .what = tr("Creates another agent for this store, and shows how to start it"),
+            .dialog =
+                [&session](const Store &store, QWidget *parent) {
+                    return new CreateAgentDialog(session, parent,
+                                                 CreateAgentDialog::Purpose::AnyAgent,
+                                                 {.providers = {store.providerType},
+                                                  .vaultMount = store.defaultMount,
+                                                  .clusters = {store.name}});
+                },
+            // The new agent would get a store with a name.
+            .isShown = [](const Store &store) { return !store.name.isEmpty(); },
+            .place = ActionPlace::Main};
+}
+
+std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
+{
+    std::vector<RecordAction<StoreRow>> actions;
     if (session.may(model::permissions::jobCreate))
         actions = {
             {.name = u"discoverNow"_s,
              .text = tr("&Discover now"),
              .what = tr("Lists the names of its secrets. Values are never read."),
-             .icon = u"search"_s,
              .run = std::bind_front(&DiscoveryWatch::startFor, new DiscoveryWatch(session, page)),
-             .isShown = [](const Store &store) { return store.agentCount > 0; }},
+             .isShown = [](const Store &store) { return store.agentCount > 0; },
+             .place = ActionPlace::Button},
             discoverySwitch(session, true),
             discoverySwitch(session, false)};
     if (session.may(model::permissions::agentMint))
@@ -257,7 +361,8 @@ std::vector<RecordAction<Store>> storeActions(Session &session, Page &page)
                                                            std::move(done));
                  },
              .notice = always(tr("Default mount confirmed.")),
-             .isShown = [](const Store &store) { return !store.reportedMount.isEmpty(); }});
+             .isShown = [](const Store &store) { return !store.reportedMount.isEmpty(); },
+             .place = ActionPlace::Button});
     if (session.may(model::permissions::agentMint))
         actions.push_back(
             {.name = u"renameStore"_s,
@@ -278,10 +383,16 @@ std::vector<RecordAction<Store>> storeActions(Session &session, Page &page)
              .notice = always(tr("Store forgotten.")),
              .isShown = [](const Store &store) { return store.agentCount == 0; },
              .isDangerous = true});
+    if (session.may(model::permissions::agentMint))
+        actions.push_back(agentAdding(session));
+    for (RecordAction<StoreRow> &action : actions)
+        action.isShown = [isShown = action.isShown](const StoreRow &row) {
+            return !row.isAgent && (!isShown || isShown(row));
+        };
     return actions;
 }
 
-RecordAction<Store> storeConnecting(Session &session)
+RecordAction<StoreRow> storeConnecting(Session &session)
 {
     if (!session.may(model::permissions::agentMint))
         return {};
@@ -293,23 +404,173 @@ RecordAction<Store> storeConnecting(Session &session)
             }};
 }
 
-class StoresPage final : public RecordPage<Store>
+class StoresPage final : public RecordPage<StoreRow>
 {
 public:
     StoresPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : RecordPage(info, context, parent)
     {
+        std::vector<RecordAction<StoreRow>> actions = storeActions(session(), *this);
+        if (session().may(model::permissions::agentMint))
+            actions.push_back({.name = u"newAgent"_s,
+                               .text = tr("Create a&gent…"),
+                               .what = tr("Creates an agent for any stores, with all options"),
+                               .dialog =
+                                   [this](const Store &, QWidget *window) {
+                                       return new CreateAgentDialog(session(), window);
+                                   },
+                               .place = ActionPlace::HeaderLink});
         start({.one = tr("store"),
                .many = tr("stores"),
                .empty = {.title = tr("No stores"),
-                         .detail = tr("A store appears when its agent connects.")},
+                         .detail = tr("An agent runs next to a secret store, and reads and writes "
+                                      "its secrets. The store appears when its agent connects.")},
                .columns = storeColumns(),
-               .title = storeTitle,
-               .facts = storeFacts,
-               .list = callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores),
+               .searchHint = tr("Store or agent"),
+               .row = rowOfStore,
+               .sections = [this](const StoreRow &row, RecordPageBase &) { return storyOf(row); },
+               .list = [this](const client::PageRequest &, QObject *caller,
+                              const Done &done) { fetchRows(caller, done); },
                .creation = storeConnecting(session()),
-               .actions = storeActions(session(), *this)});
+               .actions = actions});
+        m_tooOld->setObjectName(u"tooOld"_s);
+        m_tooOld->setProperty("across", true);
+        panel().addAboveRows(*m_tooOld);
     }
+
+    /// Also takes the ID of an agent, and `status=offline` for the stores of such agents.
+    void open(const QString &filter) override
+    {
+        RecordPage::open(filter == "status=offline"_L1 ? u"agents=offline"_s : filter);
+    }
+
+protected:
+    int rowShowing(const QString &id) override
+    {
+        const std::vector<StoreRow> &rows = model().rows();
+        const auto found = std::ranges::find_if(rows, [wanted = QUuid(id)](const StoreRow &row) {
+            return row.id == wanted || std::ranges::count(row.servedBy, wanted, &Agent::id) > 0;
+        });
+        return found == rows.end() ? -1 : static_cast<int>(found - rows.begin());
+    }
+
+private:
+    using Done = client::PeopleCallback<client::Page<StoreRow>>;
+
+    void fetchRows(QObject *context, const Done &done)
+    {
+        const auto addAgents = [this, context, done](const std::vector<Store> &stores) {
+            fetchWhole<Agent>(
+                callOf(session(), &BrokerApis::agents, &client::AgentRegistryApi::list), context,
+                [stores, done](client::ApiResult<client::Page<Agent>> agents) {
+                    if (!agents)
+                        return done(client::apiFailure(agents));
+                    done(client::Page<StoreRow>{
+                        .items = rowsOfStores(stores, std::move(agents->items))});
+                });
+        };
+        fetchWhole<Store>(
+            callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores), context,
+            [this, addAgents, done](const client::ApiResult<client::Page<Store>> &stores) {
+                // An older server has only agents.
+                if (!stores && !client::isMissingFeature(stores.error()))
+                    return done(client::apiFailure(stores));
+                if (stores)
+                    m_tooOld->hide();
+                else
+                    m_tooOld->show(Tone::Info, problemText(stores.error()));
+                addAgents(stores ? stores->items : std::vector<Store>());
+            });
+    }
+
+    Section agentsOf(const StoreRow &row)
+    {
+        Section section{.name = u"agents"_s, .title = row.isAgent ? tr("Agent") : tr("Agents")};
+        for (const Agent &agent : row.servedBy) {
+            const auto own = std::ranges::find(row.agents, agent.id, &api::StoreAgent::id);
+            Sentence note(lastSeenText(agent));
+            if (own != row.agents.end() && own->defaultMount != row.defaultMount &&
+                !own->defaultMount.isEmpty())
+                note.addItem(tr("default mount “%1”").arg(oneLine(own->defaultMount)));
+            if (own != row.agents.end())
+                note.addItem(oneLine(own->trouble), Stress::Alarm);
+            CardLine line{.title = Sentence().add(oneLine(agent.name), Stress::Bold),
+                          .note = note.addItem(oneLine(agent.storeNote), Stress::Alarm),
+                          .status = chipOfAgent(agent)};
+            for (const RecordAction<Agent> &action : agentActions(session())) {
+                if (agent.status != api::AgentStatus::Revoked)
+                    line.actions.push_back(actionFor(agent, action));
+            }
+            section.lines.push_back(line);
+        }
+        return section;
+    }
+
+    Section jobsOf(const StoreRow &row)
+    {
+        constexpr std::size_t shown = 5;
+        // The server filters jobs by their agent, but not by their store.
+        constexpr int searched = 200;
+        const auto jobs = load<client::Page<api::Job>>(
+            u"jobs"_s,
+            callOf(session(), &BrokerApis::inventory, &client::InventoryApi::jobs,
+                   client::JobFilter{.agentId = row.isAgent ? core::toText(row.id) : QString()},
+                   client::PageRequest{.limit = row.isAgent ? int(shown) : searched}));
+        Section section{.name = u"jobs"_s,
+                        .title = tr("Last jobs"),
+                        .action = {.name = u"allJobs"_s,
+                                   .text = tr("Show all"),
+                                   .run = linkTo(u"jobs"_s),
+                                   .what = tr("Opens the jobs of all stores")},
+                        .text = jobs.text};
+        if (!jobs)
+            return section;
+        for (const api::Job &job : jobs->items) {
+            if (section.lines.size() < shown && (row.isAgent || isJobOf(job, row)))
+                section.lines.push_back(lineOfJob(job, linkTo(u"jobs"_s, core::toText(job.id))));
+        }
+        if (section.lines.empty())
+            section.text = jobs->nextCursor.isEmpty()
+                               ? tr("No jobs.")
+                               : tr("None of the newest %1 jobs is for this store.").arg(searched);
+        return section;
+    }
+
+    Story storyOf(const StoreRow &row)
+    {
+        Story story{.title = titleOfRow(row),
+                    .chips = {healthOf(row)},
+                    .sections = {agentsOf(row), jobsOf(row)}};
+        if (row.isAgent) {
+            const Agent &agent = row.servedBy.front();
+            story.line = tr("May serve %1").arg(oneLine(agentScopeText(agent)));
+            if (groupOfAgent(agent).first == 0)
+                story.notes = {
+                    {.text = withBoldStart(tr(
+                         "Start this agent on its machine. Its store appears when it connects."))}};
+            story.details = agentFacts(agent);
+            return story;
+        }
+        story.caption = nameOfType(row);
+        story.line = row.healthText.isEmpty()
+                         ? counted(row.secretCount, tr("secret"), tr("secrets"))
+                         : oneLine(row.healthText);
+        story.notes = notesOfStore(row, story.line.text);
+        story.sections.push_back(
+            {.name = u"discovery"_s,
+             .title = tr("Discovery"),
+             .rest = {{.name = tr("Automatic discovery"),
+                       .lead = tr("Automatic"),
+                       .text = discoveryModeText(row)},
+                      {.name = tr("Last discovery"),
+                       .lead = tr("Last one"),
+                       .text = row.lastDiscoveryAt ? relativeText(*row.lastDiscoveryAt)
+                                                   : tr("never")}}});
+        story.details = storeFacts(row);
+        return story;
+    }
+
+    Banner *m_tooOld = new Banner(this);
 };
 
 } // namespace

@@ -21,7 +21,6 @@
 
 namespace sb::console {
 
-[[nodiscard]] PageEntry agentsPage();
 [[nodiscard]] PageEntry assignmentsPage();
 [[nodiscard]] PageEntry auditPage();
 [[nodiscard]] PageEntry coveragePage();
@@ -49,15 +48,8 @@ struct PolicyRow : api::Policy
     bool operator==(const PolicyRow &) const = default;
 };
 
-/// An application has no ID.
-template <> inline QString rowIdOf(const api::ArgocdApplication &application)
-{
-    return application.applicationNamespace + QLatin1Char('/') + application.name;
-}
-
 // `session`, `names` and `project` must outlive the results.
 
-[[nodiscard]] Record<api::Agent> agents(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::ApiToken> tokens(Session &session, const api::User &user);
 [[nodiscard]] Record<api::ArgocdEndpoint> endpoints(Session &session);
 [[nodiscard]] Record<api::Environment> environments(Session &session, const api::Project &project);
@@ -70,13 +62,9 @@ template <> inline QString rowIdOf(const api::ArgocdApplication &application)
                                                 const QString &email);
 [[nodiscard]] Record<api::Workflow> workflows(Session &session, NameDirectory &names);
 
-/// `secretsOf` returns the secrets that an application uses according to its mappings.
-[[nodiscard]] std::vector<Column<api::ArgocdApplication>>
-applicationColumns(const std::function<QString(const api::ArgocdApplication &)> &secretsOf);
 [[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(
     const NameOf &projectName,
     const std::function<bool(const api::DiscoveredSecret &)> &isProduction = always(false));
-[[nodiscard]] std::vector<Column<api::GitopsAppMapping>> mappingColumns(const NameOf &nameOf);
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
 [[nodiscard]] std::vector<Column<PolicyRow>> policyColumns(const NameOf &nameOf);
 
@@ -138,14 +126,6 @@ applicationColumns(const std::function<QString(const api::ArgocdApplication &)> 
 [[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const api::Workflow &workflow,
                                      const NameDirectory &names);
 
-/// Returns e.g. `vault, file in eu-1`, or `all providers` without a scope.
-[[nodiscard]] QString agentScopeText(const api::Agent &agent);
-/// Returns a line for each store that the agent serves, with its trouble, e.g.
-/// `vault · eu-1 is in trouble: Vault is sealed.`
-[[nodiscard]] QString storesText(const api::Agent &agent);
-/// Returns `online`, `never connected`, `revoked` or e.g. `offline for 3 h`. Tells whether stores
-/// of an online agent are in trouble.
-[[nodiscard]] QString agentStatusText(const api::Agent &agent);
 /// True when the mapping means this application of its server. `all` are those of the server.
 [[nodiscard]] bool isMapped(const api::ArgocdApplication &application,
                             const api::GitopsAppMapping &mapping,

@@ -6,6 +6,7 @@
 #include "shared/crypto/sha256.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -29,7 +30,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        test::clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
         QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
         ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
         ConsoleFixture::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
@@ -66,9 +67,32 @@ private Q_SLOTS:
         const test::Reply enrolled =
             fixture.broker.post(u"/api/v1/agents/enroll"_s, {}, QJsonDocument(body).toJson());
         QCOMPARE(enrolled.status, 200);
+        const auto *state = ConsoleFixture::child<console::Banner>(dialog, u"connection"_s);
+        QVERIFY(state->text().startsWith(u"Waiting for warehouse…"_s));
         const QString id = enrolled.object().value("id"_L1).toString();
         QCOMPARE(fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100,
                  2);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return state->text() == u"warehouse has connected."_s; }));
+    }
+
+    void aReplacedSecretWorksAndTheOldOneEnds()
+    {
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
+        fixture.signIn(u"admin"_s);
+        test::press(fixture.page<console::ObjectPage>(u"stores"_s), u"replaceSecret"_s);
+        auto *dialog = fixture.dialog<console::OnceDialog>();
+        ConsoleFixture::child<QComboBox>(dialog, u"grace_seconds"_s)->setCurrentText(u"At once"_s);
+        test::clickOn(dialog, u"send"_s);
+        const core::SecretBytes &shown = dialog->secret().lines().value();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !shown.isEmpty(); }));
+        QVERIFY(ConsoleFixture::child<QPushButton>(dialog, u"saveIdentity"_s)->isVisible());
+        const QByteArray secret = core::toText(shown).toLatin1();
+        QCOMPARE(fixture.broker.asAgent({agent.id, secret}, "POST", u"/heartbeat"_s, "{}").status /
+                     100,
+                 2);
+        QCOMPARE(fixture.broker.asAgent(agent, "POST", u"/heartbeat"_s, "{}").status, 401);
     }
 
     void anAgentRunsWithTheConfigurationAsItIsCopied()
@@ -78,7 +102,7 @@ private Q_SLOTS:
         const QString root = machine.filePath(u"our \"$ecrets\" <token>"_s);
         QVERIFY(QDir().mkdir(root, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         test::clickOn(page, u"newAgent"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"Files of the shop"_s);
@@ -120,7 +144,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newAgent"_s));
         QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
@@ -196,7 +220,7 @@ private Q_SLOTS:
         fixture.broker.mintAgent();
         const QString taken = fixture.broker.value("SELECT name FROM agents");
         fixture.signIn(u"admin"_s);
-        test::clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(taken);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
@@ -210,10 +234,10 @@ private Q_SLOTS:
         fixture.broker.mintAgent();
         const QString name = fixture.broker.value("SELECT name FROM agents");
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
-        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"revoke"_s));
+        test::press(page, u"revoke"_s);
         auto *dialog = fixture.dialog<console::RevokeAgentDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         auto *typed = ConsoleFixture::child<QLineEdit>(dialog, u"name"_s);
@@ -227,8 +251,8 @@ private Q_SLOTS:
         ConsoleFixture::click(send);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return fixture.broker.value("SELECT status FROM agents") == u"revoked"_s; }));
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return !ConsoleFixture::child<QPushButton>(page, u"revoke"_s)->isVisible(); }));
+        QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"Revoked agents"_s));
+        QVERIFY(!test::offers(page, u"revoke"_s));
     }
 
     void storesInTroubleAreShown()
@@ -241,15 +265,13 @@ private Q_SLOTS:
                 {"provider_type":"vault","cluster_name":"us-1","trouble":"Vault is sealed."}]})");
         QCOMPARE(told.status / 100, 2);
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
-        page->panel().view().selectSourceRow(0);
-        QStringList facts;
-        for (const auto *fact : page->findChildren<console::TextBlock *>())
-            facts.append(fact->toPlainText());
-        QVERIFY2(facts.contains(u"online, 1 store in trouble"_s), qPrintable(facts.join(u'\n')));
-        QVERIFY2(facts.contains(u"vault · eu-1\nvault · us-1 is in trouble: Vault is sealed."_s),
-                 qPrintable(facts.join(u'\n')));
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::chooseRow(page, u"vault · us-1"_s);
+        const QString agents = test::sectionIn(page, u"agents"_s);
+        QVERIFY2(agents.contains(u"Vault is sealed., online, 1 store in trouble"_s),
+                 qPrintable(agents));
+        QVERIFY(test::detailIn(page, u"Agent"_s)
+                    .contains(u"vault · eu-1\nvault · us-1 is in trouble: Vault is sealed."_s));
     }
 
     void whoMayOnlyLookIsOfferedNothingElse()
@@ -257,11 +279,11 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.mintAgent();
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
         QVERIFY(!page->findChild<QPushButton *>(u"newAgent"_s));
-        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"revoke"_s)->isVisible());
+        QVERIFY(!test::offers(page, u"revoke"_s) && !test::offers(page, u"replaceSecret"_s));
     }
 };
 

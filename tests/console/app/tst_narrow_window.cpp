@@ -178,27 +178,6 @@ private Q_SLOTS:
         QVERIFY(!passed.isColumnHidden(columnOf(model, u"votes"_s)));
     }
 
-    void theSecretsOfAnApplicationStay()
-    {
-        RowTableModel<api::ArgocdApplication> model(
-            applicationColumns([](const api::ArgocdApplication &) { return u"shop/"_s; }));
-        TableFilterModel filter(model);
-        TableView view;
-        view.setTable(filter);
-        model.setRows({{.name = u"shop"_s,
-                        .applicationNamespace = u"argocd"_s,
-                        .project = u"payments"_s,
-                        .destinationCluster = u"eu-1"_s,
-                        .healthStatus = u"Healthy"_s,
-                        .syncStatus = u"Synced"_s}});
-        view.resize(1600, 200);
-        view.show();
-        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
-        narrow(view);
-        QVERIFY(view.isColumnHidden(columnOf(model, u"cluster"_s)));
-        QVERIFY(!view.isColumnHidden(columnOf(model, u"secrets"_s)));
-    }
-
     void twoTimesStandSideBySide()
     {
         FactList facts;

@@ -136,7 +136,7 @@ private Q_SLOTS:
         fixture.window().setHasTray(true);
         fixture.store().setClosing(console::ClosingChoice::KeepRunning);
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
         const QPointer<console::CreateAgentDialog> dialog =
             fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);

@@ -116,8 +116,7 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
         QVERIFY(!tabs()->isVisible());
-        for (const QString &title :
-             {u"Dashboard"_s, u"Coverage"_s, u"Stores"_s, u"Agents"_s, u"Jobs"_s}) {
+        for (const QString &title : {u"Dashboard"_s, u"Coverage"_s, u"Stores"_s, u"Jobs"_s}) {
             openResult(fixture, title, u"Go: "_s + title);
             QTRY_COMPARE(fixture.window().currentPage()->info().title, title);
         }

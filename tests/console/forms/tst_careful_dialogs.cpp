@@ -103,7 +103,7 @@ private Q_SLOTS:
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu-1"_s);
         fixture.proxy.delay("POST /api/v1/agents", 1500ms);

@@ -9,6 +9,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -106,12 +107,7 @@ private Q_SLOTS:
         const console::TableModel &servers = page->panel().filter().table();
         QVERIFY(
             ConsoleFixture::waitFor([&] { return servers.searchText(0).contains(u"online"_s); }));
-        auto *tabs = page->findChild<QTabWidget *>();
-        tabs->setCurrentWidget(&test::listIn(page, u"applications"_s));
-        const console::TableModel &found = test::listIn(page, u"applications"_s).filter().table();
-        QVERIFY(ConsoleFixture::waitFor([&] { return found.rowCount() == 2; }));
-        test::listIn(page, u"applications"_s).view().selectSourceRow(found.rowOf(u"argocd/shop"_s));
-        clickOn(page, u"mapApplication"_s);
+        test::press(page, u"mapApplication"_s, u"shop"_s);
         auto *mapping = fixture.dialog<console::EditDialogBase>(u"newMappingDialog"_s);
         QCOMPARE(ConsoleFixture::child<QLineEdit>(mapping, u"application_name"_s)->text(),
                  u"shop"_s);
@@ -120,19 +116,17 @@ private Q_SLOTS:
         test::boundIn(mapping, u"secret_ref_prefix"_s)->setEditText(u"app/"_s);
         clickOn(mapping, u"send"_s);
         waitUntilClosed(mapping);
-        tabs->setCurrentWidget(&test::listIn(page, u"mappings"_s));
-        const console::TableModel &mapped = test::listIn(page, u"mappings"_s).filter().table();
-        QVERIFY(ConsoleFixture::waitFor([&] { return mapped.rowCount() == 1; }));
-        QVERIFY(mapped.searchText(0).contains(u"app/"_s));
-        QVERIFY(found.searchText(found.rowOf(u"argocd/shop"_s)).contains(u"app/"_s));
-        QVERIFY(!found.searchText(found.rowOf(u"argocd/search"_s)).contains(u"app/"_s));
+        QTRY_VERIFY(test::sectionIn(page, u"mappings"_s).contains(u"app/"_s));
+        const QStringList mapped =
+            test::sectionIn(page, u"applications"_s).split(u'\n').filter(u"app/"_s);
+        QCOMPARE(mapped.size(), 1);
+        QVERIFY(mapped.front().startsWith(u"shop"_s));
 
-        test::listIn(page, u"mappings"_s).view().selectSourceRow(0);
-        clickOn(page, u"deleteMapping"_s);
+        test::press(page, u"deleteMapping"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QVERIFY(ConsoleFixture::waitFor([&] { return mapped.rowCount() == 0; }));
+        QTRY_VERIFY(test::sectionIn(page, u"mappings"_s).contains(u"None yet"_s));
 
         clickOn(page, u"disableEndpoint"_s);
         confirm = fixture.dialog<console::ConfirmDialog>();
@@ -158,9 +152,9 @@ private Q_SLOTS:
         fixture.signIn(u"ann"_s);
         auto *page = fixture.page<console::ObjectPage>(u"integrations"_s);
         chooseRow(page, u"production"_s);
-        page->findChild<QTabWidget *>()->setCurrentWidget(&test::listIn(page, u"applications"_s));
+        test::press(page, u"listApplications"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::listIn(page, u"applications"_s).shownState() == u"failed"_s; }));
+            [&] { return test::selectedRowIn(page).contains(u"Error"_s); }));
         // Waits until a probe of the server itself has succeeded.
         test::settle(fixture.session());
         QVERIFY(!fixture.session().offlineSince());

@@ -329,8 +329,9 @@ private Q_SLOTS:
         QCOMPARE(shownPage(fixture), list);
         QTRY_COMPARE(list->panel().view().currentSourceRow(), 0);
         auto *stores = fixture.page<console::ObjectPage>(u"stores"_s);
-        QTRY_VERIFY(stores->panel().filter().table().problem().contains(
-            u"too old for the list of stores"_s));
+        QTRY_VERIFY(ConsoleFixture::child<console::Banner>(stores, u"tooOld"_s)
+                        ->text()
+                        .contains(u"too old for the list of stores"_s));
     }
 };
 

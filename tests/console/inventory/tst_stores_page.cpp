@@ -5,30 +5,33 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <algorithm>
 
 #include <QJsonDocument>
 #include <QLabel>
+#include <QPlainTextEdit>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
 using test::ConsoleFixture;
+using test::detailIn;
 using test::factIn;
+using test::offers;
 
 namespace {
 
-bool offers(QWidget *page, const QString &button)
+bool tells(console::Page *page, const QString &text)
 {
-    const auto *found = page->findChild<QPushButton *>(button);
-    return found && found->isVisible();
+    return test::storyIn(page).contains(text);
 }
 
 void confirm(ConsoleFixture &fixture, QWidget *page, const QString &button)
 {
-    clickOn(page, button);
+    test::press(page, button);
     auto *question = fixture.dialog<console::ConfirmDialog>();
     clickOn(question, u"send"_s);
     test::waitUntilClosed(question);
@@ -70,7 +73,10 @@ private Q_SLOTS:
         QCOMPARE(vault.work(), 1);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->notice().startsWith(u"Found 2 secrets"_s); }));
-        QTRY_COMPARE(factIn(page, u"Secrets"_s), u"2"_s);
+        QTRY_VERIFY(tells(page, u"\n2 secrets found."_s));
+        QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).contains(u"succeeded"_s));
+        test::chooseRow(page, u"us-1"_s);
+        QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).endsWith(u"No jobs."_s));
     }
 
     void aStoreIsSwitchedConfirmedAndForgotten()
@@ -88,21 +94,22 @@ private Q_SLOTS:
 
         vault.reportMount(u"secret"_s, u"Vault is sealed."_s);
         page->refreshAll();
-        QTRY_VERIFY(factIn(page, u"Trouble"_s).contains(u"Vault is sealed."_s));
-        QCOMPARE(factIn(page, u"Default mount"_s), u"kv"_s);
+        QTRY_VERIFY(tells(page, u"Vault is sealed."_s));
+        QCOMPARE(detailIn(page, u"Default mount"_s), u"kv"_s);
         confirm(fixture, page, u"confirmMount"_s);
-        QCOMPARE(factIn(page, u"Default mount"_s), u"secret"_s);
-        QCOMPARE(factIn(page, u"Mount"_s), QString());
+        QCOMPARE(detailIn(page, u"Default mount"_s), u"secret"_s);
+        QVERIFY(!offers(page, u"confirmMount"_s));
 
         QCOMPARE(fixture.broker.post(u"/api/v1/agents/%1/revoke"_s.arg(vault.agentId()), u"admin"_s)
                          .status /
                      100,
                  2);
         page->refreshAll();
-        QTRY_COMPARE(factIn(page, u"Agents"_s), u"None"_s);
+        QTRY_VERIFY(tells(page, u"No agent serves this store."_s));
         QVERIFY(!offers(page, u"discoverNow"_s));
         confirm(fixture, page, u"forgetStore"_s);
-        QCOMPARE(page->panel().shownState(), u"empty"_s);
+        QCOMPARE(test::rowsIn(page).size(), 1);
+        QVERIFY(test::selectedRowIn(page).startsWith(u"Revoked agents"_s));
     }
 
     void aStoreThatHasNeverWorkedIsGreenNowhere()
@@ -129,8 +136,7 @@ private Q_SLOTS:
         vault.write(u"shop/db"_s, {});
         vault.discover();
         page->refreshAll();
-        QTRY_COMPARE(factIn(page, u"Secrets"_s), u"1"_s);
-        test::chooseRow(page, u"online"_s);
+        QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1, online"_s));
     }
 
     void aStoreIsRenamedButNotMerged()
@@ -149,7 +155,32 @@ private Q_SLOTS:
         test::typeInto(form, u"name"_s, u"frankfurt"_s);
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
-        QTRY_COMPARE(factIn(page, u"Former names"_s), u"eu-1"_s);
+        QTRY_COMPARE(detailIn(page, u"Former names"_s), u"eu-1"_s);
+    }
+
+    void anAddedAgentWaitsAndThenStandsInItsStore()
+    {
+        ConsoleFixture fixture;
+        const test::PlayedVault vault(fixture.broker);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::press(page, u"addAgent"_s);
+        auto *form = fixture.dialog<console::FormDialog>();
+        test::typeInto(form, u"name"_s, u"<b>x</b>"_s);
+        test::typeInto(form, u"store-vault"_s, u"https://vault.example.org"_s);
+        clickOn(form, u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return test::selectedRowIn(page).startsWith(u"Not connected yet, <b>x</b>, never"_s);
+        }));
+        QVERIFY(tells(page, u"May serve vault in eu-1"_s) && !offers(page, u"addAgent"_s));
+        QVERIFY(ConsoleFixture::child<QPlainTextEdit>(form, u"snippet"_s)
+                    ->toPlainText()
+                    .contains(u"SB_VAULT_KV_MOUNT=kv"_s));
+        // A link to an agent leads to its store.
+        fixture.window().showPage(u"agents"_s, vault.agentId());
+        QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1"_s));
+        QVERIFY(test::sectionIn(page, u"agents"_s).contains(u"online, Replace secret…, Revoke…"_s));
+        QVERIFY(!tells(page, vault.agentId()));
     }
 
     void aViewerGetsNoButtons()

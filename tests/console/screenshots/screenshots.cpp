@@ -33,6 +33,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/every_dialog.h"
 #include "tests/console/support/own_factor.h"
+#include "tests/console/support/story_reader.h"
 
 #include <cstdio>
 
@@ -189,10 +190,11 @@ public:
     void agents()
     {
         m_fixture.signIn(u"ann"_s);
-        auto *agents = m_fixture.page<console::ObjectPage>(u"agents"_s);
+        auto *agents = m_fixture.page<console::ObjectPage>(u"stores"_s);
         test::chooseRow(agents, u"notfall"_s);
         shoot(u"agents"_s);
         open<console::RevokeAgentDialog>(agents, u"revoke"_s, u"revoke"_s);
+        open<console::OnceDialog>(agents, u"replaceSecret"_s, u"replace-secret"_s);
         test::clickOn(agents, u"newAgent"_s);
         auto *mint = m_fixture.dialog<console::CreateAgentDialog>();
         shoot(*mint, u"mint"_s);
@@ -382,11 +384,8 @@ public:
         auto *integrations = m_fixture.page<console::ObjectPage>(u"integrations"_s);
         test::chooseRow(integrations, u"production"_s);
         shoot(u"integrations"_s);
-        integrations->findChild<QTabWidget *>()->setCurrentWidget(
-            &test::listIn(integrations, u"applications"_s));
-        ConsoleFixture::waitFor(
-            [&] { return test::listIn(integrations, u"applications"_s).filter().rowCount() > 0; });
-        test::listIn(integrations, u"applications"_s).view().selectSourceRow(0);
+        test::press(integrations, u"listApplications"_s);
+        ConsoleFixture::waitFor([&] { return test::offers(integrations, u"mapApplication"_s); });
         shoot(u"integrations-applications"_s);
         open<console::EditDialogBase>(integrations, u"mapApplication"_s, u"new-mapping"_s);
         open<console::FormDialog>(integrations, u"newEndpoint"_s, u"new-endpoint"_s);

@@ -153,7 +153,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
         const QPointer<console::CreateAgentDialog> dialog =
             fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);

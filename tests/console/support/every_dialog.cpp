@@ -130,6 +130,7 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
                                     console::CreateAgentDialog::Purpose::OneStore);
     dialogs.emplace_back(console::protectFolder(session, {}));
     dialogs.emplace_back(console::invitePeople(session));
+    dialogs.emplace_back(console::replaceAgentSecret(session, {.name = u"eu-1"_s}));
     add<console::RevokeAgentDialog>(dialogs, session, api::Agent());
     return dialogs;
 }

@@ -1,4 +1,5 @@
 // Table models with filtering, sorting and export.
+#include "console/agents/agents.h"
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
 #include "console/audit/reports.h"
@@ -12,6 +13,7 @@
 #include "console/requests/request_columns.h"
 #include "console/requests/rollout_columns.h"
 #include "console/session/profile_store.h"
+#include "console/tables/columns.h"
 #include "console/tables/table_text.h"
 #include "console/tables/table_view.h"
 #include "console/texts/audit_action_text.h"
@@ -63,9 +65,12 @@ api::Agent anAgent(const QString &name)
 
 std::vector<Column<api::Agent>> columnsOfAgents()
 {
-    Session session;
-    NameDirectory names(session);
-    return console::agents(session, names).columns;
+    return {nameColumn(u"name"_s, u"Name"_s, 200, &api::Agent::name),
+            textColumn(u"status"_s, u"Status"_s, 160, agentStatusText),
+            timeColumn(u"last_seen"_s, u"Last seen"_s, 128, &api::Agent::lastSeenAt),
+            textColumn(u"scope"_s, u"Serves"_s, 240, agentScopeText),
+            textColumn(u"version"_s, u"Version"_s, 160, &api::Agent::agentVersion),
+            idColumn<api::Agent>()};
 }
 
 /// Types of the rows that `live` was called with.
@@ -198,8 +203,6 @@ void liveOfSecrets()
 {
     const QUuid one = QUuid::createUuid();
     const QUuid two = QUuid::createUuid();
-    live<api::Store>(storeColumns(), {{.id = one, .providerType = u"vault"_s, .name = u"eu"_s},
-                                      {.id = two, .providerType = u"file"_s}});
     live<api::SecretHistoryEntry>(historyColumns(),
                                   {{.id = one, .text = u"Bo read all keys."_s},
                                    {.id = two, .kind = api::HistoryKind::ChangedOutside}});
@@ -219,14 +222,6 @@ void liveOfIntegrations()
         endpoints(session).columns,
         {{.id = one, .name = u"eu"_s, .baseUrl = u"https://argo.example.org"_s, .enabled = true},
          {.id = two, .name = u"us"_s, .healthError = u"away"_s}});
-    live<api::ArgocdApplication>(
-        applicationColumns([](const api::ArgocdApplication &) { return QString(); }),
-        {{.name = u"shop"_s, .healthStatus = u"Healthy"_s, .syncStatus = u"Synced"_s},
-         {.name = u"mail"_s, .healthStatus = u"Degraded"_s}});
-    live<api::GitopsAppMapping>(
-        mappingColumns([](const QUuid &id) { return id.toString(); }),
-        {{.id = one, .endpointId = one, .applicationName = u"shop"_s, .enabled = true},
-         {.id = two, .endpointId = one, .applicationName = u"mail"_s}});
     live<api::GitopsObservation>(
         rolloutColumns(),
         {{.id = one, .applicationName = u"shop"_s, .state = api::PollingState::Applied},

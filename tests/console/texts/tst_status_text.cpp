@@ -1,4 +1,5 @@
 // Status texts of requests and agents.
+#include "console/agents/agents.h"
 #include "console/pages/records.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_words.h"
