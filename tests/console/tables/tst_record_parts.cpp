@@ -37,7 +37,7 @@ public:
         Record<Role> record{
             .one = u"thing"_s,
             .many = u"things"_s,
-            .columns = {nameColumn(u"name"_s, u"Name"_s, 100, &Role::name), idColumn<Role>()},
+            .columns = {nameColumn(u"name"_s, u"Name"_s, 100, &Role::name)},
             .searchHint = u"Name"_s,
             .row = [](const Role &role) -> ListRow {
                 return {.kind = RowKind::Name,
@@ -48,13 +48,13 @@ public:
             .sections = [this](const Role &role, RecordPageBase &) { return storyOf(role); },
             .list =
                 [this](const client::PageRequest &page, QObject *context,
-                       const client::PeopleCallback<client::Page<Role>> &done) {
+                       const client::PeopleCallback<client::Page<Role>> &take) {
                     const int from = page.cursor.toInt();
                     const int end = std::min(from + page.limit, int(things.size()));
                     const client::Page<Role> answer{
                         .items = {things.begin() + from, things.begin() + end},
                         .nextCursor = end < std::ssize(things) ? QString::number(end) : QString()};
-                    QTimer::singleShot(0, context, [=] { done(answer); });
+                    QTimer::singleShot(0, context, [=] { take(answer); });
                 }};
         for (int number = 0; number < 9; ++number)
             record.actions.push_back({.name = u"do%1"_s.arg(number),
