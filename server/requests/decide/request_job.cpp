@@ -29,6 +29,18 @@ void addChange(api::JobPayload &payload, const AccessRequest &request, const Job
         payload.keepsNewer = true;
 }
 
+/// A read without keys reads all values, so no other kind of request may ever become one.
+api::JobType jobTypeOf(RequestType type)
+{
+    switch (type) {
+    case RequestType::Patch:
+        break;
+    case RequestType::Read:
+        return api::JobType::Read;
+    }
+    return api::JobType::Patch;
+}
+
 api::JobPayload payloadOf(const AccessRequest &request, const JobInputs &inputs)
 {
     api::JobPayload payload{.providerType = request.targetProviderType,
@@ -74,7 +86,7 @@ RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const Q
     const api::JobPayload payload = payloadOf(request, inputs);
     RequestJob job{api::Job{
         .id = jobId,
-        .type = request.isPatch() ? api::JobType::Patch : api::JobType::Read,
+        .type = jobTypeOf(request.type),
         .agentScope = {{u"provider"_s, request.targetProviderType}},
         .scopeProvider = request.targetProviderType,
         .scopeCluster = request.clusterName,

@@ -89,7 +89,13 @@ bool shredsWraps(RequestType type, RequestStatus status)
     case RequestStatus::Approved:
         return false;
     case RequestStatus::Executed:
-        return type == RequestType::Patch;
+        switch (type) {
+        case RequestType::Patch:
+            break;
+        case RequestType::Read:
+            return false;
+        }
+        break;
     case RequestStatus::Rejected:
     case RequestStatus::Cancelled:
     case RequestStatus::Failed:
