@@ -2,6 +2,7 @@
 
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/location.h"
+#include "shared/api/job_payload.h"
 #include "shared/api/literal_names.h"
 #include "shared/api/object_json.h"
 #include "shared/api/provider_types.h"
@@ -73,7 +74,9 @@ QStringList abilitiesFrom(ObjectReader &reader)
     QStringList known;
     const QStringList told = reader.textList(u"abilities").value_or(QStringList());
     QStringList words{u"versions"_s, u"generate"_s};
-    // The later abilities build on these two.
+    if (told.contains(words[0]))
+        words << api::deleteAbility.toString();
+    // The later abilities build on the first two.
     if (told.contains(words[0]) && told.contains(words[1]))
         words << u"remove"_s << u"undo"_s << u"orders"_s;
     // Jobs and warnings that ask for this ability do not also ask for these two.

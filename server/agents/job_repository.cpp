@@ -380,9 +380,15 @@ void jobs::markUsed(Transaction &tx, const QUuid &jobId)
 jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                  const QUuid &claimId, const WriteRecord &record)
 {
+    // `found_secret` is from the approval. The secret may have been created and deleted after that.
     static const QString keepRecord = uR"(
         WITH held AS (
-            SELECT id, found_secret AND :creates AS is_deleted FROM sync_jobs
+            SELECT id, CASE WHEN :creates THEN found_secret OR EXISTS (
+                           SELECT FROM access_requests n
+                           WHERE n.secret_id = ANY (sb_same_secrets(j.secret_id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+                             AND n.finished_at > (SELECT r.created_at FROM access_requests r WHERE r.id = j.request_id))
+                       ELSE false END AS is_deleted
+            FROM sync_jobs j
             WHERE id = ? AND job_type = 'patch' AND status = 'claimed' AND claimed_by = ? AND claim_id = ? AND claim_expires_at > now()
             FOR NO KEY UPDATE),
         recorded AS (

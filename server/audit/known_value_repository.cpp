@@ -134,6 +134,7 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx, const Knower
                                                    std::span<const SecretPast> secrets)
 {
     // The job keeps only the time of its last claim. A change of a disabled user is not written.
+    // Neither a delete nor a restore replaces a value.
     static const QString listRequests = uR"(
         SELECT s.id AS main_id, r.id, r.requester_id, r.project_id, r.environment, r.type = 'patch' AS is_change,
                r.type = 'read' OR r.status = 'executed' AS is_done,
@@ -151,6 +152,7 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx, const Knower
         JOIN secrets o ON o.provider_type = s.provider_type AND o.secret_ref = s.secret_ref AND coalesce(o.merged_into, o.id) = s.id
         JOIN access_requests r ON r.secret_id = o.id
         WHERE s.id = ANY (ARRAY(SELECT jsonb_array_elements_text(:secrets::jsonb)::uuid))
+          AND NOT r.deletes_secret AND NOT r.restores_secret
           AND CASE WHEN r.type = 'patch' THEN r.status IN ('pending', 'approved', 'executed') OR r.outcome = 'unknown'
                    ELSE jsonb_exists(:users::jsonb, r.requester_id::text)
                     AND (SELECT true FROM secret_wraps w WHERE w.request_id = r.id AND w.consumed_by_user IS NOT NULL LIMIT 1) END

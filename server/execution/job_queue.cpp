@@ -42,11 +42,17 @@ QUuid correlationOf(const api::Job &job)
     return job.requestId.value_or(job.correlationId);
 }
 
-AuditEvent eventFor(const api::Job &job, const QString &action, QJsonObject metadata = {})
+QJsonObject withDeleteFlagOfJob(const QJsonObject &metadata, const api::Job &job)
+{
+    return withDeleteFlag(metadata, {.deletesSecret = job.payload.contains("delete"_L1),
+                                     .restoresSecret = job.payload.contains("restore"_L1)});
+}
+
+AuditEvent eventFor(const api::Job &job, const QString &action, const QJsonObject &metadata = {})
 {
     return {.action = action,
             .resource = jobResource(job.id),
-            .metadata = std::move(metadata),
+            .metadata = withDeleteFlagOfJob(metadata, job),
             .correlationId = correlationOf(job)};
 }
 
@@ -74,6 +80,27 @@ storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord rec
     return record;
 }
 
+/// Returns the outcome as the server keeps it. A delete has succeeded only if the agent has then
+/// seen no secret, and a restore only if it has seen the deleted version.
+JobOutcome believedOutcome(const api::Job &job, JobOutcome told)
+{
+    for (QString *text : {&told.error, &told.note, &told.versionBefore, &told.versionAfter})
+        *text = domain::failureReason(*text);
+    if (!job.requestId || !told.succeeded)
+        return told;
+    const api::JobPayload payload = payloadOf(job);
+    const auto &seen = told.secret;
+    if ((payload.toDelete && (!seen || seen->exists)) ||
+        (payload.toRestore &&
+         (!seen || !seen->exists || seen->version != payload.toRestore->version)))
+        return {.error = u"The agent has reported a success, but not that the secret is %1."_s.arg(
+                    payload.toDelete ? u"gone"_s : u"back"_s),
+                .isUnproven = true};
+    if (payload.toDelete && told.versionBefore.isEmpty())
+        told.versionBefore = payload.toDelete->version;
+    return told;
+}
+
 /// Older agents tell only the versions of a patch. In Vault, the version 0 is no secret.
 JobReport reportOf(const api::Job &job, const api::JobPayload &payload, const JobOutcome &outcome)
 {
@@ -81,7 +108,8 @@ JobReport reportOf(const api::Job &job, const api::JobPayload &payload, const Jo
                      .error = outcome.error,
                      .before = outcome.secretBefore,
                      .after = outcome.secret};
-    if (job.type != api::JobType::Patch || !outcome.succeeded)
+    if (job.type != api::JobType::Patch || !outcome.succeeded || payload.toDelete ||
+        payload.toRestore)
         return report;
     if (!report.before && !outcome.versionBefore.isEmpty() && outcome.versionBefore != "0"_L1) {
         report.before = domain::SecretState{.version = outcome.versionBefore};
@@ -97,7 +125,8 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const api::JobP
 {
     const bool isPatch = job.type == api::JobType::Patch;
     const auto &before = isPatch ? outcome.secretBefore : outcome.secret;
-    if (!before || !outcome.secret || !outcome.secret->keys || (before->exists && !before->keys))
+    if (!before || !outcome.secret || !outcome.secret->keys || (before->exists && !before->keys) ||
+        payload.toRestore)
         return std::nullopt;
     const QStringList keys = payload.keys.value_or(QStringList());
     // Such a patch sets one value, even if a read finds other keys before or after it.
@@ -227,10 +256,12 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
 Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
                                    const QUuid &claimId, const storage::WriteRecord &record) const
 {
+    bool isRestore = false;
     const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         const auto job = storage::jobs::find(tx, jobId);
         if (!job)
             return notFound(u"job");
+        isRestore = job->payload.contains("restore"_L1);
         switch (storage::jobs::recordWrite(tx, jobId, call.actor.id, claimId,
                                            withExistence(*job, record))) {
         case storage::jobs::Recorded::Yes:
@@ -251,6 +282,10 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
     });
     if (!recorded)
         return failure(recorded);
+    if (!*recorded && isRestore)
+        return failure(ErrorCode::WrongState,
+                       u"A later request has deleted the secret again, so nothing was restored. "
+                       "Undo that delete instead."_s);
     // With the new keys alone, it would lack all others.
     if (!*recorded)
         return failure(ErrorCode::WrongState,
@@ -300,38 +335,29 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             if (!locked)
                 return notFound(u"job");
             const api::Job &job = *locked;
-            const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
-                                                      outcome.succeeded ? JobStatus::Succeeded
-                                                                        : JobStatus::Failed);
+            const JobOutcome told = believedOutcome(job, outcome);
+            const auto may =
+                domain::checkMayComplete(job, call.actor.id, outcome.claimId,
+                                         told.succeeded ? JobStatus::Succeeded : JobStatus::Failed);
             if (!may)
                 return refused(job, u"job.complete"_s, may.error());
             if (*may == domain::Completion::Repeated)
                 return MaybeAudited<bool>{};
 
-            const JobOutcome told{.succeeded = outcome.succeeded,
-                                  .error = domain::failureReason(outcome.error),
-                                  .note = domain::failureReason(outcome.note),
-                                  .versionBefore = domain::failureReason(outcome.versionBefore),
-                                  .versionAfter = domain::failureReason(outcome.versionAfter),
-                                  .wroteNothing = outcome.wroteNothing,
-                                  .secretBefore = outcome.secretBefore,
-                                  .secret = outcome.secret,
-                                  .unchangedKeys = outcome.unchangedKeys,
-                                  .receipt = outcome.receipt};
             auto ended = end(tx, job, told);
             if (!ended)
                 return failure(ended);
             AuditEvent event =
                 eventFor(job, u"job.complete"_s,
-                         {{u"job_status"_s, outcome.succeeded ? u"succeeded"_s : u"failed"_s}});
+                         {{u"job_status"_s, told.succeeded ? u"succeeded"_s : u"failed"_s}});
             const auto tell = [&](const QString &member, const QString &text) {
-                if (outcome.succeeded && !text.isEmpty())
+                if (told.succeeded && !text.isEmpty())
                     event.metadata.insert(member, text);
             };
             tell(u"note"_s, told.note);
             tell(u"version_before"_s, told.versionBefore);
             tell(u"version_after"_s, told.versionAfter);
-            event.status = outcome.succeeded ? AuditStatus::Success : AuditStatus::Failure;
+            event.status = told.succeeded ? AuditStatus::Success : AuditStatus::Failure;
             ended->insert(ended->begin(), std::move(event));
             return MaybeAudited<bool>{.value = true, .events = std::move(*ended)};
         });
@@ -352,6 +378,10 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &jo
         fields.versionBefore = outcome.versionBefore;
         fields.versionAfter = outcome.versionAfter;
     }
+    if (outcome.succeeded && job.payload.contains("delete"_L1))
+        fields.versionBefore = outcome.versionBefore;
+    if (outcome.isUnproven)
+        fields.outcome = domain::unknownOutcome;
     if (!isPatch && outcome.succeeded && outcome.secret && !outcome.secret->version.isEmpty())
         fields.versionRead = outcome.secret->version;
     if (outcome.succeeded || !isPatch)
@@ -402,13 +432,14 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     std::vector<AuditEvent> events{
         {.action = u"request.transition"_s,
          .resource = requestResource(requestId),
-         .metadata = {{u"target"_s, domain::toWord(to)},
-                      {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
+         .metadata = withDeleteFlagOfJob({{u"target"_s, domain::toWord(to)},
+                                          {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
+                                         job),
          .correlationId = requestId,
          .actor = u"system"_s}};
     if (fields.outcome)
         events.front().metadata.insert(u"outcome"_s, *fields.outcome);
-    if (succeeded && payload.undo)
+    if (succeeded && (payload.undo || payload.toRestore))
         storage::requests::nameUndo(tx, requestId);
     for (AuditEvent &event : patch ? std::move(patch->events) : takeJobReport(tx, job, report))
         events.push_back(std::move(event));

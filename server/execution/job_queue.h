@@ -77,6 +77,8 @@ struct JobOutcome
     QString receipt = {};
     /// Value of the X-Claim-Id header, if sent.
     std::optional<QUuid> claimId = {};
+    /// The server has turned a success into a failure, because the report does not prove it.
+    bool isUnproven = false;
 };
 
 class JobQueue

@@ -22,7 +22,7 @@ constexpr qint64 timeoutSeconds = 30 * 60;
 std::vector<AuditEvent> GitopsFanOut::start(storage::Transaction &tx,
                                             const domain::AccessRequest &request) const
 {
-    if (request.type != domain::RequestType::Patch)
+    if (request.type != domain::RequestType::Patch || request.deletesOrRestores())
         return {};
     const domain::ScopeTarget place = domain::placeOf(request);
     QJsonArray applications;

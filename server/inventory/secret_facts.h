@@ -17,6 +17,8 @@ struct SecretFacts
     bool isAbsent = false;
     /// Since when a secret that has existed is absent.
     std::optional<core::Timestamp> goneAt = {};
+    /// The secret is absent, and the last request that has changed it was a delete.
+    bool isDeleted = false;
     /// It is one value, which has the key `value`.
     bool isOneValue = false;
     /// That value is no text.

@@ -167,12 +167,10 @@ bool replacesEveryKey(const DonePatch &patch, const SecretState &after)
     return patch.isOfWholeSecret || (after.keys && std::ranges::all_of(*after.keys, isWritten));
 }
 
-ReportEffect afterWrite(KnownState state, const SecretState &after, const DonePatch &patch,
-                        core::Timestamp now)
+/// Takes a patch that has set or removed keys.
+void takeWrittenKeys(KnownState &state, const SecretState &after, const DonePatch &patch,
+                     core::Timestamp now)
 {
-    const bool mayCompare = !patch.mayHaveBeenDeleted || isPresentIn(state);
-    const auto difference = patch.before ? takeSight(state, *patch.before, now) : std::nullopt;
-    const ValueDates before = state.dates;
     // The agent writes nothing if the secret has the values already.
     const bool hasWritten = !patch.before || !isStillAs(state, after);
     const bool isNewValue = hasWritten && patch.kind == DonePatch::Kind::Change;
@@ -195,6 +193,42 @@ ReportEffect afterWrite(KnownState state, const SecretState &after, const DonePa
     if (patch.dueAt)
         state.dates.own = {.at = patch.dueAt};
     takePresence(state, true, now);
+}
+
+/// A missing secret has kept its dates. But another secret may have had its name in between.
+void takeRestored(KnownState &state, const SecretState &restored,
+                  const std::optional<ReplacedDates> &deleted, core::Timestamp now)
+{
+    const bool isKnownVersion = likenessOf(state, restored) == Likeness::Same;
+    takeSight(state, restored, now);
+    if (isKnownVersion || !deleted)
+        return;
+    state.dates.age = deleted->before.age;
+    state.dates.own = deleted->before.own;
+    state.version.hasOlderValue = true;
+    if (!state.dates.changedOutsideAt)
+        state.dates.changedOutsideAt = deleted->before.changedOutsideAt;
+}
+
+ReportEffect afterWrite(KnownState state, const SecretState &after, const DonePatch &patch,
+                        core::Timestamp now)
+{
+    const bool mayCompare = !patch.mayHaveBeenDeleted || isPresentIn(state);
+    const auto difference = patch.before ? takeSight(state, *patch.before, now) : std::nullopt;
+    const ValueDates before = state.dates;
+    switch (patch.kind) {
+    case DonePatch::Kind::Change:
+    case DonePatch::Kind::Removal:
+    case DonePatch::Kind::Undo:
+        takeWrittenKeys(state, after, patch, now);
+        break;
+    case DonePatch::Kind::Delete:
+        takePresence(state, false, now);
+        break;
+    case DonePatch::Kind::Restore:
+        takeRestored(state, after, patch.undone, now);
+        break;
+    }
     return {.state = state,
             .difference = mayCompare ? difference : std::nullopt,
             .replaced = {.before = before, .after = state.dates}};

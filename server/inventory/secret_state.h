@@ -109,7 +109,7 @@ struct KnownState
 struct DonePatch
 {
     /// `Change` sets a value, and may remove keys too.
-    enum class Kind { Change, Removal, Undo };
+    enum class Kind { Change, Removal, Undo, Delete, Restore };
 
     Kind kind = Kind::Change;
     /// The secret that the agent has replaced, if it tells that.
@@ -117,7 +117,8 @@ struct DonePatch
     /// `before` follows from a version alone, which a deleted secret of Vault has, too.
     bool mayHaveBeenDeleted = false;
     std::optional<core::Timestamp> dueAt = {};
-    /// For an undo. Unset if a server before version 0.5.0 has executed the undone patch.
+    /// For an undo or a restore. Unset if a server before version 0.5.0 has executed the undone
+    /// patch.
     std::optional<ReplacedDates> undone = {};
     /// Those that it sets or removes.
     QStringList keys = {};

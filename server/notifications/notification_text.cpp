@@ -204,6 +204,8 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
         json.field(u"removed_key_count", static_cast<int>(request.removedKeys.size()));
     if (api::isWholeValue(request.targetProviderConfig))
         json.field(u"whole_value", true);
+    if (request.deletesOrRestores())
+        json.field(request.deletesSecret ? u"deletes_secret"_s : u"restores_secret"_s, true);
     if (request.quorum)
         writeGroups(json, *request.quorum);
     json.endObject().endObject();

@@ -2,12 +2,14 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
+#include "shared/core/wording.h"
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
@@ -26,6 +28,8 @@ namespace {
 /// Returns the words between `asks to` and the secret.
 QString verbOf(const ToldRequest &request)
 {
+    if (request.deletesOrRestores())
+        return domain::nounOfPatch(request);
     const bool isPlain = !request.targetKeys.isEmpty() && request.removedKeys.isEmpty() &&
                          !request.undoesId && !api::isWholeValue(request.targetProviderConfig);
     if (!isPlain)
@@ -125,10 +129,12 @@ private:
     {
         if (isOne())
             return verbOf(m_first) + u' ' + secrets() + durationOf(m_first);
-        if (allAre(&ToldRequest::isPatch))
-            return u"change "_s + secrets();
-        const bool onlyReads = std::ranges::none_of(m_told.requests, &ToldRequest::isPatch);
-        return (onlyReads ? u"read "_s : u"change or read "_s) + secrets();
+        QStringList verbs;
+        for (const ToldRequest &request : m_told.requests)
+            verbs.append(request.isPatch() ? domain::nounOfPatch(request) : u"read"_s);
+        verbs.sort();
+        verbs.removeDuplicates();
+        return core::alternatives(verbs) + u' ' + secrets();
     }
 
     /// Returns e.g. `10 requests to change …`.
@@ -228,13 +234,16 @@ private:
     {
         const QString shortage = m_isMail && request.quorum ? request.quorum->warning : QString();
         std::vector<ToldWarning> warnings;
-        for (const QString &code : request.warnings)
-            warnings.push_back(
-                {model::warningText(code, shortage), model::warningLevel(code) == "danger"_L1});
+        QStringList codes = request.warnings;
+        if (m_told.event == NotificationEvent::Executed && domain::hasDeletedOtherVersion(request))
+            codes.append(u"other_version_deleted"_s);
+        for (const QString &code : std::as_const(codes))
+            warnings.push_back({domain::warningTextFor(request, code, shortage),
+                                model::warningLevel(code) == "danger"_L1});
         const bool hasEnded =
             m_told.event == NotificationEvent::Failed || m_told.event == NotificationEvent::Expired;
         if (hasEnded && request.outcome == domain::unknownOutcome)
-            warnings.push_back({u"An agent may have written the values."_s, true});
+            warnings.push_back({domain::unknownOutcomeText(request), true});
         return warnings;
     }
 

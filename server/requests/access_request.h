@@ -17,6 +17,9 @@ struct AccessRequest : api::AccessRequest
     Snapshot snapshot = {};
     std::optional<core::Timestamp> decidedAt = {};
     std::optional<core::Timestamp> finishedAt = {};
+    /// For a patch that an agent has or may have written: a delete of its secret that was executed
+    /// later, and not restored.
+    std::optional<QUuid> laterDeleteId = {};
     /// The caller lacks the keys of the secret for a decision, and an agent may know them.
     bool mayAskForKeys = false;
 

@@ -22,6 +22,13 @@ AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJs
             .correlationId = requestId};
 }
 
+QJsonObject withDeleteFlag(QJsonObject metadata, const api::AccessRequest &request)
+{
+    if (request.deletesOrRestores())
+        metadata.insert(request.deletesSecret ? u"deletes_secret"_s : u"restores_secret"_s, true);
+    return metadata;
+}
+
 AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
                          QJsonObject metadata)
 {
@@ -29,7 +36,7 @@ AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &req
     metadata.insert(u"request_type"_s, request.type.text());
     metadata.insert(u"target_provider_type"_s, request.targetProviderType);
     metadata.insert(u"target_secret_ref"_s, request.targetSecretRef);
-    return requestEvent(action, request.id, metadata);
+    return requestEvent(action, request.id, withDeleteFlag(metadata, request));
 }
 
 core::Failure auditedRefusal(core::Error refusal, const QString &action, const QString &resource,

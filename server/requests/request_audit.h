@@ -12,6 +12,9 @@ QString wrapResource(const QUuid &wrapId);
 
 AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata);
 
+/// Adds `deletes_secret` or `restores_secret` to the metadata of an event about such a request.
+QJsonObject withDeleteFlag(QJsonObject metadata, const api::AccessRequest &request);
+
 /// The event names what was decided, so that an auditor need not open the request.
 AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
                          QJsonObject metadata);

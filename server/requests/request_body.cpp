@@ -158,10 +158,12 @@ Submission submissionFrom(const http::Request &request, domain::RequestType type
 {
     return readSubmission(request, [&](ObjectReader &reader, Submission &submission) {
         submission.type = type;
-        if (type == domain::RequestType::Patch)
+        if (type == domain::RequestType::Patch) {
             readValues(reader, submission);
-        else
+            api::readValue(reader, u"deletes_secret"_s, submission.deletesSecret);
+        } else {
             api::readValue(reader, u"target_keys"_s, submission.targetKeys);
+        }
     });
 }
 

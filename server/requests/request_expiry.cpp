@@ -39,6 +39,7 @@ Result<bool> RequestExpiry::expire(const domain::CallContext &system, const QUui
         QJsonObject told{{u"from"_s, domain::toWord(request->status)},
                          {u"job_expired"_s, jobExpired},
                          {u"shredded_wraps"_s, shredded}};
+        told = withDeleteFlag(told, *request);
         if (request->lacksValues())
             told.insert(u"waited_for"_s, api::missingSuppliers(request->askedValues));
         return MaybeAudited<bool>{.value = true,

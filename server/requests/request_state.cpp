@@ -1,15 +1,31 @@
 #include "server/requests/request_state.h"
 
+#include "shared/api/change_text.h"
+
 using namespace Qt::StringLiterals;
 
 namespace sb::domain {
 
 namespace {
 
+QString whyDeleteIsTooLate(const AccessRequest &request)
+{
+    const bool isDone = request.status == RequestStatus::Executed;
+    const QString text = u"It is too late: an agent %1 %2."_s.arg(
+        isDone ? u"has"_s : u"may have"_s, api::changeText(request, api::Tense::Perfect));
+    if (!request.deletesSecret)
+        return text;
+    return text + (isDone ? u" Undo the delete instead."_s
+                          : u" Wait for the result, and then undo the delete."_s);
+}
+
 /// Returns why the request can no longer be stopped.
 QString whyTooLate(const AccessRequest &request, const ValueTraces &values)
 {
-    const bool patch = request.type == RequestType::Patch;
+    if (request.deletesOrRestores() &&
+        (request.status == RequestStatus::Approved || request.status == RequestStatus::Executed))
+        return whyDeleteIsTooLate(request);
+    const bool patch = request.type == RequestType::Patch && !request.deletesOrRestores();
     switch (request.status) {
     case RequestStatus::Pending:
     case RequestStatus::Approved:

@@ -96,7 +96,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                 expires_at = greatest(now(), r.not_before) + :seconds::bigint * interval '1 second'
             WHERE r.id = :request AND r.status = 'pending' AND r.expires_at > clock_timestamp()
               AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r)
-            RETURNING r.store_id, r.secret_id, r.type, r.created_at, r.expires_at, greatest(now(), r.not_before) AS due_at
+            RETURNING r.store_id, r.secret_id, r.type, r.restores_secret, r.created_at, r.expires_at, greatest(now(), r.not_before) AS due_at
         ), kept AS (
             UPDATE secret_wraps w SET expires_at = approved.expires_at
             FROM approved WHERE w.request_id = :request AND w.encrypted_value IS NOT NULL
@@ -104,7 +104,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
         INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent,
                                payload, generates, required_ability, created_at, not_before, store_id, secret_id, found_secret)
         SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text, ?::uuid,
-               ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), store_id, secret_id, type = 'patch' AND EXISTS (
+               ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), store_id, secret_id, type = 'patch' AND NOT restores_secret AND EXISTS (
                    SELECT FROM secrets s
                    WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type NOT IN ('aws-sm', 'gcp-sm'))
                      AND (s.status = 'present' OR s.status = 'missing' AND s.missing_at > approved.created_at))

@@ -42,7 +42,8 @@ bool mayRead(storage::Transaction &tx, const domain::Caller &viewer,
              const domain::AccessRequest &request)
 {
     return domain::maySee(viewer, request) ||
-           (request.isPatch() && request.status == domain::RequestStatus::Executed &&
+           (request.isPatch() &&
+            (request.status == domain::RequestStatus::Executed || request.deletesSecret) &&
             domain::hasPersonalLogin(viewer) &&
             storage::emergencies::isConcernedWithUndo(tx, request.id, viewer.id));
 }

@@ -15,6 +15,8 @@ namespace {
 /// Returns a noun, and what follows it.
 std::pair<QString, QString> kindInTotal(const AccessRequest &request)
 {
+    if (request.deletesOrRestores())
+        return {request.deletesSecret ? u"delete"_s : u"restore"_s, {}};
     if (request.undoesId)
         return {u"undo"_s, {}};
     if (isWholeValue(request.targetProviderConfig))
@@ -33,6 +35,8 @@ QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
         return u"The request does not wait for your vote."_s;
     if (request.isSigned())
         return u"Several votes at once are not possible for locked secrets."_s;
+    if (request.deletesSecret)
+        return u"Requests to delete a secret are decided one by one."_s;
     if (request.isProduction())
         return u"Requests for production are decided one by one."_s;
     if (request.projectId.value_or(QUuid()).isNull() ||

@@ -35,6 +35,12 @@ QString changeText(const AccessRequest &request, Tense tense)
         return u"%1 %2 %3%4"_s.arg(verb.at(static_cast<std::size_t>(tense)), QString::number(count),
                                    what, count == 1 ? u""_s : u"s"_s);
     };
+    if (request.deletesOrRestores()) {
+        constexpr std::array<QStringView, 3> deletes{u"Delete", u"deletes", u"deleted"};
+        constexpr std::array<QStringView, 3> restores{u"Restore", u"restores", u"restored"};
+        return u"%1 the secret"_s.arg(
+            (request.deletesSecret ? deletes : restores).at(static_cast<std::size_t>(tense)));
+    }
     if (request.isPatch() && isOfWholeSecret(request) && !request.undoesId) {
         constexpr std::array<QStringView, 3> replace{u"Replace", u"replaces", u"replaced"};
         return u"%1 the whole content"_s.arg(replace.at(static_cast<std::size_t>(tense)));
@@ -86,6 +92,8 @@ QString undoEffect(const QString &versionBefore)
 
 QString undoText(const AccessRequest &request)
 {
+    if (request.restoresSecret)
+        return u"The deleted secret comes back with its values. Nobody sees the values."_s;
     return request.undoesId ? undoEffect(request.undone.value("version_before"_L1).toString())
                             : QString();
 }

@@ -16,8 +16,9 @@ inline const QString voteCounts = QStringLiteral(
 namespace approvals {
 
 /// A rejection replaces an approval by the same user. Returns false and writes nothing for any
-/// other second vote.
-[[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote);
+/// other second vote, and for an approval whose `knowsOfDelete` is wrong about the request.
+[[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote,
+                          bool knowsOfDelete = false);
 
 } // namespace approvals
 

@@ -78,6 +78,10 @@ core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
     if (hasEnded(request) || isOverdue)
         return failure(ErrorCode::NotPending,
                        u"This request has ended, so it cannot be corrected. Create a new one."_s);
+    if (request.deletesOrRestores())
+        return failure(ErrorCode::WrongState,
+                       u"A delete or a restore cannot be corrected. Withdraw the request, and "
+                       "create a new one."_s);
     return {};
 }
 

@@ -29,7 +29,8 @@ std::optional<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction
         return std::nullopt;
     return AuditEvent{.action = u"job.enqueue"_s,
                       .resource = jobResource(job.id),
-                      .metadata = {{u"job_type"_s, domain::toWord(request.type)}},
+                      .metadata =
+                          withDeleteFlag({{u"job_type"_s, domain::toWord(request.type)}}, request),
                       .correlationId = request.id};
 }
 

@@ -18,6 +18,13 @@ QString textOf(const QUuid &id)
 void addChange(api::JobPayload &payload, const AccessRequest &request, const JobInputs &inputs)
 {
     payload.wraps = inputs.wraps;
+    if (request.deletesOrRestores()) {
+        (request.deletesSecret ? payload.toDelete : payload.toRestore) =
+            api::DeletedVersion{.version = request.targetVersion,
+                                .versionCreatedAt = request.targetVersionCreatedAt,
+                                .requestId = request.undoesId.value_or(QUuid())};
+        return;
+    }
     payload.generatedValues = request.generatedValues;
     payload.dueAt = request.dueAt;
     if (!request.undoesId) {
@@ -70,6 +77,9 @@ std::optional<QString> abilityFor(const AccessRequest &request, const api::JobPa
 {
     if (!payload.order.isEmpty())
         return api::withAbilityForName(u"orders"_s, request.targetProviderType,
+                                       request.effectiveRef);
+    if (request.deletesOrRestores())
+        return api::withAbilityForName(api::deleteAbility.toString(), request.targetProviderType,
                                        request.effectiveRef);
     // This ability includes those for removals and undos.
     if (api::needsAnyNames(request.targetProviderType, request.effectiveRef))

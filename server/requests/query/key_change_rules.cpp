@@ -5,6 +5,7 @@
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "shared/api/change_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -131,6 +132,8 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
     // As the job of the request does it (requests::approveAtQuorum).
     if (facts.goneAt && *facts.goneAt > request.createdAt)
         return u"The secret has disappeared, so this change will fail. A new request can create it. "_s;
+    if (facts.isDeleted && api::factsOf(request.targetProviderType).deletesAllVersions)
+        return u"The secret is deleted. "_s;
     return u"The secret does not exist, so this change creates it. "_s;
 }
 
@@ -212,8 +215,8 @@ KeySight keySightOf(const Caller &caller, const AccessRequest &request)
 bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts, KeySight sight)
 {
     return (request.mayDecide || request.mayUseEmergency.value_or(false)) &&
-           sight == KeySight::AllKeys && !request.undoesId && !request.isSigned() &&
-           !facts.knownAt && !facts.isRefreshing;
+           sight == KeySight::AllKeys && !request.undoesId && !request.deletesSecret &&
+           !request.isSigned() && !facts.knownAt && !facts.isRefreshing;
 }
 
 bool isKnownAsText(const SecretFacts &facts, KeySight sight)
@@ -225,7 +228,7 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
                                           const SecretFacts &facts, KeySight sight,
                                           core::Timestamp now)
 {
-    if (sight == KeySight::Result || request.undoesId ||
+    if (sight == KeySight::Result || request.undoesId || request.deletesSecret ||
         api::isWholeValue(request.targetProviderConfig))
         return std::nullopt;
     if (api::isOfWholeSecret(request))

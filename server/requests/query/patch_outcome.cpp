@@ -1,5 +1,6 @@
 #include "server/requests/query/patch_outcome.h"
 
+#include "shared/api/change_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -29,12 +30,29 @@ QString whatToCheck(const AccessRequest &request)
 {
     if (request.outcome != unknownOutcome)
         return {};
+    if (request.deletesOrRestores())
+        return unknownOutcomeText(request) +
+               u" Check in the store whether %1 exists. If the secret is gone and should not be, "
+               "undo the delete."_s.arg(core::quoted(request.shownName()));
     QString text = u"An agent may have written the new values. Look at the secret "_s +
                    core::quoted(request.shownName()) + u": have these keys changed? "_s +
                    keysText(request.targetKeys) + u'.';
     if (!request.versionBefore.isEmpty())
         text += u" The version before the change was "_s + request.versionBefore + u'.';
     return text + u" Request the change again if it is missing."_s;
+}
+
+QString unknownOutcomeText(const api::AccessRequest &request)
+{
+    return u"An agent may have %1."_s.arg(request.deletesOrRestores()
+                                              ? api::changeText(request, api::Tense::Perfect)
+                                              : u"written the values"_s);
+}
+
+bool hasDeletedOtherVersion(const api::AccessRequest &request)
+{
+    return request.deletesSecret && request.status == RequestStatus::Executed &&
+           request.versionBefore != request.targetVersion;
 }
 
 } // namespace sb::domain

@@ -14,4 +14,10 @@ inline const QString unknownOutcome = QStringLiteral("unknown");
 /// unknown.
 QString whatToCheck(const AccessRequest &request);
 
+/// Returns e.g. `An agent may have deleted the secret.`
+QString unknownOutcomeText(const api::AccessRequest &request);
+
+/// Returns whether an executed delete has taken another version than the approved one.
+bool hasDeletedOtherVersion(const api::AccessRequest &request);
+
 } // namespace sb::domain

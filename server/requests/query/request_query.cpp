@@ -72,6 +72,15 @@ std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
     return maySee ? std::optional(other->id) : std::nullopt;
 }
 
+QString codeOfMissingAbility(const api::AccessRequest &request)
+{
+    if (request.deletesOrRestores())
+        return u"no_deleting_agent"_s;
+    if (api::needsAnyNames(request.targetProviderType, request.effectiveRef))
+        return u"no_agent_for_name"_s;
+    return request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s;
+}
+
 void addSummaries(Transaction &tx, const domain::Caller &caller,
                   std::vector<api::AccessRequest> &requests)
 {
@@ -218,8 +227,7 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
         (domain::checkIsVoter(caller, request) || domain::actsAsSupplier(request, caller));
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
-    request.mayUndo = request.status == RequestStatus::Executed && !request.undo &&
-                      domain::maySee(caller, request) &&
+    request.mayUndo = !request.undo && domain::maySee(caller, request) &&
                       domain::checkMayUndo(request, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
     if (request.accessIsRunning.value_or(false)) {
@@ -244,8 +252,12 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
             domain::addWarning(request, code);
     };
     warn(found.hasPassedChange, u"read_before_change"_s);
+    warn(domain::hasDeletedOtherVersion(request), u"other_version_deleted"_s);
     if (!isOpen(request))
         return;
+    warn(request.deletesSecret, u"deletes_secret"_s);
+    warn(request.restoresSecret, u"restores_secret"_s);
+    warn(request.hasWeakerRule, u"weaker_rule"_s);
     request.isUrgent = found.isUrgent;
     if (!request.keyChanges)
         request.keyChanges =
@@ -264,11 +276,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     warn(found.isHeldUp, u"earlier_change_waits"_s);
     warn(found.hasLiveAgent && !found.hasGeneratingAgent && !request.generatedValues.isEmpty(),
          u"no_generating_agent"_s);
-    warn(found.hasLiveAgent && found.lacksAbleAgent,
-         api::needsAnyNames(request.targetProviderType, request.effectiveRef)
-             ? u"no_agent_for_name"_s
-         : request.undoesId ? u"no_undoing_agent"_s
-                            : u"no_removing_agent"_s);
+    warn(found.hasLiveAgent && found.lacksAbleAgent, codeOfMissingAbility(request));
     const bool overwrites = request.overwriteNewer.value_or(false) && !found.isWrittenAfterUndo;
     warn(overwrites || found.isChangedSince, overwrites ? u"changed_since"_s : u"undo_may_fail"_s);
     warn(!opened.isRequesterEnabled, u"requester_disabled"_s);
@@ -282,7 +290,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
     // The same holds for these three.
     warn(!request.removedKeys.isEmpty() && request.mayDecide, u"removes_keys"_s);
-    warn(request.undoesId && request.mayDecide, u"undoes_a_change"_s);
+    warn(request.undoesId && !request.restoresSecret && request.mayDecide, u"undoes_a_change"_s);
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,
          u"replaces_whole_secret"_s);
     domain::addSecretWarnings(request, found.secret, request.keyChanges);

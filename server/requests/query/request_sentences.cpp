@@ -94,9 +94,11 @@ QString wayToStoreText(const api::AccessRequest &request, SentenceReader reader)
         return {};
     const QString doubt =
         u"If the name %1 is wrong"_s.arg(withDoubledBraces(core::quoted(*request.clusterName)));
-    // An undo and a repeat reveal stay in the store of their first request.
-    const QString step = request.undoesId || request.accessRequestId ? u"make a new request"_s
-                                                                     : u"correct the request"_s;
+    // An undo and a repeat reveal stay in the store of their first request. Nobody can correct a
+    // delete.
+    const QString step = request.undoesId || request.accessRequestId || request.deletesSecret
+                             ? u"make a new request"_s
+                             : u"correct the request"_s;
     // A kept value cannot move to another secret.
     const QString details =
         hasEnteredValues(request)
@@ -137,7 +139,8 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
     if (warns("earlier_change_waits"_L1))
         return u"An agent %1 after the earlier change."_s.arg(work);
     if (warns("no_generating_agent"_L1) || warns("no_removing_agent"_L1) ||
-        warns("no_undoing_agent"_L1) || warns("no_agent_for_name"_L1))
+        warns("no_undoing_agent"_L1) || warns("no_deleting_agent"_L1) ||
+        warns("no_agent_for_name"_L1))
         return u"No online agent can do this yet. The first agent that can do it %1."_s.arg(work);
     if (warns("no_live_agent"_L1))
         return u"No agent is online. The first one that connects %1."_s.arg(work);
@@ -207,6 +210,8 @@ QString expiredText(const api::AccessRequest &request)
     // A request has a job as soon as it is approved.
     if (!request.jobId)
         return u"Expired. Nobody decided in time."_s;
+    if (request.outcome == unknownOutcome && request.deletesOrRestores())
+        return u"Expired without a result. "_s + unknownOutcomeText(request);
     if (request.outcome == unknownOutcome)
         return u"Expired. An agent has taken the values, but reported no result."_s;
     return u"Expired. It was approved, but no agent executed it in time."_s;
@@ -230,9 +235,16 @@ QString progressText(const api::AccessRequest &request, SentenceReader reader)
                    ? u"%1 has replaced it with a corrected request."_s.arg(requesterText(request))
                    : u"Withdrawn by %1."_s.arg(requesterText(request));
     return (request.outcome == unknownOutcome
-                ? u"Failed. The agent could not confirm the change: "_s
+                ? u"Failed. The agent could not confirm the %1: "_s.arg(nounOfPatch(request))
                 : u"Failed: "_s) +
            withDoubledBraces(request.failureReason);
+}
+
+QString participleOf(const api::AccessRequest &request)
+{
+    if (request.deletesOrRestores())
+        return request.deletesSecret ? u"deleted"_s : u"restored"_s;
+    return request.isPatch() ? u"written"_s : u"read"_s;
 }
 
 QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
@@ -246,7 +258,7 @@ QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
     else
         text = u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(
             QString::number(number), QString::number(request.requiredApprovals),
-            request.isPatch() ? u"written"_s : u"read"_s);
+            participleOf(request));
     return text + accessSentence(request);
 }
 
@@ -271,7 +283,7 @@ QString adviceForPath(const api::AccessRequest &request)
 void warnOfUnseenSecret(api::AccessRequest &request)
 {
     // Whoever has approved the request has accepted the name.
-    if (!request.isPending() && request.requiredApprovals > 0)
+    if ((!request.isPending() && request.requiredApprovals > 0) || request.deletesOrRestores())
         return;
     const QString advice = adviceForPath(request);
     if (request.isPatch() || !advice.isEmpty())
@@ -295,12 +307,32 @@ void warnOfValueInKey(api::AccessRequest &request, const QStringList &known)
 
 } // namespace
 
+QString warningTextFor(const api::AccessRequest &request, const QString &code,
+                       const QString &aboutGroups)
+{
+    const api::ProviderType &store = api::factsOf(request.targetProviderType);
+    if (code == "deletes_secret"_L1)
+        return model::warningText(code) + u' ' + store.afterDelete.toString();
+    if (code == "other_version_deleted"_L1)
+        return model::warningText(code) +
+               u" An undo restores the version %1."_s.arg(request.versionBefore);
+    if (code == "ends_undo"_L1 && store.deletesAllVersions)
+        return u"A request has deleted this secret. While the store keeps the deleted secret, this "
+               "change fails. Undo the delete first."_s;
+    if (request.deletesSecret && code == "other_request_waits"_L1)
+        return u"Another open request changes this secret. The one that runs later will fail."_s;
+    if (request.deletesSecret && code == "newer_change"_L1)
+        return u"Another request has changed the secret meanwhile. This delete fails unless the "
+               "secret still has the same version."_s;
+    return model::warningText(code, aboutGroups);
+}
+
 void addWarning(api::AccessRequest &request, const QString &code)
 {
     request.warnings.append(code);
     request.warningLevels.append(model::warningLevel(code));
     request.warningTexts.append(withDoubledBraces(
-        model::warningText(code, request.quorum ? request.quorum->warning : QString())));
+        warningTextFor(request, code, request.quorum ? request.quorum->warning : QString())));
 }
 
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
@@ -311,7 +343,11 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
     // Without `changes`, the reader may not learn which keys the secret has.
     if (changes && !changes->isResult)
         warnOfValueInKey(request, facts.keys);
-    if (facts.isUnseen)
+    // A change from before the delete fails, and so does an undo.
+    if (facts.isDeleted && request.isPatch() && !request.undoesId &&
+        request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)
+        addWarning(request, u"ends_undo"_s);
+    if (facts.isUnseen && !facts.isDeleted)
         warnOfUnseenSecret(request);
     if (facts.isChangedOutside)
         addWarning(request, u"changed_outside"_s);

@@ -8,6 +8,9 @@
 
 namespace sb::domain {
 
+/// The same as model::warningText, with what a delete or a store changes in that text.
+QString warningTextFor(const api::AccessRequest &request, const QString &code,
+                       const QString &aboutGroups);
 /// Adds a code to `warnings`, with its text and its level.
 void addWarning(api::AccessRequest &request, const QString &code);
 /// Adds the warnings about the secret and about the keys in `changes`.

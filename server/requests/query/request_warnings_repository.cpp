@@ -4,6 +4,7 @@
 #include "server/platform/database/json_text.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/change_text.h"
+#include "shared/api/job_payload.h"
 #include "shared/api/literal_names.h"
 
 #include <QJsonArray>
@@ -22,7 +23,7 @@ const QString secretHasRequest = uR"(
 
 const QString writesSameKey = uR"(
     n.type = 'patch' AND (jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
-        OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
+        OR n.deletes_secret OR r.deletes_secret OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
 /// SQL for `otherRequestIn`: a request `n` that writes a key of the patch `r`, and meets %1.
 const QString otherWriter = uR"(
@@ -76,7 +77,7 @@ const QString anyInspector = uR"(
 /// The arguments of sb_agents_for for the request `r`.
 const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_name,
     r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL
-    OR r.effective_ref ~ '[%?#!\\]')"_s;
+    OR r.deletes_secret OR r.effective_ref ~ '[%?#!\\]')"_s;
 
 /// SQL columns that cost a call only for the requests that need them. Nobody can have used a value
 /// of a pending request. %1 gives the agents, and %2 the facts of the secret.
@@ -86,7 +87,7 @@ const QString called = uR"(
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
     CASE WHEN r.status = 'pending' AND r.order_agent_id IS NOT NULL THEN sb_order_signers(r) END AS signers,
     CASE WHEN r.asked_values <> '[]' OR r.generated_values <> '{}' THEN sb_foreign_values(r) END AS foreign_values,
-    r.undoes_id IS NOT NULL
+    r.undoes_id IS NOT NULL AND NOT r.restores_secret
         AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since)"_s;
 
 const QString mayRequest = uR"(
@@ -99,9 +100,10 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-/// An undo has warnings of its own about earlier requests.
+/// An undo has warnings of its own about earlier requests. No change overwrites a delete.
 const QString newerChange = otherWriter.arg(uR"(
-    n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR n.created_at > r.created_at))"_s) +
+    n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR n.created_at > r.created_at)
+    AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
                             u" AS newer_change"_s;
 
 /// The outbox keeps a message for 30 days.
@@ -130,6 +132,9 @@ const QString history = uR"(
 /// Returns the key of sb_agents_for that the request needs, or an empty text.
 QString abilityFor(const api::AccessRequest &request)
 {
+    if (request.deletesOrRestores())
+        return api::withAbilityForName(api::deleteAbility.toString(), request.targetProviderType,
+                                       request.effectiveRef);
     if (api::needsAnyNames(request.targetProviderType, request.effectiveRef))
         return api::anyNamesAbility.toString();
     return request.undoesId ? u"undo"_s : request.removedKeys.isEmpty() ? QString() : u"remove"_s;
@@ -277,13 +282,15 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
                                        const api::RequestDraft &draft, const QUuid &requesterId)
 {
     static const QString findRival = uR"(
-        SELECT FROM (SELECT sb_same_secrets(?) AS same_ids, ?::jsonb AS target_keys, ?::jsonb AS target_provider_config) AS r
+        SELECT FROM (SELECT sb_same_secrets(?) AS same_ids, ?::jsonb AS target_keys, ?::jsonb AS target_provider_config,
+                            ?::boolean AS deletes_secret) AS r
         WHERE )"_s + secretHasRequest.arg(writesSameKey + u" AND n.requester_id <> ? AND "_s +
                                           isStillOpen);
 
     return tx
-        .queryRow(findRival, {secretId, jsonText(draft.targetKeys),
-                              jsonText(draft.targetProviderConfig), requesterId})
+        .queryRow(findRival,
+                  {secretId, jsonText(draft.targetKeys), jsonText(draft.targetProviderConfig),
+                   draft.deletesSecret.value_or(false), requesterId})
         .has_value();
 }
 

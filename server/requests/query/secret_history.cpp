@@ -2,6 +2,7 @@
 
 #include "server/inventory/secret_pages.h"
 #include "server/platform/common/sentence_text.h"
+#include "server/requests/query/summary_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/submit/undo_rules.h"
@@ -85,6 +86,11 @@ QStringList deedsOfPatch(const AccessRequest &request)
 /// Follows the name of the requester.
 QString deedText(const AccessRequest &request, HistoryKind kind, const storage::ReadValues &values)
 {
+    if (request.deletesOrRestores())
+        return kind == HistoryKind::Unknown
+                   ? u"asked to %1. Nobody knows whether the agent has done that."_s.arg(
+                         domain::actionText(request))
+                   : QString(api::changeText(request, api::Tense::Perfect) + u'.');
     const QString keys = keysText(request.targetKeys);
     if (kind == HistoryKind::Unknown)
         return u"asked to change %1. Nobody knows whether the agent has written it."_s.arg(keys);
@@ -139,6 +145,8 @@ SecretHistoryEntry entryOf(AccessRequest request, const storage::ReadValues &val
             .requesterName = request.requesterName,
             .requesterEmail = request.requesterEmail,
             .keys = request.targetKeys,
+            .deletesSecret = request.deletesSecret,
+            .restoresSecret = request.restoresSecret,
             .revealedAt = values.firstRevealAt,
             .justification = request.justification,
             .approvalText = approvalText(request),

@@ -4,6 +4,7 @@
 #include "server/requests/query/patch_outcome.h"
 #include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
 #include "shared/model/request_warning.h"
@@ -38,6 +39,8 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"changed_outside", .text = u"changed outside"},
     {.code = u"changed_since", .text = u"changed since"},
     {.code = u"undo_may_fail", .text = u"changed since"},
+    {.code = u"weaker_rule", .text = u"weaker workflow"},
+    {.code = u"ends_undo", .text = u"deleted secret"},
     {.code = u"newer_change", .text = u"outdated"},
     {.code = u"other_request_waits", .text = u"competing request"},
     {.code = u"value_from_link", .text = u"value by link"},
@@ -54,6 +57,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"no_generating_agent", .text = u"agent too old"},
     {.code = u"no_removing_agent", .text = u"agent too old"},
     {.code = u"no_undoing_agent", .text = u"agent too old"},
+    {.code = u"no_deleting_agent", .text = u"agent too old"},
     {.code = u"no_agent_for_name", .text = u"agent too old"},
     {.code = u"earlier_change_waits", .text = u"queued"},
 });
@@ -70,10 +74,13 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     add(!request.outcome.isEmpty() && request.outcome == unknownOutcome, u"outcome unknown"_s,
         dangerLevel);
     add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
-    add(request.undoesId.has_value(), u"undo"_s, warningLevel);
+    add(request.deletesOrRestores(), nounOfPatch(request), warningLevel);
+    add(hasDeletedOtherVersion(request), u"other version"_s, dangerLevel);
+    add(request.undoesId && !request.restoresSecret, u"undo"_s, warningLevel);
     add(request.undo.has_value(), u"undone"_s, infoLevel);
     add(!request.removedKeys.isEmpty(), u"removal"_s, warningLevel);
-    add(request.targetKeys.isEmpty() || api::isWholeValue(request.targetProviderConfig),
+    add((request.targetKeys.isEmpty() && !request.deletesOrRestores()) ||
+            api::isWholeValue(request.targetProviderConfig),
         u"all keys"_s, warningLevel);
     if (request.accessSeconds)
         add(true, u"access for "_s + api::accessLengthText(*request.accessSeconds), warningLevel);
@@ -108,6 +115,17 @@ int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
     return request.lacksValues() || api::waitsUntil(request, now) ? 1 : 2;
 }
 
+/// Returns the words after `asks to`.
+QString wishOf(const api::AccessRequest &request)
+{
+    if (!request.deletesOrRestores())
+        return actionText(request) + u" of "_s + request.shownName();
+    const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
+    return u"%1 %2 with all its keys%3"_s.arg(
+        request.deletesSecret ? u"DELETE"_s : u"restore"_s, request.shownName(),
+        showsVersion ? QString(u", version "_s + request.targetVersion) : QString());
+}
+
 } // namespace
 
 QString shortName(const QString &name, const QString &email)
@@ -124,6 +142,8 @@ QString actionText(const api::AccessRequest &request)
     const auto keys = [](qsizetype number) { return countText(number, u"key"_s); };
     if (!request.isPatch())
         return count == 0 ? u"read all keys"_s : u"read "_s + keys(count);
+    if (request.deletesOrRestores())
+        return nounOfPatch(request) + u" the secret"_s;
     if (request.undoesId)
         return u"undo a change"_s;
     if (api::isWholeValue(request.targetProviderConfig))
@@ -133,6 +153,13 @@ QString actionText(const api::AccessRequest &request)
     return removed == count
                ? u"remove "_s + keys(count)
                : u"change %1 and remove %2"_s.arg(keys(count - removed), keys(removed));
+}
+
+QString nounOfPatch(const api::AccessRequest &request)
+{
+    if (request.deletesOrRestores())
+        return request.deletesSecret ? u"delete"_s : u"restore"_s;
+    return u"change"_s;
 }
 
 QString environmentText(const api::AccessRequest &request, QStringView projectName)
@@ -149,8 +176,8 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
                                 .tags = tagsOf(request, now),
                                 .urgency = urgencyOf(request, now)};
     summary.sentence = shortName(request.requesterName, request.requesterEmail) +
-                       (request.isPending() ? u" asks to "_s : u" asked to "_s) + summary.action +
-                       u" of "_s + summary.place + u'.';
+                       (request.isPending() ? u" asks to "_s : u" asked to "_s) + wishOf(request) +
+                       u'.';
     summary.isRoutine = request.isPatch() && std::ranges::all_of(summary.tags, [](const auto &tag) {
                             return tag.level == infoLevel;
                         });

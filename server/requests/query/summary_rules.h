@@ -9,6 +9,8 @@ namespace sb::domain {
 QString shortName(const QString &name, const QString &email);
 /// Returns e.g. `change 2 keys`.
 QString actionText(const api::AccessRequest &request);
+/// Returns `delete`, `restore` or `change`. Each is a verb, too.
+QString nounOfPatch(const api::AccessRequest &request);
 
 /// Returns e.g. `shop/prod`, or as much of that as the request has.
 QString environmentText(const api::AccessRequest &request, QStringView projectName);

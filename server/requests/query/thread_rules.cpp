@@ -62,10 +62,12 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
                               ? u"The agent "_s + core::quoted(event.actorDisplay)
                               : u"An agent"_s;
     if (event.status != api::AuditStatus::Success) {
-        const QString work = request.isPatch() ? u"write the change"_s : u"read the values"_s;
-        return {.text = u"%1 could not %2."_s.arg(
-                    agent, request.outcome == unknownOutcome ? u"confirm the change"_s : work),
-                .quote = request.failureReason};
+        QString work = request.isPatch() ? u"write the change"_s : u"read the values"_s;
+        if (request.outcome == unknownOutcome)
+            work = u"confirm the "_s + nounOfPatch(request);
+        else if (request.deletesOrRestores())
+            work = actionText(request);
+        return {.text = u"%1 could not %2."_s.arg(agent, work), .quote = request.failureReason};
     }
     QString done = api::changeText(request, api::Tense::Perfect);
     if (done.isEmpty())
@@ -238,10 +240,11 @@ void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessReques
                             .actor = u"system"_s,
                             .resource = u"request:"_s + core::toText(request.id),
                             .status = u"success"_s,
-                            .text = u"The change was undone."_s};
+                            .text = u"The %1 was undone."_s.arg(nounOfPatch(request))};
     if (undo.requestId) {
         line.data.insert(u"undo_id"_s, core::toText(*undo.requestId));
-        line.text = u"The change was undone at the request of %1."_s.arg(undo.requesterName);
+        line.text = u"The %1 was undone at the request of %2."_s.arg(nounOfPatch(request),
+                                                                     undo.requesterName);
     }
     thread.insert(std::ranges::find_if(thread, [&](const auto &one) { return one.at > undo.at; }),
                   std::move(line));

@@ -14,7 +14,9 @@
 #include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/submit/name_resolution.h"
+#include "server/requests/submit/request_delete.h"
 #include "server/requests/submit/secret_place.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/api/word_list.h"
 #include "shared/core/clock.h"
@@ -40,10 +42,13 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
                                .targetProviderConfig = draft.targetProviderConfig,
                                .targetKeys = draft.targetKeys,
                                .removedKeys = draft.removedKeys,
+                               .deletesSecret = draft.deletesSecret.value_or(false),
                                .createdAt = now};
     request.effectiveRef = location.effectiveRef;
     request.kvMount = location.kvMount;
     const auto changes = domain::expectedChanges(request, facts, domain::KeySight::AllKeys, now);
+    if (request.deletesSecret && api::factsOf(request.targetProviderType).canDelete)
+        domain::addWarning(request, u"deletes_secret"_s);
     domain::addSecretWarnings(request, facts, changes);
     if (hasRival)
         domain::addWarning(request, u"other_request_waits"_s);
@@ -56,22 +61,32 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
 
 /// Returns why the submission would refuse the path, or nothing.
 QString refusalOfPath(Transaction &tx, const domain::Caller &caller, const SecretPlace &found,
-                      api::RequestType type)
+                      const api::RequestDraft &draft)
 {
     const domain::Location &where = found.place.location;
     QString fault = api::validateStoreName(where.providerType, where.effectiveRef);
-    if (!fault.isEmpty() || type != api::RequestType::Patch)
+    if (!fault.isEmpty() || draft.type != api::RequestType::Patch)
         return fault;
-    if (const auto meant = checkPathIsNoName(tx, caller, found); !meant)
+    if (const auto meant = checkPathIsNoName(tx, caller, found);
+        !meant && !draft.deletesSecret.value_or(false))
         return core::textOf(meant.error());
     return api::validateNameToChange(where.providerType, where.effectiveRef);
 }
 
-void warnOfRefusedPath(const QString &refusal, api::RequestPreview &preview)
+/// Returns why the submission would refuse the delete, or nothing.
+QString refusalOfDelete(Transaction &tx, const SecretPlace &found, const api::RequestDraft &draft)
+{
+    if (!draft.deletesSecret.value_or(false))
+        return {};
+    const auto version = versionToDelete(tx, found);
+    return version ? QString() : version.error().message;
+}
+
+void warnOfRefusal(const QString &code, const QString &refusal, api::RequestPreview &preview)
 {
     if (refusal.isEmpty())
         return;
-    preview.warnings.prepend(u"invalid_target"_s);
+    preview.warnings.prepend(code);
     preview.warningLevels.prepend(u"danger"_s);
     preview.warningTexts.prepend(domain::withDoubledBraces(refusal));
 }
@@ -127,15 +142,26 @@ Result<SecretPlace> namedPlace(Transaction &tx, const domain::Caller &caller,
     });
 }
 
+Result<void> checkTypeOfDraft(const api::RequestDraft &draft)
+{
+    if (!draft.type.isKnown())
+        return failure(ErrorCode::InvalidValue,
+                       api::unknownWord<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
+    if (draft.deletesSecret.value_or(false) &&
+        (draft.type != api::RequestType::Patch || !draft.targetKeys.isEmpty()))
+        return failure(ErrorCode::InvalidValue, u"A delete has the type “patch”, and no keys."_s,
+                       u"/deletes_secret"_s);
+    return {};
+}
+
 } // namespace
 
 Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                            const domain::CallContext &call,
                                            const api::PlacedDraft &draft)
 {
-    if (!draft.type.isKnown())
-        return failure(ErrorCode::InvalidValue,
-                       api::unknownWord<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
+    if (const auto typed = checkTypeOfDraft(draft); !typed)
+        return failure(typed);
     const auto sent = domain::locationOf(
         {.providerType = draft.targetProviderType,
          .providerConfig = draft.targetProviderConfig,
@@ -173,7 +199,9 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                       {.isUnseen = storage::secret_pages::isUnseen(
                                            tx, found->place.storeId, found->place.location)});
         }
-        warnOfRefusedPath(refusalOfPath(tx, call.actor, *found, draft.type), preview.value);
+        warnOfRefusal(u"cannot_delete"_s, refusalOfDelete(tx, *found, draft), preview.value);
+        warnOfRefusal(u"invalid_target"_s, refusalOfPath(tx, call.actor, *found, draft),
+                      preview.value);
         warnOfLocks(*found, draft.type, preview.value);
         preview.value.secretId = found->secretId;
         preview.value.secretName =

@@ -31,8 +31,11 @@ Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
                                               const QUuid &id) const
 {
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<api::UndoPreview> {
-        if (const auto undone = findUndoable(tx, call, id); !undone)
+        const auto undone = findUndoable(tx, call, id);
+        if (!undone)
             return failure(undone);
+        if (undone->deletesSecret)
+            return api::UndoPreview{.warnings = {u"restores_secret"_s}};
         const bool isChanged =
             storage::request_warnings::newerValuesAfter(tx, id) != domain::NewerValues::Unknown;
         api::UndoPreview preview{.overwriteNewer = isChanged};
@@ -56,6 +59,7 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.correctsId = wanted.correctsId;
         undo.overwriteNewer = wanted.overwriteNewer;
         undo.undoesId = id;
+        undo.restoresSecret = undone->deletesSecret;
         undo.undone = domain::undoneOf(*undone);
         undo.targetProviderType = undone->targetProviderType;
         undo.targetProviderConfig = undone->targetProviderConfig;

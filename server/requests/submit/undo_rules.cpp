@@ -3,10 +3,13 @@
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/scope_match.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/query/patch_outcome.h"
+#include "server/requests/submit/delete_rules.h"
 #include "shared/api/change_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 namespace sb::domain {
@@ -15,10 +18,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+QString whyNoRestore(const AccessRequest &deletion)
+{
+    if (deletion.status != RequestStatus::Executed && deletion.outcome != unknownOutcome)
+        return u"This request has deleted nothing, so there is nothing to undo."_s;
+    if (deletion.undo)
+        return u"This delete was already undone."_s;
+    return {};
+}
+
 QString whyNoUndo(const AccessRequest &request)
 {
     if (!request.isPatch())
         return u"This request reads values, so there is nothing to undo."_s;
+    if (request.restoresSecret)
+        return u"A restore cannot be undone. Request a delete of the secret instead."_s;
+    if (request.laterDeleteId)
+        return u"A later request has deleted the secret. Undo that delete first: %1."_s.arg(
+            core::toText(*request.laterDeleteId));
+    if (request.deletesSecret)
+        return whyNoRestore(request);
     if (request.status != RequestStatus::Executed)
         return u"Only an executed change can be undone."_s;
     if (!api::factsOf(request.targetProviderType).keepsVersions)
@@ -32,7 +51,7 @@ QString whyNoUndo(const AccessRequest &request)
                "the previous values instead."_s;
     if (request.versionBefore.isEmpty() && api::isOfWholeSecret(request))
         return u"This request has created the secret, so there is no previous value. Request "
-               "another value, or delete the secret in its store."_s;
+               "another value, or delete the secret."_s;
     if (request.versionBefore == request.versionAfter)
         return u"This request has changed nothing, so there is nothing to undo."_s;
     return {};
@@ -53,7 +72,8 @@ core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &acto
 
 QJsonObject undoneOf(const AccessRequest &request)
 {
-    return {{u"version_before"_s, request.versionBefore},
+    return {{u"version_before"_s,
+             request.deletesSecret ? deletedVersionOf(request) : request.versionBefore},
             {u"version_after"_s, request.versionAfter},
             {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
             {u"executed_at"_s,

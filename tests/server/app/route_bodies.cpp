@@ -32,6 +32,7 @@ const std::map<QByteArray, BodyOf> &bodies()
     std::vector<BodyMember> patch = target;
     patch.push_back({"key_values", K::Object});
     patch.push_back({"key_values_b64", K::Object});
+    patch.push_back({"deletes_secret", K::Boolean});
     patch.push_back({"not_before"});
     patch.push_back({"due_at"});
     patch.push_back({"corrects_id", K::Uuid});
@@ -182,7 +183,10 @@ const std::map<QByteArray, BodyOf> &bodies()
            {"undoes_id", K::Uuid}},
           {{u"order"_s, u"o"_s}, {u"signature"_s, u"s"_s}}}},
         {"POST /api/v1/requests/{id}/approve",
-         {{{"approver_id"}, {"comment"}, {"signature"}}, {}, false, true}},
+         {{{"approver_id"}, {"comment"}, {"signature"}, {"deletes_secret", K::Boolean}},
+          {},
+          false,
+          true}},
         {"POST /api/v1/requests/{id}/reject",
          {{{"approver_id"}, {"reason", K::Text, true}}, {{u"reason"_s, u"no"_s}}}},
         {"POST /api/v1/requests/{id}/cancel", {{{"actor_id"}}, {}, false, true}},
@@ -275,7 +279,8 @@ const std::map<QByteArray, BodyOf> &bodies()
            {"cluster_name"},
            {"unnamed_store", K::Boolean},
            {"target_keys", K::List},
-           {"removed_keys", K::List}},
+           {"removed_keys", K::List},
+           {"deletes_secret", K::Boolean}},
           {{u"target_provider_type"_s, u"file"_s}, {u"target_secret_ref"_s, u"app/db"_s}}}},
         {"POST /api/v1/protections",
          {{{"folder", K::Text, true},

@@ -183,6 +183,16 @@ private Q_SLOTS:
         QCOMPARE(broker.submit(test::orderBy(carl)).status, 201);
     }
 
+    void aLockedSecretCannotBeDeleted()
+    {
+        LockedBroker broker;
+        const Reply refused = broker.post(
+            u"/api/v1/requests"_s, carl,
+            R"({"target_provider_type":"vault","target_secret_ref":"prod/db","deletes_secret":true})");
+        QCOMPARE(refused.error(), u"wrong_state"_s);
+        QVERIFY(refused.body.contains("This secret is locked"));
+    }
+
     void aLockHasTheSizeLimitOfItsFile()
     {
         LockedBroker broker;

@@ -115,6 +115,30 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("whole_value":true)"));
     }
 
+    void deletesAndRestoresAreNamed()
+    {
+        Notification told = aNotification(NotificationEvent::Failed);
+        domain::ToldRequest &request = told.requests[0];
+        request.targetKeys.clear();
+        request.deletesSecret = true;
+        request.outcome = u"unknown"_s;
+        QVERIFY(notify::subjectOf(told).endsWith(u"request to delete app/db failed"_s));
+        QVERIFY(notify::mailTextOf(told, {}).contains(u"An agent may have deleted the secret."_s));
+
+        told.event = NotificationEvent::Executed;
+        request.status = api::RequestStatus::Executed;
+        request.versionBefore = u"8"_s;
+        QVERIFY(notify::mailTextOf(told, {}).contains(u"has deleted another version"_s));
+
+        domain::ToldRequest restore = aRequest();
+        restore.restoresSecret = true;
+        told.event = NotificationEvent::Submitted;
+        told.requests.insert(told.requests.end(), {restore, aRequest()});
+        QVERIFY(notify::subjectOf(told).endsWith(u"asks to change, delete or restore app/db"_s));
+        QVERIFY(
+            notify::mailTextOf(told, {}).contains(u"In total: 1 delete, 1 restore, 1 change."_s));
+    }
+
     void removalsAndUndosAreNamed()
     {
         Notification told = aNotification();

@@ -40,6 +40,7 @@ private Q_SLOTS:
         const std::vector<std::pair<QString, std::function<void(R &)>>> rows{
             {u"your vote"_s, [](R &r) { r.mayDecide = false; }},
             {u"your vote"_s, [](R &r) { r.status = api::RequestStatus::Approved; }},
+            {u"to delete a secret"_s, [](R &r) { r.deletesSecret = true; }},
             {u"for production are"_s, [](R &r) { r.environmentType = api::EnvironmentType::Prod; }},
             {u"may be for production"_s, [](R &r) { r.environmentType.reset(); }},
             {u"without an environment"_s, [](R &r) { r.environment = QString(); }},

@@ -1,0 +1,112 @@
+#include "server/requests/submit/delete_rules.h"
+
+#include "server/policies/coverage/requirement_losses.h"
+#include "server/requests/decide/approval_rules.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+
+namespace {
+
+QString whyNoDelete(const DeleteFacts &secret)
+{
+    if (!api::factsOf(secret.providerType).canDelete)
+        return u"Secret Broker deletes only what it can restore, and a store of the type “%1” "
+               "cannot restore a secret. Remove the keys with a change, or delete the secret in "
+               "the store."_s.arg(secret.providerType);
+    if (secret.isLocked)
+        return lockForbidsDelete.toString();
+    if (secret.status == api::SecretState::Missing)
+        return u"This secret is already missing in its store, so there is nothing to delete."_s;
+    if (secret.status == api::SecretState::Unknown)
+        return u"No agent has seen this secret. Check its name. If the secret is new, discover its "
+               "store first."_s;
+    if (!secret.hasAbleAgent)
+        return u"No agent of this store can delete a secret. That needs an agent of version 0.6.0 "
+               "or later, without a lock file. Ask an administrator to upgrade the agent."_s;
+    if (secret.version.name.isEmpty())
+        return u"No agent has reported the version of this secret, and a delete is for one "
+               "version. Open the secret's page or run “sbctl secret show”, and try again."_s;
+    return {};
+}
+
+/// Lacks the emergency role, which no delete has and every restore keeps.
+api::Workflow requirementsIn(const Snapshot &rules)
+{
+    return {.minApprovers = rules.minApprovers,
+            .approverRoleId = rules.approverRoleId,
+            .furtherGroups = rules.furtherGroups,
+            .requireJustification = rules.requireJustification,
+            .justificationPattern = rules.justificationPattern,
+            .allowSelfApproval = rules.allowSelfApproval,
+            .freshLoginSeconds = rules.freshLoginSeconds};
+}
+
+} // namespace
+
+core::Result<void> checkMembersOfDelete(const api::AccessRequest &request, bool hasValues)
+{
+    const auto refuse = [&](const QString &why, const QString &pointer) {
+        return failure(ErrorCode::InvalidValue,
+                       (request.deletesSecret ? u"A delete "_s : u"A restore "_s) + why, pointer);
+    };
+    if (hasValues)
+        return refuse(u"is for the whole secret. Name no keys."_s, u"/key_values"_s);
+    if (api::isWholeValue(request.targetProviderConfig))
+        return refuse(u"writes no value. Leave this option out."_s,
+                      u"/target_provider_config/wholeValue"_s);
+    if (request.notBefore)
+        return refuse(u"cannot wait for a time. Make the request when it is due."_s,
+                      u"/not_before"_s);
+    if (request.dueAt)
+        return refuse(u"cannot set a due date."_s, u"/due_at"_s);
+    if (request.correctsId)
+        return refuse(u"cannot correct another request. Withdraw that request instead."_s,
+                      u"/corrects_id"_s);
+    return {};
+}
+
+core::Result<void> checkCanBeDeleted(const DeleteFacts &secret)
+{
+    if (const QString why = whyNoDelete(secret); !why.isEmpty())
+        return failure(ErrorCode::WrongState, why);
+    return {};
+}
+
+void bindDelete(AccessRequest &request, const KnownVersion &version)
+{
+    request.targetVersion = version.name;
+    request.targetVersionCreatedAt = version.createdAt;
+    request.snapshot.emergencyRoleId.reset();
+    request.snapshot.emergencyRoleName = u""_s;
+}
+
+void bindRestore(AccessRequest &restore, const AccessRequest &deletion)
+{
+    restore.targetVersion = deletedVersionOf(deletion);
+    if (restore.targetVersion == deletion.targetVersion)
+        restore.targetVersionCreatedAt = deletion.targetVersionCreatedAt;
+    restore.overwriteNewer.reset();
+    Snapshot &today = restore.snapshot;
+    restore.hasWeakerRule =
+        !lossesOf(requirementsIn(deletion.snapshot), requirementsIn(today), RequestType::Patch)
+             .isEmpty();
+    // Rules are often removed together with a retired service. Its values must not return unseen.
+    if (restore.hasWeakerRule && approvesItself(today)) {
+        today.minApprovers = 1;
+        today.allowSelfApproval = deletion.snapshot.allowSelfApproval;
+    }
+}
+
+QString deletedVersionOf(const api::AccessRequest &deletion)
+{
+    return deletion.status == RequestStatus::Executed ? deletion.versionBefore
+                                                      : deletion.targetVersion;
+}
+
+} // namespace sb::domain

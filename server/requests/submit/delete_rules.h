@@ -1,0 +1,40 @@
+// Which secrets can be deleted, and which rules a delete and its restore get.
+#pragma once
+
+#include "server/inventory/secret_state.h"
+#include "server/requests/access_request.h"
+#include "shared/core/result.h"
+
+namespace sb::domain {
+
+/// Returns InvalidValue for a member that a new delete or restore cannot have.
+[[nodiscard]] core::Result<void> checkMembersOfDelete(const api::AccessRequest &request,
+                                                      bool hasValues);
+
+/// Why a locked secret can be neither deleted nor restored.
+inline constexpr QStringView lockForbidsDelete =
+    u"This secret is locked, and no signed order can delete or restore a secret. Ask the agent's "
+    "operator to do that in the store.";
+
+struct DeleteFacts
+{
+    QString providerType = {};
+    bool isLocked = false;
+    api::SecretState status = api::SecretState::Unknown;
+    KnownVersion version = {};
+    /// An agent of the secret's store can run the job. That agent may be offline.
+    bool hasAbleAgent = false;
+};
+
+/// Returns WrongState with the reason and the way out.
+[[nodiscard]] core::Result<void> checkCanBeDeleted(const DeleteFacts &secret);
+
+/// Binds a new delete to the version that its voters will see. The snapshot has today's rules.
+void bindDelete(AccessRequest &request, const KnownVersion &version);
+/// The same for a new restore of `deletion`.
+void bindRestore(AccessRequest &restore, const AccessRequest &deletion);
+
+/// Returns the version that an agent has deleted, or may have deleted.
+[[nodiscard]] QString deletedVersionOf(const api::AccessRequest &deletion);
+
+} // namespace sb::domain

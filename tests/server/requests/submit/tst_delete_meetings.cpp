@@ -1,0 +1,362 @@
+// What a delete and its restore mean for the other features.
+#include "server/maintenance/recovery_repository.h"
+#include "tests/server/requests/submit/deleting_broker.h"
+#include "tests/support/broker/notified_workflows.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::test::deleting_broker;
+using test::noSecret;
+using test::Reply;
+using test::secretWith;
+
+namespace {
+
+QJsonObject changeOfOld(const QJsonObject &more = {})
+{
+    return DeletingBroker::patchOf(oldRef, {u"A"_s}, more);
+}
+
+/// The agent claims a change, finds no secret, and asks to create it. Returns the refusal.
+QString refusalToCreate(DeletingBroker &broker)
+{
+    const QJsonObject job = broker.agent.claim(u"patch"_s);
+    const Reply reply =
+        broker.agent.call(job, u"write"_s, {{u"version"_s, u"7"_s}, {u"exists"_s, false}});
+    broker.agent.fail(job, u"Deleted."_s, {{u"wrote_nothing"_s, true}});
+    return reply.status == 204 ? QString() : refusalIn(reply);
+}
+
+QString knownStateOfA(DeletingBroker &broker)
+{
+    const QJsonValue row =
+        broker.read(u"/reports/known-values?email=developer@example.org"_s)[u"items"][0];
+    return QString(row[u"state"].toString() + u' ' + row[u"note"].toString()).trimmed();
+}
+
+} // namespace
+
+class TestDeleteMeetings : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void aRestoreUnderAWeakerRuleWarnsAndNeedsAVote()
+    {
+        DeletingBroker broker;
+        const QString id = broker.executedDelete();
+        broker.sql("UPDATE workflow_definitions SET min_approvers = 0, allow_self_approval = true");
+        const QJsonObject restore = broker.undo(id).object();
+        QCOMPARE(restore[u"status"], u"pending"_s);
+        QCOMPARE(restore[u"required_approvals"], 1);
+        QVERIFY(broker.warningsOf(restore[u"id"].toString()).contains(u"weaker_rule"_s));
+        broker.grant(broker.idOf(developer), u"approver"_s, "{}");
+        QCOMPARE(broker.vote(restore[u"id"].toString(), {}, developer).error(), u"self_approval"_s);
+
+        broker.sql(
+            "UPDATE workflow_definitions SET min_approvers = 2, allow_self_approval = false");
+        const QString stricter = idIn(broker.undo(id));
+        QCOMPARE(broker.request(stricter)[u"required_approvals"], 2);
+        QVERIFY(!broker.warningsOf(stricter).contains(u"weaker_rule"_s));
+    }
+
+    void noChangeFromBeforeADeleteIsUndoneUntilTheRestore()
+    {
+        DeletingBroker broker;
+        broker.agent.discover({{oldRef, 6}});
+        const QString change =
+            broker.change(broker.agent, changeOfOld(), secretWith(6, {u"A"_s}), versionSeven());
+        const QString id = broker.executedDelete();
+        QCOMPARE(broker.request(change, developer)[u"may_undo"], false);
+        QVERIFY(refusalIn(broker.undo(change)).contains(u"Undo that delete first: "_s + id));
+        broker.executedRestore(id);
+        // Neither request has changed a key.
+        QCOMPARE(broker.warningsOf(idIn(broker.undo(change))), QStringList{u"undoes_a_change"_s});
+    }
+
+    void aRestoreHidesNoNewerValueFromAnUndo()
+    {
+        DeletingBroker broker;
+        broker.agent.discover({{oldRef, 5}});
+        const QString change = broker.change(broker.agent, changeOfOld(), secretWith(5, {u"A"_s}),
+                                             secretWith(6, {u"A"_s}));
+        broker.discoverSeven();
+        broker.executedRestore(broker.executedDelete());
+        QCOMPARE(broker.read(u"/requests/%1/undo"_s.arg(change), developer)[u"warnings"][0],
+                 u"changed_since"_s);
+    }
+
+    void aWaitingRestoreDoesNotTakeBackALaterDelete()
+    {
+        DeletingBroker broker;
+        const QString id = broker.executedDelete();
+        const QString waiting = idIn(broker.undo(id));
+        broker.executedRestore(id);
+        broker.executedDelete();
+        broker.approve(waiting);
+        QVERIFY(refusalToCreate(broker).contains(u"has deleted the secret again"));
+    }
+
+    void neitherCorrectsNorIsCorrectedNorWaits()
+    {
+        DeletingBroker broker;
+        const QString done = broker.executedDelete();
+        const QString restore = idIn(broker.undo(done));
+        const QString change = idIn(broker.trySubmit(changeOfOld()));
+        const QString tomorrow = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
+        QVERIFY(broker.undo(done, {{u"not_before"_s, tomorrow}}).body.contains("cannot wait"));
+        QVERIFY(broker.undo(done, {{u"corrects_id"_s, change}}).body.contains("cannot correct"));
+        broker.executedRestore(done);
+        QVERIFY(broker.trySubmit(deleteOf(oldRef, {{u"corrects_id"_s, change}}))
+                    .body.contains("cannot correct"));
+        for (const QString &id : {restore, idIn(broker.trySubmit(deleteOf()))}) {
+            QCOMPARE(broker.request(id, developer)[u"may_correct"], false);
+            QCOMPARE(broker.trySubmit(changeOfOld({{u"corrects_id"_s, id}})).error(),
+                     u"wrong_state"_s);
+            QCOMPARE(broker.statusOf(id), u"pending"_s);
+        }
+    }
+
+    void onlyARestoreKnowsEmergencies()
+    {
+        DeletingBroker broker;
+        broker.sql(
+            "UPDATE workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE "
+            "name = 'approver')");
+        const auto hurry = [&](const QString &id) {
+            return broker.send("POST", u"/requests/%1/emergency"_s.arg(id),
+                               {{u"reason"_s, u"down"_s}}, u"approver"_s);
+        };
+        const QString id = idIn(broker.trySubmit(deleteOf()));
+        QVERIFY(!broker.request(id).contains(u"may_use_emergency"));
+        QVERIFY(hurry(id).status >= 400);
+        QCOMPARE(broker.vote(id).status, 200);
+        broker.runDelete();
+        const QString restore = idIn(broker.undo(id));
+        QVERIFY(!broker.warningsOf(restore).contains(u"weaker_rule"_s));
+        QCOMPARE(hurry(restore).object()[u"status"], u"approved"_s);
+    }
+
+    void aDeleteKeepsItsTurnAndItsVersion()
+    {
+        DeletingBroker broker;
+        const QString id = idIn(broker.trySubmit(deleteOf()));
+        const QString change = broker.submitApproved(changeOfOld());
+        QCOMPARE(broker.vote(id).status, 200);
+        QVERIFY(broker.warningsOf(change).contains(u"other_request_waits"_s));
+        QVERIFY(broker.warningText(id, u"other_request_waits"_s).contains(u"changes this secret"));
+        const QJsonObject first = broker.agent.claim(u"patch"_s);
+        QCOMPARE(first[u"payload"][u"request_id"], change);
+        QVERIFY(broker.agent.claim().isEmpty());
+        broker.agent.write(first, versionSeven(), secretWith(8, {u"A"_s}));
+        QVERIFY(broker.warningText(id, u"newer_change"_s).contains(u"This delete fails"));
+        QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"delete"][u"version"], u"7"_s);
+    }
+
+    void noEarlierChangeCreatesTheSecretAgain()
+    {
+        DeletingBroker broker;
+        const QString pending = idIn(broker.trySubmit(changeOfOld()));
+        broker.approvedDelete();
+        broker.submitApproved(changeOfOld());
+        broker.runDelete();
+        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+        QVERIFY(!broker.warningsOf(pending).contains(u"ends_undo"_s));
+        QVERIFY(!broker.warningsOf(pending).contains(u"newer_change"_s));
+        broker.approve(pending);
+        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+    }
+
+    void notEvenAChangeThatWasApprovedToCreateIt()
+    {
+        DeletingBroker broker;
+        broker.agent.discover({});
+        const QString tomorrow = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
+        broker.submitApproved(changeOfOld({{u"not_before"_s, tomorrow}}));
+        broker.discoverSeven();
+        broker.executedDelete();
+        broker.sql(
+            "UPDATE sync_jobs SET not_before = NULL, created_at = now() WHERE not_before > now()");
+        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+    }
+
+    void aLaterChangeWarnsThatItEndsTheUndo()
+    {
+        DeletingBroker broker;
+        const QString id = broker.executedDelete();
+        const QJsonObject draft{{u"target_provider_type"_s, u"vault"_s},
+                                {u"target_secret_ref"_s, oldRef},
+                                {u"target_keys"_s, QJsonArray{u"A"_s}}};
+        const auto previewed = [&] {
+            return test::textsOf(
+                broker.send("POST", u"/requests/preview"_s, draft, developer).json()[u"warnings"]);
+        };
+        QCOMPARE(previewed(), QStringList{u"ends_undo"_s});
+        const QString change = broker.submitApproved(changeOfOld());
+        QVERIFY(broker.warningText(change, u"ends_undo"_s).contains(u"nobody can undo"));
+        broker.agent.write(broker.agent.claim(u"patch"_s), noSecret(), secretWith(8, {u"A"_s}));
+        QCOMPARE(broker.page()[u"state"], u"present"_s);
+        // After this loss, no undo is left to end.
+        broker.agent.discover({});
+        QCOMPARE(previewed(), QStringList{u"unseen_secret"_s});
+        QCOMPARE(broker.request(id)[u"status"], u"executed"_s);
+    }
+
+    void whereTheNameStaysTakenAChangeAdvisesTheUndo()
+    {
+        DeletingBroker broker;
+        const QJsonObject inAws{{u"target_provider_type"_s, u"aws-sm"_s}};
+        test::PlayedAgent aws(broker,
+                              {{u"provider_type"_s, u"aws-sm"_s}, {u"cluster_name"_s, u"us"_s}},
+                              deletingAbilities());
+        aws.discover({{oldRef, 7}});
+        const QString id = broker.approvedDelete(deleteOf(oldRef, inAws));
+        QVERIFY(broker.warningText(id, u"deletes_secret"_s).contains(u"After 30 days"));
+        aws.complete(aws.claim(u"patch"_s), {{u"secret"_s, noSecret()}});
+        QJsonObject change = changeOfOld();
+        change.insert(u"target_provider_type"_s, u"aws-sm"_s);
+        QVERIFY(broker.warningText(idIn(broker.trySubmit(change)), u"ends_undo"_s)
+                    .endsWith(u"Undo the delete first."));
+    }
+
+    void aReadWaitsForTheDeleteAndAnAccessGoesOn()
+    {
+        DeletingBroker broker;
+        broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const QString access =
+            broker.submitApproved(broker.readOf(oldRef, {u"A"_s}, {{u"access_seconds"_s, 600}}));
+        const QJsonObject job = broker.agent.claim(u"read"_s);
+        broker.agent.sendValue(job, u"A"_s);
+        broker.agent.complete(job);
+        const QString wraps = u"/requests/%1/wraps"_s.arg(access);
+        const QString wrap = broker.read(wraps, developer)[0][u"id"].toString();
+        QCOMPARE(broker.get(u"/api/v1%1/%2"_s.arg(wraps, wrap), developer).status, 200);
+
+        broker.approvedDelete();
+        const QString read = broker.submitApproved(broker.readOf(oldRef, {u"B"_s}));
+        const QJsonObject deletion = broker.begin();
+        QVERIFY(broker.agent.claim().isEmpty());
+        broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
+        QCOMPARE(broker.agent.claim(u"read"_s)[u"payload"][u"request_id"], read);
+        QCOMPARE(broker.request(access)[u"access_is_running"], true);
+    }
+
+    void aKnownValueIsUnclearUntilTheRestore()
+    {
+        DeletingBroker broker;
+        broker.agent.discover({{oldRef, 6}});
+        broker.change(broker.agent, changeOfOld(), secretWith(6, {u"A"_s}), versionSeven());
+        QCOMPARE(knownStateOfA(broker), u"current"_s);
+        const QString id = broker.executedDelete();
+        QCOMPARE(knownStateOfA(broker), u"unclear secret is missing"_s);
+        broker.executedRestore(id);
+        QCOMPARE(knownStateOfA(broker), u"current"_s);
+    }
+
+    void ageAndDueDateComeBack_data()
+    {
+        QTest::addColumn<bool>("hasNamesake");
+        QTest::newRow("at once") << false;
+        QTest::newRow("after another secret has had the name") << true;
+    }
+
+    void ageAndDueDateComeBack()
+    {
+        QFETCH(bool, hasNamesake);
+        DeletingBroker broker;
+        const QString due = u"/secrets/%1/due"_s.arg(broker.secretId(oldRef));
+        QCOMPARE(broker.send("PUT", due, {{u"due_at"_s, u"2040-01-01T00:00:00Z"_s}}).status / 100,
+                 2);
+        const QJsonObject before = broker.page();
+        const QString id = broker.executedDelete();
+        if (hasNamesake) {
+            broker.change(broker.agent, changeOfOld({{u"due_at"_s, u"2041-01-01T00:00:00Z"_s}}),
+                          noSecret(), secretWith(8, {u"A"_s}));
+            broker.agent.discover({});
+        }
+        broker.executedRestore(id);
+        const QJsonObject after = broker.page();
+        for (const QString &member : {u"changed_at"_s, u"due_at"_s, u"version"_s})
+            QVERIFY(before.contains(member) && after[member] == before[member]);
+    }
+
+    void neitherJobIsAChangeOutsideOrClearsOne()
+    {
+        DeletingBroker broker;
+        broker.watchShop({{u"outside_changes"_s, true}});
+        broker.executedRestore(broker.executedDelete());
+        broker.discoverSeven();
+        QCOMPARE(broker.count("outside_changes"), 0);
+
+        // A delete without a result explains that the secret is gone.
+        const QString unknown = broker.approvedDelete();
+        broker.agent.fail(broker.begin(), u"No answer."_s);
+        broker.agent.discover({});
+        QCOMPARE(broker.page()[u"state"], u"missing"_s);
+        broker.executedRestore(unknown);
+        QCOMPARE(broker.count("outside_changes"), 0);
+
+        // Somebody restores the secret in the store.
+        broker.executedDelete();
+        broker.discoverSeven();
+        QCOMPARE(broker.count("outside_changes WHERE kind = 'appeared'"), 1);
+        const QJsonValue mark = broker.page()[u"changed_outside_at"];
+        broker.executedRestore(broker.executedDelete());
+        QVERIFY(mark.isString() && broker.page()[u"changed_outside_at"] == mark);
+        QVERIFY(broker.warningsOf(idIn(broker.trySubmit(changeOfOld())))
+                    .contains(u"changed_outside"_s));
+    }
+
+    void aDeleteFromBeforeARecoveryNeverRuns()
+    {
+        DeletingBroker broker;
+        const QString id = broker.approvedDelete();
+        storage::Transaction tx(broker.db.database.connection());
+        QCOMPARE(storage::recovery::endOpenWork(tx, u"Restored."_s, true).requests.size(), 1U);
+        tx.commit();
+        QVERIFY(broker.agent.claim().isEmpty());
+        // The delete may have run after the backup. The recovery has ended all logins.
+        QCOMPARE(broker
+                     .post(u"/api/v1/requests/%1/undo"_s.arg(id), {}, R"({"justification":"back"})",
+                           test::bearer(broker.login(developer)))
+                     .status,
+                 201);
+    }
+
+    void neitherJobStartsAnObservation()
+    {
+        DeletingBroker broker([](config::ServerConfig &config) { config.gitops.enabled = true; });
+        const QByteArray observed = "audit_events WHERE action LIKE 'request.gitops%'";
+        broker.executedRestore(broker.executedDelete());
+        QCOMPARE(broker.count(observed), 0);
+        broker.change(broker.agent, changeOfOld(), versionSeven(), secretWith(8, {u"A"_s}));
+        QCOMPARE(broker.count(observed), 1);
+    }
+
+    void chatsAndWebhooksTellOfBoth()
+    {
+        const auto &identity = test::receiverIdentity().configuration;
+        test::ScriptedHttpServer hook(test::always(204), identity);
+        test::ScriptedHttpServer chat(test::always(200), identity);
+        DeletingBroker broker(test::allowReceivers);
+        test::setChannels(broker, {test::hookAt(hook), test::hookAt(chat, u"slack"_s)});
+        const auto hasGot = [](const test::ScriptedHttpServer &receiver, const QByteArray &text) {
+            return std::ranges::any_of(receiver.requests(),
+                                       [&](const auto &call) { return call.body.contains(text); });
+        };
+        const QString id = idIn(broker.trySubmit(deleteOf()));
+        QTRY_VERIFY_WITH_TIMEOUT(hasGot(chat, "asks to delete `shop/old`"), 60'000);
+        QVERIFY(hasGot(chat, "A delete revokes no value. Earlier versions stay readable"));
+        QTRY_VERIFY_WITH_TIMEOUT(hasGot(hook, R"("deletes_secret":true)"), 60'000);
+        QCOMPARE(broker.vote(id).status, 200);
+        broker.runDelete();
+        idIn(broker.undo(id));
+        QTRY_VERIFY_WITH_TIMEOUT(hasGot(hook, R"("restores_secret":true)"), 60'000);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDeleteMeetings)
+#include "tst_delete_meetings.moc"
