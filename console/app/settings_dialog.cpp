@@ -5,7 +5,7 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 SettingsDialog::SettingsDialog(ProfileStore &store, bool hasTray, QWidget *parent)
-    : FormDialog(tr("Settings"), tr("&Save"), Enter::Sends, parent), m_store(store),
+    : FormDialog(tr("Settings"), tr("&Save settings"), Enter::Sends, parent), m_store(store),
       m_idle(new QSpinBox(this)), m_clipboard(new QSpinBox(this))
 {
     setObjectName(u"settingsDialog"_s);
@@ -36,7 +36,6 @@ SettingsDialog::SettingsDialog(ProfileStore &store, bool hasTray, QWidget *paren
             tr("In the system tray, the console notifies you of new requests until "
                "it locks"));
     }
-    setMinimumWidth(560);
     m_idle->setFocus();
 }
 

@@ -18,9 +18,6 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
       m_action(std::move(action))
 {
     setObjectName(u"confirmDialog"_s);
-    QLabel *what = makeLabel(TextRole::Body, confirmation.what, this);
-    what->setWordWrap(true);
-    column().insertWidget(1, what);
     if (confirmation.isDanger)
         setTone(sendButton(), u"danger"_s);
     if (!confirmation.name.isEmpty()) {
@@ -39,12 +36,13 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
     } else {
         sendButton().setFocus();
     }
+    if (!confirmation.what.isEmpty())
+        addEffect(confirmation.isDanger ? Tone::Warning : Tone::Info, confirmation.what);
     if (confirmation.session) {
         ChangePreview &preview = addPreview(*confirmation.session);
         preview.follow(confirmation.calls);
         preview.hurry();
     }
-    setMinimumWidth(520);
 }
 
 void ConfirmDialog::send()

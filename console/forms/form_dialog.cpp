@@ -70,12 +70,11 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
     m_send->setToolTip(enter == Enter::Sends ? tr("Press Enter in a field to do the same")
                                              : tr("Press Ctrl+Enter in a field to do the same"));
     cancel->setToolTip(tr("Closes this window without any change (Esc)"));
-    m_form->setVerticalSpacing(spacing::one);
-    m_form->setHorizontalSpacing(spacing::two);
+    m_form->setRowWrapPolicy(QFormLayout::WrapAllRows);
+    m_form->setVerticalSpacing(spacing::half);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignTop);
     column().setContentsMargins(spacing::three, spacing::two, spacing::three, spacing::two);
-    column().setSpacing(spacing::two);
+    column().setSpacing(spacing::one);
     m_heading->setWordWrap(true);
     column().addWidget(m_heading);
     column().addLayout(m_form);
@@ -85,10 +84,7 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
     outer->addWidget(m_busy);
     outer->addWidget(m_area, 1);
     outer->addWidget(m_problem);
-    auto *bottom = new QVBoxLayout;
-    bottom->setContentsMargins(spacing::three, spacing::one, spacing::three, spacing::two);
-    bottom->addWidget(m_buttons);
-    outer->addLayout(bottom);
+    addFooter(*outer, *m_buttons);
     connect(&m_call, &CallSlot::slowChanged, m_busy, &BusyBar::setBusy);
     connect(&m_call, &CallSlot::runningChanged, this, &FormDialog::followCall);
     connect(m_send, &QPushButton::clicked, this, &FormDialog::sendIfSeen);
@@ -164,8 +160,13 @@ void FormDialog::forgetFault(const QWidget &field)
 void FormDialog::placeField(const QString &label, QWidget *field, const QString &hint,
                             QLabel *fault)
 {
-    auto *name = new QLabel(label, this);
-    name->setBuddy(field);
+    QLabel *name = label.isEmpty() ? nullptr : new QLabel(label, this);
+    if (name) {
+        name->setBuddy(field);
+        name->setFont(fontOf(TextRole::Strong));
+        // A label is nearer to its own field than to the one above.
+        name->setContentsMargins(0, spacing::one, 0, 0);
+    }
     // The access key has no effect on a field that cannot have the focus. A field of several parts
     // passes it on to the first one, which keeps its own policy.
     if (QWidget *part = field->focusProxy(); part && field->focusPolicy() == Qt::NoFocus) {
@@ -173,16 +174,6 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
         field->setFocusPolicy(Qt::TabFocus);
         field->setFocusProxy(part);
     }
-    // Aligns the label with the first line of the field, even if the field has several lines.
-    QLineEdit line(this);
-    line.ensurePolished();
-    const int height = line.sizeHint().height();
-    name->setContentsMargins(0, (height - name->fontMetrics().height()) / 2, 0, 0);
-    name->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    // QLabel's size hint is too narrow for text with an underlined mnemonic.
-    name->setMinimumWidth(name->sizeHint().width() + spacing::half);
-    if (qobject_cast<QCheckBox *>(field))
-        field->setMinimumHeight(height);
     field->setAccessibleName(QString(label).remove(u'&').remove(u':'));
     // A check box takes its accessible name from the row. Its own text becomes the description.
     if (const auto *box = qobject_cast<QCheckBox *>(field); box && hint.isEmpty())
@@ -302,6 +293,17 @@ void FormDialog::addBelowForm(QWidget &widget)
     auto *outer = static_cast<QVBoxLayout *>(layout());
     outer->insertWidget(outer->indexOf(m_problem), &widget);
     m_belowForm.push_back(&widget);
+}
+
+void FormDialog::addEffect(Tone tone, const QString &text)
+{
+    auto *note = new Banner(this);
+    note->setObjectName(u"consequence"_s);
+    note->show(tone, text);
+    // It scrolls with the form, because it may list many names.
+    column().addSpacing(spacing::half);
+    column().addWidget(note);
+    m_send->setAccessibleDescription(text);
 }
 
 ChangePreview &FormDialog::addPreview(Session &session)
@@ -521,10 +523,12 @@ bool FormDialog::event(QEvent *event)
 
 void FormDialog::setVisible(bool isVisible)
 {
+    if (isVisible && !this->isVisible())
+        setMinimumWidth(usualWidth());
     // The window manager places a window by its first size, so the size is final before that.
     if (isVisible && !this->isVisible() && isWindow()) {
         if (!testAttribute(Qt::WA_Resized))
-            adjustSize();
+            resize(minimumWidth(), height());
         m_contentHeight = heightNeeded();
         setHeight(m_contentHeight);
     }

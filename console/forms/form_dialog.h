@@ -80,7 +80,8 @@ protected:
     /// Shows the error. The user can retry with the button.
     void fail(const client::ApiError &error);
 
-    /// Adds a row. The label becomes the field's accessible name and sets its mnemonic.
+    /// Adds a field below its label. The label becomes the field's accessible name and sets its
+    /// mnemonic.
     void addRow(const QString &label, QWidget *field, const QString &hint = {});
     /// Adds a row for a member of the request body. Errors that the server reports for `pointer` (a
     /// JSON pointer) or below it are shown at the field.
@@ -98,6 +99,8 @@ protected:
     void setFieldsEnabled(bool areEnabled);
     /// Adds a widget above the buttons, where it stays visible while the form scrolls.
     void addBelowForm(QWidget &widget);
+    /// Says what the button causes, in a note after all that the form has so far.
+    void addEffect(Tone tone, const QString &text);
     /// Adds the effect of the form below it. The form is not sent before the user has seen that.
     ChangePreview &addPreview(Session &session);
     void setHeading(const QString &text);

@@ -39,7 +39,6 @@ OnceDialog::OnceDialog(Session &session, const QString &title, const QString &se
         showProblem(tr("The console was locked and has deleted the secret. If you have not stored "
                        "it, revoke it and create a new one."));
     });
-    setMinimumWidth(560);
 }
 
 void OnceDialog::addTool(QWidget *tool)

@@ -1,9 +1,30 @@
 #include "console/forms/plain_dialog.h"
 
+#include "console/style/text_style.h"
 #include "console/widgets/button_key.h"
+#include "console/widgets/first_size.h"
 #include "console/widgets/tab_order.h"
 
+#include <algorithm>
+
 namespace sb::console {
+
+int PlainDialog::usualWidth() const
+{
+    ensurePolished();
+    return std::max(sizeOnScreen(*this, {scaled(560), 0}).width(),
+                    layout()->totalMinimumSize().width());
+}
+
+void PlainDialog::addFooter(QBoxLayout &column, QWidget &buttons)
+{
+    auto *footer = new QFrame(this);
+    footer->setProperty("role", QStringLiteral("footer"));
+    auto *bar = new QHBoxLayout(footer);
+    bar->setContentsMargins(spacing::three, 11, spacing::three, 12);
+    bar->addWidget(&buttons);
+    column.addWidget(footer);
+}
 
 bool PlainDialog::focusNextPrevChild(bool next)
 {

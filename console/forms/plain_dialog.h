@@ -2,6 +2,7 @@
 // has the focus.
 #pragma once
 
+#include <QBoxLayout>
 #include <QDialog>
 
 namespace sb::console {
@@ -14,6 +15,11 @@ public:
     using QDialog::QDialog;
 
 protected:
+    /// Returns the width of all forms, or more if the content cannot be so narrow.
+    [[nodiscard]] int usualWidth() const;
+    /// Ends `column`, which has no margins, with a bar for the buttons.
+    void addFooter(QBoxLayout &column, QWidget &buttons);
+
     bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent *event) override;
 };

@@ -19,13 +19,6 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
     m_currentField->setObjectName(u"current"_s);
     m_wantedField->setObjectName(u"wanted"_s);
     m_againField->setObjectName(u"again"_s);
-    auto *reason = new Banner(this);
-    reason->show(
-        Tone::Info,
-        session.isSignedIn()
-            ? tr("This ends all your other sessions. API tokens stay valid.")
-            : tr("Choose a new password for %1 to continue.").arg(session.profile().email));
-    column().insertWidget(1, reason);
     addRow(tr("C&urrent password"), m_currentField);
     m_currentField->setToolTip(tr("The password that you sign in with"));
     m_againField->setToolTip(tr("Detects typing errors"));
@@ -33,7 +26,10 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
            tr("At least %1 characters. Not your e-mail address or current password.")
                .arg(minPasswordCharacters));
     addRow(tr("&Repeat new password"), m_againField);
-    setMinimumWidth(520);
+    addEffect(Tone::Info,
+              session.isSignedIn()
+                  ? tr("This ends all your other sessions. API tokens stay valid.")
+                  : tr("Choose a new password for %1 to continue.").arg(session.profile().email));
     connect(&m_session, &Session::stateChanged, this, &ChangePasswordDialog::follow);
     connect(&m_session, &Session::signInFailed, this, [this] { done(Rejected); });
     (m_current.isEmpty() ? m_currentField : m_wantedField)->setFocus();

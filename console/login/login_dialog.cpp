@@ -49,7 +49,6 @@ LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore 
     makeRows();
     makeButtons();
     column().addWidget(m_question);
-    setMinimumWidth(520);
     connect(&m_session, &Session::stateChanged, this, &LoginDialog::follow);
     connect(&m_session, &Session::signInFailed, this, &LoginDialog::refused);
     connect(&m_provider, &ProviderSignIn::providerChanged, this, [this] {
@@ -85,6 +84,7 @@ void LoginDialog::makeRows()
     addField(u"/code"_s, tr("C&ode"), m_code);
     form().addRow(QString(), m_securityKey);
     connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
+    m_remember->setMinimumHeight(scaled(32));
     form().addRow(QString(), m_remember);
     m_notKept->setObjectName(u"notKept"_s);
     m_notKept->setWordWrap(true);
@@ -100,7 +100,7 @@ void LoginDialog::makeRows()
     m_connection.plainHttp->setAccessibleDescription(m_connection.plainHttp->toolTip());
     addField(u"/name"_s, tr("Server &name"), m_connection.name);
     addField(u"/environment"_s, tr("Envir&onment"), m_connection.environment,
-             tr("Sets the colour at the top of the window."));
+             tr("Production gets a mark beside the name of the server."));
     addField(u"/ca_file"_s, tr("CA &file"), m_connection.caFile,
              tr("Optional. Without it, the system's authorities apply."));
     addField(u"/pin"_s, tr("&Trusted certificate"), m_connection.pin,
@@ -184,7 +184,7 @@ void LoginDialog::showButtons()
     QPushButton &send = sendButton();
     send.setText(isQuestion               ? tr("&Trust certificate")
                  : isWaiting              ? tr("&Open the browser again")
-                 : m_step == Step::Server ? tr("&Continue")
+                 : m_step == Step::Server ? tr("&Connect")
                  : m_step == Step::SignIn && hidesPassword()
                      ? tr("Sign in &with %1").arg(oneLine(m_provider.provider()))
                      : tr("Sign &in"));

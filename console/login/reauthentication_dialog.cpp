@@ -21,7 +21,7 @@ QString whyFreshLogin(int maxAgeSeconds)
 } // namespace
 
 ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent)
-    : FormDialog(tr("Sign in again to continue"), tr("&Continue"), Enter::Sends, parent),
+    : FormDialog(tr("Sign in again to continue"), tr("Sign &in"), Enter::Sends, parent),
       m_session(session), m_password(new PasswordField(this)), m_code(new CodeField(this)),
       m_securityKey(new SecurityKeyOffer(this)), m_provider(session, this)
 {
@@ -46,7 +46,6 @@ ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent
     buttons()
         .button(QDialogButtonBox::Cancel)
         ->setToolTip(tr("You stay signed in, and the action is not done (Esc)"));
-    setMinimumWidth(480);
     if (!hasPassword)
         sendButton().setFocus();
     // The console was locked, or the session has ended.

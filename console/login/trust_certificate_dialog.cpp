@@ -19,7 +19,6 @@ TrustCertificateDialog::TrustCertificateDialog(const ConnectionProfile &profile,
     sendButton().setEnabled(false);
     connect(question, &CertificateQuestion::confirmedChanged, &sendButton(),
             &QPushButton::setEnabled);
-    setMinimumWidth(640);
 }
 
 void TrustCertificateDialog::send()

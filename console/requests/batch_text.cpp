@@ -98,7 +98,10 @@ QString actionOfSet(const std::vector<AccessRequest> &requests)
     QSet<QString> places;
     for (const AccessRequest &request : requests)
         places.insert(summaryOf(request).place);
-    return tr("change %1")
+    const int changes = howMany(requests, std::mem_fn(&AccessRequest::isPatch));
+    return (changes == 0                              ? tr("read %1")
+            : std::cmp_less(changes, requests.size()) ? tr("read or change %1")
+                                                      : tr("change %1"))
         .arg(counted(static_cast<int>(places.size()), tr("secret"), tr("secrets")));
 }
 

@@ -56,8 +56,6 @@ QString said(const ApiError &error)
 QString meaningOf(ErrorCode code)
 {
     switch (code) {
-    case ErrorCode::InvalidCredentials:
-        return tr("E-mail or password is wrong. An administrator can set a new password.");
     case ErrorCode::LockedOut:
         return tr("Too many wrong passwords. Signing in is blocked for a while.");
     case ErrorCode::Unauthenticated:
@@ -165,9 +163,7 @@ QString problemText(const ApiError &error)
 
 QString proofProblemText(const ApiError &error)
 {
-    const ErrorCode code = error.error.code;
-    const bool isTold = code == ErrorCode::InvalidCredentials || code == ErrorCode::LockedOut;
-    return isTold ? said(error) : problemText(error);
+    return error.error.code == ErrorCode::LockedOut ? said(error) : problemText(error);
 }
 
 } // namespace sb::console

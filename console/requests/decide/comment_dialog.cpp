@@ -25,7 +25,6 @@ CommentDialog::CommentDialog(Session &session, const api::AccessRequest &request
                           ? tr("So does a colleague who is asked for a value and has commented. ")
                           : QString()));
     sendButton().setToolTip(tr("Ctrl+Enter from the comment"));
-    setMinimumWidth(560);
     m_text->setFocus();
 }
 

@@ -2,7 +2,7 @@
 
 #include "console/requests/batch_text.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_words.h"
+#include "console/requests/request_story.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -68,18 +68,21 @@ QString shortReasonOf(const AccessRequest &request)
                                   : oneLine(request.justification);
 }
 
-std::vector<Fact> longReasonsOf(const std::vector<AccessRequest> &requests, bool hasOneReason)
+/// Returns the reason that all have, or those that are too long for the line of their request.
+std::vector<CardLine> linesOfReasons(const std::vector<AccessRequest> &requests, bool hasOneReason)
 {
-    std::vector<Fact> facts;
+    if (hasOneReason)
+        return {{.name = tr("Reason"),
+                 .text = requests.front().justification,
+                 .caption = tr("Reason")}};
+    std::vector<CardLine> lines;
     for (const AccessRequest &request : requests) {
-        if (!hasLongReason(request) || (hasOneReason && !facts.empty()))
-            continue;
-        const QString heading =
-            hasOneReason ? QString() : tr("For %1:\n").arg(oneLine(request.shownName()));
-        facts.push_back(
-            {.name = tr("Reason"), .value = heading + request.justification, .hasLinks = true});
+        if (hasLongReason(request))
+            lines.push_back({.name = tr("Reason"),
+                             .text = request.justification,
+                             .caption = tr("Reason for %1").arg(oneLine(request.shownName()))});
     }
-    return facts;
+    return lines;
 }
 
 /// Returns e.g. `PASSWORD (replaced; random, 32 letters and digits)`.
@@ -126,39 +129,38 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
                                                     : tr("Reject these requests?"),
                  {}, Enter::DoesNothing, parent),
       m_session(session), m_decision(decision), m_projectName(projectName),
-      m_hasOneReason(reasonsOf(requests).size() == 1), m_common(new FactList(this)),
+      m_hasOneReason(reasonsOf(requests).size() == 1),
+      m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
       m_text(new QPlainTextEdit(this)), m_effect(new Banner(this))
 {
     setObjectName(u"decideSeveralDialog"_s);
-    column().insertWidget(1, m_common);
-    // Above the list, so that its focus does not scroll past the requests.
+    auto *list = new QFrame(this);
+    list->setProperty("role", u"card"_s);
+    auto *lines = new QVBoxLayout(list);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(0);
+    for (const AccessRequest &request : requests)
+        lines->addWidget(addRequest(request));
+    auto *reasons = new Card(this);
+    column().insertWidget(1, m_headline);
+    column().insertWidget(2, list);
+    column().insertWidget(3, reasons);
+    reasons->show({}, linesOfReasons(requests, m_hasOneReason));
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
     addField(u"/reason"_s, isApproval() ? tr("&Comment") : tr("Reaso&n"), m_text,
              isApproval() ? tr("Optional. It is kept with each vote.")
                           : tr("The requester sees it at each request."));
-    auto *grid = new QGridLayout;
-    grid->setHorizontalSpacing(spacing::one);
-    grid->setVerticalSpacing(spacing::one);
-    grid->setColumnStretch(1, 1);
-    column().addLayout(grid);
-    if (const std::vector<Fact> reasons = longReasonsOf(requests, m_hasOneReason);
-        !reasons.empty()) {
-        auto *below = new FactList(this);
-        below->show(reasons);
-        column().addWidget(below);
-    }
     column().addStretch(1);
-    for (const AccessRequest &request : requests)
-        addRequest(request, *grid);
     m_effect->setObjectName(u"effect"_s);
     addBelowForm(*m_effect);
-    setMinimumWidth(720);
-    if (isApproval())
+    if (isApproval()) {
         setFocus();
-    else
+    } else {
         setTone(sendButton(), u"danger"_s);
+        m_text->setFocus();
+    }
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideBatchDialog::offerButton);
     connect(&call(), &CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
@@ -179,7 +181,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     lookNext();
 }
 
-void DecideBatchDialog::addRequest(const AccessRequest &request, QGridLayout &grid)
+QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
 {
     const QString id = core::toText(request.id);
     Row row{.request = request,
@@ -198,25 +200,28 @@ void DecideBatchDialog::addRequest(const AccessRequest &request, QGridLayout &gr
     secret->show(request.shownName());
     row.facts->setObjectName(u"facts-"_s + id);
     row.facts->setIsName(true);
+    setTone(*row.facts, u"muted"_s);
     row.warnings->setObjectName(u"warnings-"_s + id);
     row.result->setObjectName(u"result-"_s + id);
-    auto *lines = new QVBoxLayout;
-    lines->setSpacing(0);
-    auto *line = new QHBoxLayout;
-    line->setSpacing(spacing::two);
-    line->addWidget(secret, 2, Qt::AlignTop);
-    line->addWidget(row.facts, 3, Qt::AlignTop);
-    lines->addLayout(line);
+    auto *line = new QFrame(this);
+    line->setProperty("role", u"line"_s);
+    setTone(*line, m_rows.empty() ? u"first"_s : QString());
+    auto *grid = new QGridLayout(line);
+    grid->setContentsMargins(spacing::two, scaled(5), spacing::two, scaled(4));
+    grid->setHorizontalSpacing(spacing::half);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(1, 1);
+    grid->addWidget(row.tick, 0, 0, Qt::AlignTop);
+    grid->addWidget(secret, 0, 1);
+    grid->addWidget(row.facts, 1, 1);
     for (QLabel *label : {row.warnings, row.result}) {
         label->setWordWrap(true);
         label->hide();
-        lines->addWidget(label);
+        grid->addWidget(label, grid->rowCount(), 1);
     }
-    const int at = static_cast<int>(m_rows.size());
-    grid.addWidget(row.tick, at, 0, Qt::AlignTop);
-    grid.addLayout(lines, at, 1);
     showRequest(row);
     m_rows.push_back(std::move(row));
+    return line;
 }
 
 bool DecideBatchDialog::showRequest(Row &row)
@@ -256,12 +261,12 @@ bool DecideBatchDialog::showRequest(Row &row)
 
 void DecideBatchDialog::showCommon()
 {
-    const AccessRequest &first = m_rows.front().request;
-    m_common->show({{tr("Requester"), requesterText(first)},
-                    {tr("Environment"), environmentOf(first, m_projectName)},
-                    {.name = tr("Reason"),
-                     .value = m_hasOneReason ? shortReasonOf(first) : QString(),
-                     .hasLinks = true}});
+    RequestSet set;
+    for (const Row &row : m_rows)
+        set.requests.push_back(row.request);
+    showHeadlineOfSet(*m_headline, set, m_projectName);
+    // With the address, because some people can choose their name.
+    m_headline->showLine({}, oneLine(requesterText(set.requests.front())));
 }
 
 void DecideBatchDialog::showEffect()

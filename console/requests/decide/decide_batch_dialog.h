@@ -3,9 +3,9 @@
 #pragma once
 
 #include "console/forms/form_dialog.h"
+#include "console/parts/headline.h"
 #include "console/session/session.h"
 #include "console/texts/scope_text.h"
-#include "console/widgets/fact_list.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>
@@ -55,7 +55,8 @@ private:
 
     [[nodiscard]] bool isApproval() const { return m_decision == api::Decision::Approve; }
 
-    void addRequest(const api::AccessRequest &request, QGridLayout &grid);
+    /// Returns its line in the list.
+    [[nodiscard]] QWidget *addRequest(const api::AccessRequest &request);
     /// Returns true if the user now sees something else.
     bool showRequest(Row &row);
     void showCommon();
@@ -79,7 +80,7 @@ private:
     std::vector<Row> m_rows;
     /// The justification is the same for all, and is shown once.
     bool m_hasOneReason;
-    FactList *m_common;
+    Headline *m_headline;
     QPlainTextEdit *m_text;
     Banner *m_effect;
     CallSlot m_look{this};

@@ -74,9 +74,9 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     setObjectName(u"decideRequestDialog"_s);
     m_effect->setObjectName(u"effect"_s);
     column().insertWidget(1, m_brief, 1);
-    column().insertWidget(2, m_effect);
     column().insertWidget(1, m_order);
     addBelowForm(m_order->summary());
+    addBelowForm(*m_effect);
     connect(m_order, &OrderView::grown, this, &DecideRequestDialog::settle);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -85,7 +85,6 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     else
         makeReject();
     showFacts();
-    setMinimumWidth(560);
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
     m_keysPause.setSingleShot(true);

@@ -22,9 +22,9 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     setObjectName(u"emergencyDialog"_s);
     m_effect->setObjectName(u"effect"_s);
     column().insertWidget(1, m_brief, 1);
-    column().insertWidget(2, m_effect);
     column().insertWidget(1, m_order);
     addBelowForm(m_order->summary());
+    addBelowForm(*m_effect);
     m_text->setObjectName(u"text"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -33,7 +33,6 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_keysPause.setSingleShot(true);
     m_keysPause.callOnTimeout(this, &EmergencyDialog::look);
     showRequest(request);
-    setMinimumWidth(560);
     m_text->setFocus();
     connect(&m_session, &Session::refreshDue, this, &EmergencyDialog::look);
     look();

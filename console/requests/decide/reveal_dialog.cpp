@@ -119,7 +119,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
             list();
     });
     connect(&m_listCall, &CallSlot::slowChanged, busy, &BusyBar::setBusy);
-    resize(620, 240);
+    resize(usualWidth(), 240);
     list();
 }
 

@@ -69,7 +69,6 @@ DeclineValueDialog::DeclineValueDialog(Session &session, const api::WantedValue 
                 "put a value here.")
                  .arg(oneLine(wanted.shownName().left(160))));
     setTone(sendButton(), u"danger"_s);
-    setMinimumWidth(560);
     m_reason->setFocus();
 }
 
@@ -125,7 +124,6 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
         },
         Qt::QueuedConnection);
     showChosen();
-    setMinimumWidth(600);
     m_typed->setFocus();
 }
 

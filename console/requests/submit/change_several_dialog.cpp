@@ -69,7 +69,6 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
         addEntry(secret);
     column().addStretch(1);
     countRequests();
-    setMinimumWidth(740);
     m_reason->setFocus();
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);

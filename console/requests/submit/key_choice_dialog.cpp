@@ -22,7 +22,6 @@ KeyChoiceDialog::KeyChoiceDialog(const QString &title, const QString &hint, cons
     m_list->setCurrentRow(0);
     addField(u"/keys"_s, tr("&Keys"), m_list, hint);
     connect(m_list, &QListWidget::itemChanged, this, [this] { forgetFault(*m_list); });
-    setMinimumWidth(520);
     m_list->setFocus();
 }
 

@@ -98,7 +98,6 @@ SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, 
     restoreDraft();
     followKind();
     followPlace();
-    setMinimumWidth(740);
     m_secret->setFocus();
 }
 

@@ -52,7 +52,6 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     addField(u"/justification"_s, tr("Re&ason"), m_justification,
              tr("Approvers and the audit trail see it. Do not put a value here."));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
-    setMinimumWidth(560);
     m_justification->moveCursor(QTextCursor::End);
     m_justification->setFocus();
     fetchWarnings();

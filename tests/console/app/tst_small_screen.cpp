@@ -5,6 +5,7 @@
 #include "console/login/login_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
+#include "console/style/text_style.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/every_dialog.h"
@@ -53,6 +54,17 @@ QStringList errorTextsOf(ConsoleFixture &fixture, QDialog &dialog)
                           .arg(taken.y()));
     for (const QString &text : cut)
         faults.append(name + u": "_s + text);
+    if (!qobject_cast<console::FormDialog *>(&dialog))
+        return faults;
+    if (dialog.width() != console::scaled(560))
+        faults.append(u"%1 is %2 pixels wide"_s.arg(name).arg(dialog.width()));
+    for (const QLabel *label : dialog.findChildren<QLabel *>()) {
+        const QWidget *field = label->buddy();
+        // The parts of one field, such as those of a scope, have their names beside them.
+        const bool isOfForm = label->parentWidget()->property("role") == u"scrolled"_s;
+        if (field && isOfForm && label->isVisible() && label->geometry().bottom() > field->y())
+            faults.append(u"%1: “%2” is not above its field"_s.arg(name, label->text()));
+    }
     return faults;
 }
 

@@ -33,8 +33,7 @@ private Q_SLOTS:
         password->setText(u"wrong"_s);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
-        QCOMPARE(login->problem(),
-                 u"E-mail or password is wrong. An administrator can set a new password."_s);
+        QCOMPARE(login->problem(), u"Login failed. Check the e-mail address and the password."_s);
         QVERIFY(password->text().isEmpty());
         QVERIFY(!fixture.window().currentPage());
     }
@@ -173,10 +172,9 @@ private Q_SLOTS:
         const QPointer<QDialog> question = fixture.dialog<console::ConfirmDialog>();
         QCOMPARE(fixture.store().profiles().size(), std::size_t{1});
         // Users lose their own work with it.
-        const auto texts = question->findChildren<QLabel *>();
-        QVERIFY(std::any_of(texts.begin(), texts.end(), [](const QLabel *text) {
-            return text->text().contains(u"saved searches"_s);
-        }));
+        QVERIFY(ConsoleFixture::child<console::Banner>(question, u"consequence"_s)
+                    ->text()
+                    .contains(u"saved searches"_s));
         test::clickOn(question, u"send"_s);
         test::waitUntilClosed(question);
         QVERIFY(fixture.store().profiles().empty());

@@ -212,7 +212,9 @@ private Q_SLOTS:
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
-        expectInSight(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s});
+        expectInSight(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s,
+                               u"developer asks to read or change 14 secrets in shop/staging"_s,
+                               u"developer@example.org"_s});
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
         expectInSight(dialog, {u"In total: 12 changes, 1 removal."_s});
     }
@@ -240,7 +242,8 @@ private Q_SLOTS:
         pressShiftWith(Qt::Key_A, inbox);
         auto *dialog = fixture.dialog<DecideBatchDialog>();
         awaitButton(dialog, u"send"_s, u"&Approve 2 requests"_s);
-        expectInSight(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"below the requests"_s});
+        expectInSight(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
+                               first == second ? u"Reason"_s : u"below the requests"_s});
         QVERIFY(std::ranges::any_of(
             dialog->findChildren<console::TextBlock *>(),
             [&](const console::TextBlock *text) { return text->toPlainText().endsWith(second); }));
