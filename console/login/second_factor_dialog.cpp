@@ -29,7 +29,7 @@ core::SecretBytes linesOf(const client::RecoveryCodes &codes)
 } // namespace
 
 SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
-    : OnceDialog(session, tr("Second factor"), tr("&Continue"), parent),
+    : OnceDialog(session, tr("Second factor"), tr("&Show key"), parent),
       m_text(makeLabel(TextRole::Body, {}, this)), m_key(new AppKeyView(this)),
       m_password(new PasswordField(this)), m_code(new CodeField(this)),
       m_securityKey(new SecurityKeyOffer(this)), m_tokens(makeLabel(TextRole::Body, {}, this)),
@@ -93,7 +93,7 @@ void SecondFactorDialog::go(Step step, const QString &text)
     const bool isDisabling = step == Step::Disable;
     sendButton().setText(isDisabling         ? tr("&Disable second factor")
                          : step == Step::Key ? tr("&Enable second factor")
-                                             : tr("&Continue"));
+                                             : tr("&Show key"));
     setTone(sendButton(), isDisabling ? u"danger"_s : u"primary"_s);
     sendButton().setVisible(step != Step::Status);
     (step == Step::Key ? static_cast<PasswordField *>(m_code) : m_password)->setFocus();
