@@ -352,13 +352,12 @@ void MainWindow::buildPages()
             makePage(m_places.at(entry.info.id));
     }
     // Developers start at their secrets.
-    if (pageInfo(u"secrets"_s) && !m_session.may(model::permissions::secretApprove) &&
-        m_session.may(model::permissions::secretRequest))
-        showPage(u"secrets"_s);
-    else if (!m_sections.empty())
-        showPage(u"inbox"_s);
+    const bool isDeveloper = pageInfo(u"secrets"_s) &&
+                             !m_session.may(model::permissions::secretApprove) &&
+                             m_session.may(model::permissions::secretRequest);
+    if (!m_sections.empty())
+        showPage(isDeveloper ? u"secrets"_s : isOverseer(m_session) ? u"overview"_s : u"inbox"_s);
     updateNavigation();
-    m_isAtFirstPage = true;
 }
 
 bool MainWindow::mayOpen(const PageInfo &info) const
@@ -430,16 +429,6 @@ void MainWindow::showTabs(const QString &title, const QStringList &pageIds)
     shown.heading().setTabs(tabs, shown.info().id);
 }
 
-void MainWindow::startAt(const QString &id)
-{
-    if (!m_isAtFirstPage)
-        return;
-    const Notice notice = currentPage()->notices().shown();
-    showPage(id);
-    if (!notice.text.isEmpty())
-        currentPage()->tell(notice);
-}
-
 void MainWindow::makePage(PagePlace &place)
 {
     Page *made = place.entry->make({m_session, m_store}, m_pages);
@@ -461,7 +450,6 @@ void MainWindow::makePage(PagePlace &place)
             showPage(tab);
     });
     connect(made, &Page::countChanged, this, [this, id](int count) { setCount(id, count); });
-    connect(made, &Page::startWanted, this, [this, id] { startAt(id); });
     connect(made, &Page::pageWanted, this, &MainWindow::showPage);
     connect(made, &Page::noticeRaised, this, &MainWindow::showNotice);
 }
@@ -504,7 +492,6 @@ void MainWindow::showPage(const QString &id, const QString &argument)
     }
     if (!wanted)
         return;
-    m_isAtFirstPage = false;
     const bool isAtNavigation = m_navigation->hasFocus();
     const bool isAtTabs = currentPage()->heading().tabs().hasFocus();
     if (currentPage() != wanted)

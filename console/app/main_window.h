@@ -109,7 +109,6 @@ private:
     void showTabs(const QString &title, const QStringList &pageIds);
     /// Moves the focus from the sidebar to the list, to the detail, and back.
     void focusNextPart(bool isForward);
-    void startAt(const QString &id);
     void makePage(PagePlace &place);
     /// Leads into the page of the current entry in the navigation.
     void enterChosenPage();
@@ -152,8 +151,6 @@ private:
     /// Focus before the console was locked or the session ended.
     QPointer<QWidget> m_focusBefore;
     bool m_arePagesStale = false;
-    /// The user has not opened a page since the sign-in.
-    bool m_isAtFirstPage = false;
     int m_waiting = 0;
     bool m_hasTray = false;
     /// Place and size of the window while it is in the tray.

@@ -95,8 +95,6 @@ Q_SIGNALS:
     /// Number of waiting items for the navigation. 0 hides it.
     void countChanged(int count);
     void offerChanged();
-    /// The user should start on this page. Has no effect once they have opened any page.
-    void startWanted();
     /// Message for the page that the user sees, which may be another one.
     void noticeRaised(const QString &text);
     void pageWanted(const QString &pageId, const QString &argument);

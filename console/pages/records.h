@@ -27,13 +27,13 @@ namespace sb::console {
 [[nodiscard]] PageEntry groupRolesPage();
 [[nodiscard]] PageEntry integrationsPage();
 [[nodiscard]] PageEntry jobsPage();
+[[nodiscard]] PageEntry overviewPage();
 [[nodiscard]] PageEntry policiesPage();
 [[nodiscard]] PageEntry projectsPage();
 [[nodiscard]] PageEntry rolesPage();
 /// Opens the secret of a `secretArgument`.
 [[nodiscard]] PageEntry secretPage();
 [[nodiscard]] PageEntry secretsPage();
-[[nodiscard]] PageEntry startPage();
 [[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
 [[nodiscard]] PageEntry workflowsPage();

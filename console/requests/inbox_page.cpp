@@ -228,6 +228,10 @@ void InboxPage::open(const QString &argument)
 {
     if (argument == "new"_L1)
         return submit();
+    if (argument == "waiting"_L1) {
+        clearFilters();
+        return showView(View::Waiting);
+    }
     const auto id = core::uuidFromText(argument);
     if (!id || model().rowOf(core::toText(*id)) < 0) {
         clearFilters();

@@ -80,7 +80,7 @@ client::RequestFilter RequestFilters::filter() const
     filter.toReview = filter.status == openReview;
     if (filter.runningAccess || filter.toReview)
         filter.status.clear();
-    // The first day begins at midnight, as on the dashboard.
+    // The first day begins at midnight, as in the overview.
     if (m_days > 0)
         filter.since = core::Timestamp::fromSeconds(
             QDate::currentDate().addDays(1 - m_days).startOfDay().toSecsSinceEpoch());

@@ -39,7 +39,7 @@ const QMap<QString, QString> subjectOrders{
                "< admin < config < app"_s},
     {u"console"_s,
      u"style < texts session < widgets < parts < tables < forms < pages < login "
-     "dashboard locks < requests < agents policies audit identity gitops < inventory < app"_s}};
+     "locks < requests < agents policies audit identity gitops < inventory < overview < app"_s}};
 
 /// Maps each layer of the server to the others that it may include. A file's layer is its
 /// namespace.

@@ -287,11 +287,11 @@ class Windows(programs.ProgramTest):
     def follow_the_theme(self):
         xdotool("key", "ctrl+k")
         self.wine.wait_at("Search")
-        xdotool("type", "dashboard\r")
+        xdotool("type", "overview\r")
         self.wine.wait_at("Secret Broker")
-        picture("dashboard")
+        picture("overview")
         self.wine.set(THEME, "AppsUseLightTheme", 0)
-        wait_for(lambda: picture("dashboard-dark") < 0.3, "the console is dark")
+        wait_for(lambda: picture("overview-dark") < 0.3, "the console is dark")
 
     def refuse_an_upgrade(self):
         """While sbctl runs, the installer changes nothing and leaves the console alone."""

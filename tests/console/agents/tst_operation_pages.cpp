@@ -1,6 +1,5 @@
-// Dashboard, and pages for projects, environments, discovered secrets and jobs.
+// Pages for projects, environments, discovered secrets and jobs.
 #include "console/agents/discover_dialog.h"
-#include "console/dashboard/dashboard_page.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
@@ -23,19 +22,6 @@ class TestOperationPages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-
-    void theDashboardKeepsItsTables()
-    {
-        ConsoleFixture fixture;
-        const auto asTables = [&fixture] {
-            fixture.signIn(u"approver"_s);
-            auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
-            return ConsoleFixture::child<QCheckBox>(page, u"asTables"_s);
-        };
-        asTables()->click();
-        fixture.restartConsole();
-        QVERIFY(asTables()->isChecked());
-    }
 
     void aProjectWithAnEnvironmentThatClaimsSecrets()
     {

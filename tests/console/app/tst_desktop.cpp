@@ -2,17 +2,14 @@
 #include "console/app/command_palette.h"
 #include "console/app/deep_link.h"
 #include "console/app/single_instance.h"
-#include "console/dashboard/dashboard_page.h"
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
-#include "tests/console/support/cut_texts.h"
-#include "tests/console/support/painted_texts.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QDir>
-#include <QHeaderView>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTest>
@@ -32,16 +29,6 @@ std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleFixture &fixture)
     QObject::connect(&fixture.console().notifier(), &console::Notifier::told, &fixture.window(),
                      [told](const DesktopNotice &notice) { told->push_back(notice); });
     return told;
-}
-
-/// Returns the texts drawn in the chart.
-QStringList textsIn(const console::FigureView &figure)
-{
-    QStringList texts;
-    for (const test::PaintedText &each :
-         test::textsPaintedBy(*figure.findChild<console::FigureChart *>()))
-        texts.append(each.text);
-    return texts;
 }
 
 void waitUntilLive(ConsoleFixture &fixture)
@@ -261,30 +248,6 @@ private Q_SLOTS:
                      console::InboxPage::View::All);
     }
 
-    void theDashboardLeadsToWhatNeedsAction()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.submitPatch();
-        const QString failed = fixture.broker.submitPatch();
-        fixture.broker.sql(
-            "UPDATE access_requests SET status = 'failed', finished_at = now() WHERE "
-            "id = '" +
-            failed.toLatin1() + "'");
-        fixture.signIn(u"approver"_s);
-        auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return page->task(u"failed"_s) != nullptr; }));
-        QCOMPARE(page->task(u"pending"_s)->shown().text, u"1 pending request"_s);
-        QCOMPARE(page->task(u"agents"_s)->shown().text, u"No agents"_s);
-        ConsoleFixture::click(page->task(u"failed"_s));
-        const auto *requests = qobject_cast<console::TablePage *>(fixture.window().currentPage());
-        QCOMPARE(requests->info().id, u"inbox"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            const auto &table =
-                const_cast<console::TablePage *>(requests)->panel().filter().table();
-            return table.rowCount() == 1 && table.rowId(0) == failed;
-        }));
-    }
-
     void anEmergencyIsRedUntilItsReview()
     {
         ConsoleFixture fixture;
@@ -299,11 +262,8 @@ private Q_SLOTS:
         fixture.broker.submitPatch();
         fixture.signIn(u"approver"_s);
         fixture.window().resize(1366, 768);
-        auto *dashboard = fixture.page<console::DashboardPage>(u"dashboard"_s);
-        auto *reviews = dashboard->findChild<console::Banner *>(u"reviews"_s);
-        QVERIFY(reviews && ConsoleFixture::waitFor([&] { return reviews->isVisible(); }));
-        QCOMPARE(reviews->text(), u"1 emergency waits for its review."_s);
-        ConsoleFixture::click(reviews->findChild<QPushButton *>());
+        test::press(fixture.page<console::Page>(u"overview"_s), u"reviews"_s,
+                    u"1 emergency waits for its review"_s);
         auto *list = qobject_cast<console::InboxPage *>(fixture.window().currentPage());
         QVERIFY(list && ConsoleFixture::waitFor([&] {
                     return list->panel().filter().rowCount() == 1 &&
@@ -322,78 +282,6 @@ private Q_SLOTS:
         QVERIFY(hasRed);
         QCOMPARE(post(u"review"_s, u"approver"_s, R"({"comment":"It was needed."})"), 200);
         QVERIFY(ConsoleFixture::waitFor([&] { return outcome->property("tone") == u"good"_s; }));
-    }
-
-    void aCardOfTheDashboardIsNotFilteredByWhatWasChosenBefore()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.mintAgent();
-        const QString executed = fixture.broker.submitPatch();
-        fixture.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
-                           "WHERE id = '" +
-                           executed.toLatin1() + "'");
-        fixture.signIn(u"approver"_s);
-        auto *agents = fixture.page<console::ObjectPage>(u"agents"_s);
-        agents->open(u"status=offline"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return agents->panel().shownState() == u"filtered"_s; }));
-        auto *requests = fixture.allRequests();
-        requests->open(u"status=failed&days=7"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return requests->panel().shownState() == u"empty"_s; }));
-        requests->panel().quickFilter().setText(u"nowhere"_s);
-        const auto leadsTo = [&fixture](const QString &card, console::TablePage *list) {
-            auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
-            if (!ConsoleFixture::waitFor([&] { return page->task(card) != nullptr; }))
-                return false;
-            ConsoleFixture::click(page->task(card));
-            return ConsoleFixture::waitFor(
-                [&] { return list->panel().shownState() == u"table"_s; });
-        };
-        QVERIFY(leadsTo(u"agents"_s, agents));
-        QVERIFY(leadsTo(u"pending"_s, requests));
-    }
-
-    void theDashboardShowsChartsAndTables()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.submitPatch();
-        fixture.signIn(u"approver"_s);
-        auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return page->figure(u"time"_s) != nullptr; }));
-        QCOMPARE(page->figure(u"created"_s)->shown().total(), 1);
-        console::FigureTable &days = page->days();
-        QVERIFY(!days.isVisible());
-        // Every name and number is drawn in full next to its bar.
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            const QStringList drawn = textsIn(*page->figure(u"time"_s));
-            const auto &counts = page->figure(u"time"_s)->shown().counts;
-            return std::all_of(counts.begin(), counts.end(), [&](const auto &each) {
-                return drawn.contains(u"%1: %2"_s.arg(each.first).arg(each.second));
-            });
-        }));
-        // A curve names its scale and today. Its tool tip and screen readers have each day.
-        const console::FigureView &created = *page->figure(u"created"_s);
-        const QString today = created.shown().counts.back().first;
-        QCOMPARE(textsIn(created).mid(0, 3), (QStringList{u"0"_s, u"1"_s, u"2"_s}));
-        QCOMPARE(textsIn(created).back(), today);
-        const auto *curve = created.findChild<console::FigureChart *>();
-        QCOMPARE(curve->accessibleName(), u"Created"_s);
-        QVERIFY(curve->accessibleDescription().endsWith(u": 0, %1: 1"_s.arg(today)));
-        QVERIFY(curve->toolTip().endsWith(u": 0\n%1: 1"_s.arg(today)));
-        QTRY_COMPARE(test::cutTextsIn(*page), QStringList());
-        // Clicks through the widget, because its position still changes during the layout.
-        ConsoleFixture::child<QCheckBox>(page, u"asTables"_s)->click();
-        QVERIFY(ConsoleFixture::waitFor([&] { return days.isVisible(); }));
-        // Today comes first, and the total last. Only the page scrolls.
-        QCOMPARE(days.rowCount(), 15);
-        QCOMPARE(days.item(0, 1)->text(), u"1"_s);
-        QCOMPARE(days.item(1, 1)->text(), u"0"_s);
-        QCOMPARE(days.item(14, 1)->text(), u"1"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return days.viewport()->height() >= days.verticalHeader()->length() &&
-                   days.viewport()->width() >= days.horizontalHeader()->length();
-        }));
     }
 
     void theIconHoldsTheNumber()

@@ -3,6 +3,7 @@
 #include "console/agents/create_agent_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/kv2_server.h"
 
 #include <QClipboard>
@@ -36,10 +37,9 @@ int visibleFieldsIn(const QWidget *dialog)
     return fields;
 }
 
-bool stepComesToSay(QWidget *page, const QString &step, const QString &text)
+bool comesToSay(QWidget *page, const QString &text, const QString &section = u"attention"_s)
 {
-    const auto *state = ConsoleFixture::child<console::Banner>(page, step + u"State"_s);
-    return ConsoleFixture::waitFor([&] { return state->text().contains(text); });
+    return ConsoleFixture::waitFor([&] { return test::sectionIn(page, section).contains(text); });
 }
 
 QByteArray shownOnce(console::OnceDialog *dialog)
@@ -95,10 +95,10 @@ private Q_SLOTS:
         ConsoleFixture fixture(withLinksAndDiscovery);
         fixture.signIn(u"admin"_s);
         console::Page *start = fixture.window().currentPage();
-        QCOMPARE(start->info().id, u"start"_s);
+        QCOMPARE(start->info().id, u"overview"_s);
         keepPicture(&fixture.window(), u"1-empty"_s);
 
-        clickOn(start, u"connectStore"_s);
+        test::press(start, u"connectStore"_s);
         auto *store = fixture.dialog<console::CreateAgentDialog>();
         typeInto(store, u"name"_s, u"eu"_s);
         typeInto(store, u"store-vault"_s, address);
@@ -119,10 +119,23 @@ private Q_SLOTS:
             qEnvironmentVariable("SB_TEST_VAULT_TOKEN", QString::fromLatin1(fake.token()))
                 .toLatin1());
         closeAsStored(store);
-        QVERIFY2(stepComesToSay(start, u"connectStore"_s, u"2 secrets found"_s),
-                 agent.readAll().constData());
+        QVERIFY2(comesToSay(start, u"2 secrets found"_s), agent.readAll().constData());
 
-        clickOn(start, u"protectFolder"_s);
+        test::press(start, u"invitePeople"_s);
+        auto *invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
+        typeInto(invite, u"email"_s, u"ben@example.org"_s);
+        auto *role = ConsoleFixture::child<QComboBox>(invite, u"role_id"_s);
+        QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
+        QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
+        role->setCurrentIndex(role->findText(u"developer"_s));
+        fields += visibleFieldsIn(invite);
+        keepPicture(invite, u"3-invite"_s);
+        clickOn(invite, u"send"_s);
+        const QByteArray link = shownOnce(invite);
+        closeAsStored(invite);
+        QVERIFY(comesToSay(start, u"ben@example.org"_s));
+
+        test::press(start, u"protectFolder"_s);
         auto *protect = fixture.dialog<console::FormDialog>(u"protectDialog"_s);
         auto *folder = ConsoleFixture::child<QComboBox>(protect, u"folder"_s);
         const auto offered = [folder] {
@@ -135,24 +148,10 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::awaitPreview(protect).contains(u"shop/prod/"_s));
         QCOMPARE(fixture.broker.count("environments"), 0);
         fields += visibleFieldsIn(protect);
-        keepPicture(protect, u"3-protect"_s);
+        keepPicture(protect, u"4-protect"_s);
         clickOn(protect, u"send"_s);
         test::waitUntilClosed(protect);
-        QVERIFY(stepComesToSay(start, u"protectFolder"_s, u"shop/prod/ has 1 secret"_s));
-
-        clickOn(start, u"invitePeople"_s);
-        auto *invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
-        typeInto(invite, u"email"_s, u"ben@example.org"_s);
-        auto *role = ConsoleFixture::child<QComboBox>(invite, u"role_id"_s);
-        QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
-        QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
-        role->setCurrentIndex(role->findText(u"developer"_s));
-        fields += visibleFieldsIn(invite);
-        keepPicture(invite, u"4-invite"_s);
-        clickOn(invite, u"send"_s);
-        const QByteArray link = shownOnce(invite);
-        closeAsStored(invite);
-        QVERIFY(stepComesToSay(start, u"invitePeople"_s, u"ben@example.org"_s));
+        QVERIFY(comesToSay(start, u"1 own rule"_s, u"coverage"_s));
         keepPicture(&fixture.window(), u"5-done"_s);
         // The goal is at most 12.
         QCOMPARE(fields, 11);
@@ -174,7 +173,7 @@ private Q_SLOTS:
 
         fixture.session().signOut();
         fixture.signIn(u"admin"_s);
-        QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
+        test::press(fixture.window().currentPage(), u"waiting"_s, u"1 request waits for you"_s);
         auto *inbox = fixture.page<console::TablePage>(u"inbox"_s);
         test::chooseRow(inbox, u"shop/prod/db"_s);
         const auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);

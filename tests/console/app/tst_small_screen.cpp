@@ -181,7 +181,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         fixture.window().resize(911, 500);
-        for (const QString &id : {u"projects"_s, u"dashboard"_s}) {
+        for (const QString &id : {u"projects"_s, u"overview"_s}) {
             auto *page = fixture.page<console::Page>(id);
             QCoreApplication::processEvents();
             const auto places = [page] {

@@ -89,8 +89,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        QCOMPARE(sidebarOf(fixture),
-                 u"Dashboard|Inbox|Secrets|Manage|Rules|People|Stores|Audit|Get started"_s);
+        QCOMPARE(sidebarOf(fixture), u"Overview|Inbox|Secrets|Manage|Rules|People|Stores|Audit"_s);
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
         const auto tabs = [&] { return &fixture.window().currentPage()->heading().tabs(); };
         pages->setCurrentItem(pages->findItems(u"Rules"_s, Qt::MatchExactly).front());
@@ -106,7 +105,7 @@ private Q_SLOTS:
         fixture.session().signOut();
         fixture.broker.addUser(u"ida"_s, {u"auditor"_s});
         fixture.signIn(u"ida"_s);
-        QCOMPARE(sidebarOf(fixture), u"Dashboard|Inbox|Secrets|Manage|Rules|Stores|Audit"_s);
+        QCOMPARE(sidebarOf(fixture), u"Overview|Inbox|Secrets|Manage|Rules|Stores|Audit"_s);
 
         fixture.session().signOut();
         fixture.signIn(u"approver"_s);
@@ -116,13 +115,63 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
         QVERIFY(!tabs()->isVisible());
-        for (const QString &title : {u"Dashboard"_s, u"Coverage"_s, u"Stores"_s, u"Jobs"_s}) {
+        for (const QString &title : {u"Overview"_s, u"Coverage"_s, u"Stores"_s, u"Jobs"_s}) {
             openResult(fixture, title, u"Go: "_s + title);
             QTRY_COMPARE(fixture.window().currentPage()->info().title, title);
         }
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets|Manage|Stores"_s);
         fixture.window().showPage(u"secrets"_s);
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
+    }
+
+    void anEntryShowsIfAnyOfItsFormerPagesDid()
+    {
+        const std::map<QString, QString> entries{
+            {u"policy.edit"_s, u"Rules"_s},  {u"workflow.edit"_s, u"Rules"_s},
+            {u"project.edit"_s, u"Rules"_s}, {u"user.edit"_s, u"People"_s},
+            {u"role.edit"_s, u"People"_s},   {u"user_role.edit"_s, u"People"_s},
+            {u"audit.read"_s, u"Audit"_s}};
+        ConsoleFixture fixture;
+        for (const auto &[permission, entry] : entries) {
+            fixture.addRole(permission, "[\"" + permission.toLatin1() + "\"]");
+            fixture.broker.addUser(permission, {permission});
+            fixture.signIn(permission);
+            QCOMPARE(permission + u' ' + sidebarOf(fixture),
+                     permission + u" Overview|Inbox|Manage|"_s + entry);
+            fixture.session().signOut();
+        }
+    }
+
+    void formerPagesLeadToTheirSuccessors()
+    {
+        ConsoleFixture fixture;
+        const test::SeededData data = test::seed(fixture.broker);
+        fixture.signIn(u"ann"_s);
+        console::MainWindow &window = fixture.window();
+        const auto *sidebar = ConsoleFixture::child<QListWidget>(&window, u"navigation"_s);
+        const std::vector<QStringList> formers{{u"dashboard"_s, u"Dashboard"_s, u"Overview"_s},
+                                               {u"start"_s, u"Get started"_s, u"Overview"_s},
+                                               {u"workflows"_s, u"Workflows"_s, u"Rules"_s},
+                                               {u"agents"_s, u"Agents"_s, u"Stores"_s},
+                                               {u"assignments"_s, u"Grants"_s, u"People"_s},
+                                               {u"group-roles"_s, u"Group roles"_s, u"People"_s},
+                                               {u"requests"_s, u"All requests"_s, u"Inbox"_s}};
+        for (const QStringList &former : formers) {
+            window.showPage(u"audit"_s);
+            window.showPage(former[0]);
+            QCOMPARE(sidebar->currentItem()->text(), former[2]);
+            window.showPage(u"audit"_s);
+            openResult(fixture, former[1], u"Go: "_s + former[1]);
+            QTRY_COMPARE(sidebar->currentItem()->text(), former[2]);
+        }
+        QCOMPARE(qobject_cast<console::InboxPage *>(window.currentPage())->view(),
+                 console::InboxPage::View::All);
+        window.showPage(u"secret"_s, data.secret);
+        QCOMPARE(sidebar->currentItem()->text(), u"Secrets"_s);
+        QTRY_VERIFY(std::ranges::any_of(
+            window.currentPage()->findChildren<console::TextBlock *>(), [](const auto *block) {
+                return block->isVisible() && block->text().contains(u"shop/payment"_s);
+            }));
     }
 
     void aPageIsMadeWhenItIsOpened()

@@ -7,6 +7,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QImage>
 #include <QTest>
@@ -70,10 +71,8 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         test::PlayedVault vault = overdueShopIn(fixture);
         fixture.signIn(u"admin"_s);
-        console::Banner &hint =
-            bannerOf(fixture.page<console::Page>(u"dashboard"_s), u"secretAlarms"_s);
-        QTRY_COMPARE(hint.text(), u"Secrets: 7 overdue, 1 of them has a change waiting."_s);
-        pressActionOf(hint);
+        test::press(fixture.page<console::Page>(u"overview"_s), u"overdue"_s,
+                    u"Longest: shop/7, by 70 days. 1 has a change waiting."_s);
         auto *page = qobject_cast<console::ObjectPage *>(fixture.window().currentPage());
         QVERIFY(page);
         QTRY_COMPARE(page->panel().filter().rowCount(), 7);

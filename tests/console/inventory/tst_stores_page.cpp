@@ -1,5 +1,4 @@
 // The page of stores, and the watch of an environment.
-#include "console/dashboard/dashboard_page.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
@@ -119,10 +118,9 @@ private Q_SLOTS:
         fixture.broker.sql(
             "UPDATE stores SET discovery_note = 'The last discovery has failed: No such mount.'");
         fixture.signIn(u"admin"_s);
-        auto *dashboard = fixture.page<console::DashboardPage>(u"dashboard"_s);
-        auto *banner = ConsoleFixture::child<console::Banner>(dashboard, u"storeWarning"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
-        QVERIFY(banner->text().startsWith(u"1 store does not work"_s));
+        auto *overview = fixture.page<console::Page>(u"overview"_s);
+        QTRY_VERIFY(
+            test::sectionIn(overview, u"attention"_s).contains(u"The store eu-1 does not work"_s));
 
         auto *secrets = fixture.page<console::ObjectPage>(u"secrets"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {

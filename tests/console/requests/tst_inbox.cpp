@@ -430,13 +430,13 @@ private Q_SLOTS:
         const QString own = vault.submit(u"shop/prod/service-1"_s, oneValue, u"carl"_s);
         fixture.signIn(u"carl"_s);
         const auto open = [&](const QString &words) {
-            fixture.window().showPage(u"dashboard"_s);
+            fixture.window().showPage(u"overview"_s);
             test::triggerMenu(fixture.window(), u"&Search…"_s);
             auto *palette = fixture.dialog<console::CommandPalette>();
             test::typeInto(palette, u"words"_s, words);
             QTRY_COMPARE(ConsoleFixture::child<QListWidget>(palette, u"commands"_s)->count(), 1);
             QTest::keyClick(ConsoleFixture::child<QLineEdit>(palette, u"words"_s), Qt::Key_Return);
-            QTRY_VERIFY(fixture.window().currentPage()->info().id != u"dashboard"_s);
+            QTRY_VERIFY(fixture.window().currentPage()->info().id != u"overview"_s);
         };
         for (const QString &words : {u"https://sb.example.org/requests/"_s + id, own.left(8),
                                      u"sbroker://request/"_s + id, own, id.toUpper()}) {

@@ -6,7 +6,6 @@
 #include "console/app/command_palette.h"
 #include "console/app/settings_dialog.h"
 #include "console/audit/audit.h"
-#include "console/dashboard/dashboard_page.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/edit_dialog.h"
 #include "console/forms/form_dialog.h"
@@ -221,12 +220,11 @@ public:
     void oversight()
     {
         m_fixture.signIn(u"ann"_s);
-        auto *dashboard = m_fixture.page<console::DashboardPage>(u"dashboard"_s);
-        shoot(u"dashboard"_s);
-        auto *asTables = ConsoleFixture::child<QCheckBox>(dashboard, u"asTables"_s);
-        asTables->setChecked(true);
-        shoot(u"dashboard-tables"_s);
-        asTables->setChecked(false);
+        auto *overview = m_fixture.page<console::Page>(u"overview"_s);
+        shoot(u"overview"_s);
+        test::clickOn(overview, u"asTable"_s);
+        shoot(u"overview-table"_s);
+        test::clickOn(overview, u"asTable"_s);
         auto *audit = m_fixture.page<console::AuditPage>(u"audit"_s);
         test::Photographer::settle();
         audit->panel().view().selectSourceRow(3);

@@ -1,6 +1,8 @@
 #include "tests/console/screenshots/secret_tour.h"
 
+#include "console/agents/create_agent_dialog.h"
 #include "console/pages/object_page.h"
+#include "console/pages/records.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
@@ -162,17 +164,21 @@ private:
         boundIn(policy, u"secret_ref_prefix"_s)->setEditText(u"shpo/"_s);
         ConsoleFixture::awaitPreview(policy);
         shootAndClose(u"editPolicyDialog"_s, u"policy-effect"_s);
-        auto *start = m_fixture.page<console::Page>(u"start"_s);
-        m_photographer.shoot(u"start"_s);
-        clickOn(start, u"connectStore"_s);
+        console::Session &session = m_fixture.session();
+        const auto open = [](QDialog *dialog) {
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            dialog->open();
+        };
+        open(new console::CreateAgentDialog(session, &m_fixture.window(),
+                                            console::CreateAgentDialog::Purpose::OneStore));
         shootAndClose(u"connectStoreDialog"_s, u"connect-store"_s);
-        clickOn(start, u"protectFolder"_s);
+        open(console::protectFolder(session, {}, &m_fixture.window()));
         auto *protect = m_fixture.dialog<QDialog>(u"protectDialog"_s);
         ConsoleFixture::child<QComboBox>(protect, u"folder"_s)->setEditText(u"eu-2:orders/"_s);
         typeInto(protect, u"approvers"_s, u"ann@example.org"_s);
         ConsoleFixture::awaitPreview(protect);
         shootAndClose(u"protectDialog"_s, u"protect-folder"_s);
-        clickOn(start, u"invitePeople"_s);
+        open(console::invitePeople(session, &m_fixture.window()));
         shootAndClose(u"inviteDialog"_s, u"invite-people"_s);
     }
 

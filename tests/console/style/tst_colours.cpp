@@ -94,6 +94,25 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
+    void everyToneIsReadable()
+    {
+        using console::Tone;
+        for (const QColor window : {Qt::white, Qt::black}) {
+            const QPalette palette(window);
+            const Colours &colours = console::coloursFor(palette);
+            for (const Tone tone : {Tone::Neutral, Tone::Muted, Tone::Info, Tone::Good,
+                                    Tone::Warning, Tone::Bad, Tone::Production}) {
+                // In a chip or a note, and as a word on each ground.
+                std::vector<QColor> grounds{toneBackground(tone, palette)};
+                for (const Named &area : areas)
+                    grounds.push_back(colours.*area.second);
+                for (const QColor &ground : grounds)
+                    QVERIFY2(contrastOf(toneColour(tone, palette), ground) >= 4.5,
+                             qPrintable(toneName(tone) + u" on "_s + ground.name()));
+            }
+        }
+    }
+
     void aWarningIsRed()
     {
         using console::Tone;

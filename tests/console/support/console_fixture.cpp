@@ -2,6 +2,7 @@
 
 #include "console/forms/change_preview.h"
 #include "console/requests/inbox_page.h"
+#include "tests/console/support/settle.h"
 #include "tests/support/services/own_cluster.h"
 
 #include <QAbstractButton>
@@ -76,10 +77,9 @@ void ConsoleFixture::signIn(const QString &name)
     window().activateWindow();
     if (!QTest::qWaitForWindowActive(&window()))
         qFatal("the window does not become active");
-    // An administrator may still be led to the first steps.
-    const console::Page *firstSteps = window().page(u"start"_s);
-    if (firstSteps && !waitFor([&] { return !firstSteps->refreshesInBackground(); }))
-        qFatal("the first page is not chosen");
+    // Its many calls must not mix with those that a test counts.
+    if (window().currentPage()->info().id == "overview"_L1)
+        settle(session());
 }
 
 console::InboxPage *ConsoleFixture::allRequests()

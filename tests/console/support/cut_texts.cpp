@@ -1,6 +1,6 @@
 #include "tests/console/support/cut_texts.h"
 
-#include "console/dashboard/figure_chart.h"
+#include "console/parts/bar.h"
 #include "console/tables/table_view.h"
 #include "tests/console/support/painted_texts.h"
 
@@ -43,7 +43,7 @@ template <typename Widget> std::vector<Widget *> visibleIn(const QWidget &window
 QStringList cutInCharts(const QWidget &window)
 {
     QStringList cut;
-    for (console::FigureChart *chart : visibleIn<console::FigureChart>(window)) {
+    for (console::Bar *chart : visibleIn<console::Bar>(window)) {
         QRectF before;
         for (const PaintedText &each : textsPaintedBy(*chart)) {
             // Letters do not fill their box.

@@ -19,7 +19,7 @@ void inboxScene(ConsoleFixture &fixture, SampleCompany &company)
 
 void overviewScene(ConsoleFixture &fixture, SampleCompany &)
 {
-    fixture.window().showPage(u"dashboard"_s);
+    fixture.window().showPage(u"overview"_s);
 }
 
 void secretsScene(ConsoleFixture &fixture, SampleCompany &company)

@@ -3,7 +3,6 @@
 #include "console/audit/audit_event_columns.h"
 #include "console/audit/audit_event_text.h"
 #include "console/audit/reports.h"
-#include "console/dashboard/dashboard_stats.h"
 #include "console/identity/known_values.h"
 #include "console/identity/trusts.h"
 #include "console/inventory/secret_page_columns.h"
@@ -555,33 +554,6 @@ private Q_SLOTS:
         filter.setQuickFilter(u"person42 approve"_s);
         QCOMPARE(filter.rowCount(), 11);
         QCOMPARE(read, count);
-    }
-
-    void theDashboardNamesWhatNeedsAction()
-    {
-        const auto now = core::Timestamp::fromSeconds(1'780'000'000);
-        api::Overview overview{
-            .pending = {.count = 71, .oldestAt = now.plusSeconds(-3 * 86'400)},
-            .days = std::vector<api::DayStats>(14, {.day = u"2026-05-30"_s, .failed = 1}),
-            .agents = api::AgentStats{.active = 5, .stale = 35, .revoked = 3}};
-        const auto textsOf = [&] {
-            QStringList texts;
-            for (const DashboardTask &task : tasksOf(overview, now))
-                texts.append(task.text);
-            return texts;
-        };
-        QCOMPARE(textsOf(), (QStringList{u"35 of 40 agents offline"_s, u"71 pending requests"_s,
-                                         u"7 failed requests"_s}));
-        overview = {.days = {{.day = u"2026-05-30"_s}}, .agents = api::AgentStats{.active = 40}};
-        QCOMPARE(textsOf(), (QStringList{u"No agents offline"_s, u"No pending requests"_s,
-                                         u"No failed requests"_s}));
-        for (const DashboardTask &task : tasksOf(overview, now))
-            QCOMPARE(task.tone, Tone::Good);
-        overview.agents->neverConnected = 1;
-        QCOMPARE(textsOf().first(), u"1 of 41 agents never connected"_s);
-        QCOMPARE(tasksOf(overview, now).front().tone, Tone::Warning);
-        overview.agents.reset();
-        QCOMPARE(textsOf().size(), 2);
     }
 
     void everyActionOfTheServerHasAName()
