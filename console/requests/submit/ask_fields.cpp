@@ -12,7 +12,7 @@ AskFields::AskFields(QWidget *parent)
     : QWidget(parent), m_email(new QLineEdit(this)), m_note(new QLineEdit(this))
 {
     m_email->setObjectName(u"askEmail"_s);
-    m_email->setPlaceholderText(tr("Colleague's e-mail address. Leave empty for a link."));
+    m_email->setPlaceholderText(tr("Colleague's e-mail, or empty for a link"));
     m_email->setAccessibleName(tr("Colleague who enters the value"));
     m_email->setToolTip(tr("With a link, somebody without an account can enter the value, once"));
     m_note->setObjectName(u"askNote"_s);

@@ -471,17 +471,16 @@ void KeyValueEditor::showState(Row &row)
 {
     const bool isRandom = row.is(Kind::Random);
     if (isRandom)
-        row.typed->setPlaceholderText(tr("Random, made by the agent"));
+        row.typed->setPlaceholderText(tr("Made by the agent"));
     else if (row.is(Kind::Removed))
-        row.typed->setPlaceholderText(tr("Removed from the secret"));
+        row.typed->setPlaceholderText(tr("Will be removed"));
     else if (row.is(Kind::Asked))
-        row.typed->setPlaceholderText(tr("Entered by somebody else"));
+        row.typed->setPlaceholderText(tr("Somebody enters it"));
     else if (row.held)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
     else
-        row.typed->setPlaceholderText(row.usesKept() ? tr("As in the first request")
-                                                     : tr("New value"));
+        row.typed->setPlaceholderText(row.usesKept() ? tr("As requested before") : tr("New value"));
     row.typed->setToolTip(
         row.held ? tr("Type to replace the value. It returns if you delete your text.")
                  : tr("New value of the key. Wiped from this computer when it is sent."));
@@ -574,7 +573,7 @@ void KeyValueEditor::forget()
     for (Row *row : filled) {
         // The user wanted another value than the kept one.
         row->keptKey.clear();
-        row->typed->setPlaceholderText(tr("Wiped when the console was locked"));
+        row->typed->setPlaceholderText(tr("Wiped when locked"));
     }
 }
 
