@@ -21,6 +21,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> valueCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 [[nodiscard]] std::vector<Command> runCommands();
+[[nodiscard]] std::vector<Command> copyCommands();
 /// `key` and `lock`.
 [[nodiscard]] std::vector<Command> lockCommands();
 /// `secret` and `job discover`.

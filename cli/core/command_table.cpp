@@ -59,7 +59,8 @@ const std::vector<Command> &commandTable()
                               userSessionCommands(), secondFactorCommands(), scimTokenCommands(),
                               valueCommands(),       storeCommands(),        reportCommands(),
                               runCommands(),         trustCommands(),        lockCommands(),
-                              invitationCommands(),  protectCommands(),      coverageCommands()})
+                              invitationCommands(),  protectCommands(),      coverageCommands(),
+                              copyCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
@@ -91,6 +92,7 @@ const std::vector<CommandSection> &commandSections()
           {u"change"_s},
           {u"read"_s},
           {u"run"_s},
+          {u"copy"_s},
           {u"inbox"_s},
           {u"approve"_s},
           {u"reject"_s}}},

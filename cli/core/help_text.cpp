@@ -135,6 +135,7 @@ Commands for every day:
   sbctl read NAME [KEY...]     Request values, wait, and reveal them
   sbctl run --secret NAME --key KEY -- COMMAND
                                Run a command with values in its environment
+  sbctl copy FROM TO [KEY...]  Copy values to another secret
   sbctl inbox                  Show what waits for you
   sbctl approve ID             Approve a request
   sbctl reject ID              Reject a request

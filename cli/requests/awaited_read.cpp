@@ -87,10 +87,10 @@ void AwaitedRead::takeExisting(const QString &name)
     if (isSealed || isOpen() || !m_request.accessIsRunning.value_or(false))
         return;
     std::vector<WrapInfo> usable = wrapsOfKeys();
-    std::erase_if(usable, [](const WrapInfo &wrap) {
+    const auto used = std::erase_if(usable, [](const WrapInfo &wrap) {
         return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
     });
-    if (std::ssize(usable) < m_keys.size())
+    if (used > 0 || usable.empty() || std::ssize(usable) < m_keys.size())
         begin(m_session.tryCall(m_session.requests().revealAgain, id, m_keys,
                                 client::makeIdempotencyKey()));
 }
@@ -137,7 +137,8 @@ std::vector<WrapInfo> AwaitedRead::wrapsOfKeys() const
 {
     auto found =
         m_session.orStop(m_session.tryCall(m_session.requests().wraps, m_request.id)).items;
-    std::erase_if(found, [&](const WrapInfo &wrap) { return !m_keys.contains(wrap.keyName); });
+    if (!m_keys.isEmpty())
+        std::erase_if(found, [&](const WrapInfo &wrap) { return !m_keys.contains(wrap.keyName); });
     return found;
 }
 
@@ -145,16 +146,28 @@ void AwaitedRead::checkWraps()
 {
     m_wraps = wrapsOfKeys();
     for (const QString &key : m_keys) {
-        const auto wrap = std::ranges::find(m_wraps, key, &WrapInfo::keyName);
-        if (wrap == m_wraps.end())
+        if (std::ranges::find(m_wraps, key, &WrapInfo::keyName) == m_wraps.end())
             stop(u"The agent found no key %1 in the secret. Nothing was revealed."_s.arg(
                      core::quoted(key)),
                  exit_codes::notFound);
-        if (wrap->consumed)
-            stop(
-                u"The value of %1 was revealed already. Request it again."_s.arg(core::quoted(key)),
-                exit_codes::conflict);
     }
+    for (const WrapInfo &wrap : m_wraps) {
+        if (wrap.consumed)
+            stop(u"The value of %1 was revealed already. Request it again."_s.arg(
+                     core::quoted(wrap.keyName)),
+                 exit_codes::conflict);
+    }
+}
+
+core::SecretBytes AwaitedRead::reveal(const WrapInfo &wrap)
+{
+    using client::RevealedValue;
+    auto answer = m_session.wait<RevealedValue>(
+        [&](QObject *context, client::PeopleCallback<RevealedValue> callback) {
+            m_session.api().reveal(m_request.id, wrap.id, context, std::move(callback),
+                                   opener().isSealed());
+        });
+    return std::move(m_session.orStop(opener().open(wrap, std::move(answer))).value);
 }
 
 ValueOpener &AwaitedRead::opener()
@@ -203,7 +216,8 @@ std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given)
 }
 
 void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,
-                const QString &consequence, const std::function<void()> &begin)
+                const QString &consequence, const std::function<void()> &begin,
+                const std::function<void()> &check)
 {
     const QDeadlineTimer end =
         timeout ? QDeadlineTimer(*timeout) : QDeadlineTimer(QDeadlineTimer::Forever);
@@ -213,6 +227,8 @@ void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> ti
         waitForAllReads(reads, end, consequence);
         for (AwaitedRead &read : reads)
             read.checkWraps();
+        if (check)
+            check();
         stopIfInterrupted(consequence);
     } catch (const Stop &) {
         for (const AwaitedRead &read : reads)

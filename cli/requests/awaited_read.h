@@ -41,6 +41,7 @@ public:
     [[nodiscard]] const std::vector<api::WrapInfo> &wraps() const { return m_wraps; }
 
     [[nodiscard]] ValueOpener &opener();
+    [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
     /// Only withdraws a request that this command has made.
     void withdraw() const;
 
@@ -70,8 +71,9 @@ using AwaitedReads = std::deque<AwaitedRead>;
 
 /// Calls `begin`, which adds the reads, and waits until all of them can be revealed. Otherwise
 /// withdraws them, and ends the command. `consequence` is a sentence about what does not happen
-/// then.
+/// then. `check` comes last, and can still end the command in this way.
 void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,
-                const QString &consequence, const std::function<void()> &begin);
+                const QString &consequence, const std::function<void()> &begin,
+                const std::function<void()> &check = {});
 
 } // namespace sb::cli

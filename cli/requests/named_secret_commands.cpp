@@ -21,24 +21,6 @@ namespace {
 
 const QString namedKeyOption = u"--key"_s;
 
-/// Adds the keys among the arguments to `--key`. Any other word may be a value, so it is neither
-/// sent nor printed.
-Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
-{
-    // Here a caller who cannot see the keys is refused too. checkTypedKeys() would only warn.
-    if (const QStringList pairs = given.options.value(namedKeyOption).filter(u"="_s);
-        !pairs.isEmpty())
-        refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
-    if (!given.positionals.contains(u"key"_s))
-        return given;
-    const QStringList words = QStringList{given.argument(u"key"_s)} + given.further;
-    checkKeyArguments(session, target, words);
-    QStringList &keys = given.options[namedKeyOption];
-    keys = words + keys;
-    keys.removeDuplicates();
-    return given;
-}
-
 QStringList askedKeys(Session &session, const RequestTarget &target)
 {
     const QStringList known = previewWithKeys(session, target, {}).secretKeys;

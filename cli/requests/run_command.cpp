@@ -128,29 +128,22 @@ RequestTargets targetsOfRun(Session &session, Invocation given,
     return targets;
 }
 
-core::SecretBytes revealForVariable(const Session &session, AwaitedRead &read, const WrapInfo &wrap)
+core::SecretBytes revealForVariable(AwaitedRead &read, const WrapInfo &wrap)
 {
-    using client::RevealedValue;
-    auto answer = session.wait<RevealedValue>(
-        [&](QObject *context, client::PeopleCallback<RevealedValue> callback) {
-            session.api().reveal(read.requestId(), wrap.id, context, std::move(callback),
-                                 read.opener().isSealed());
-        });
-    auto revealed = session.orStop(read.opener().open(wrap, std::move(answer)));
-    if (viewOf(revealed.value).contains('\0'))
+    core::SecretBytes value = read.reveal(wrap);
+    if (viewOf(value).contains('\0'))
         stop(u"The value of %1 has a NUL byte, which a variable cannot hold. The command was not "
              "started. Request it again, and write it to a file with “sbctl reveal”."_s.arg(
                  core::quoted(wrap.keyName)));
-    return std::move(revealed.value);
+    return value;
 }
 
-void revealInto(OtherProgram &program, const Session &session, AwaitedRead &read,
-                const KeysByVariable &variables)
+void revealInto(OtherProgram &program, AwaitedRead &read, const KeysByVariable &variables)
 {
     warnOfValues(read.current());
     std::map<QString, core::SecretBytes> values;
     for (const WrapInfo &wrap : read.wraps())
-        values.emplace(wrap.keyName, revealForVariable(session, read, wrap));
+        values.emplace(wrap.keyName, revealForVariable(read, wrap));
     read.opener().finish();
     for (const auto &[name, key] : variables)
         program.variables.emplace_back(name, values.at(key).clone());
@@ -181,7 +174,7 @@ int runWithValues(Session &session, const Invocation &given)
     });
     for (std::size_t at = 0; at < reads.size(); ++at) {
         try {
-            revealInto(program, session, reads[at], variables[at]);
+            revealInto(program, reads[at], variables[at]);
         } catch (const Stop &) {
             for (std::size_t later = at + 1; later < reads.size(); ++later)
                 reads[later].withdraw();

@@ -24,6 +24,43 @@ bool hidesKeys(const api::RequestPreview &preview)
     return preview.secretName.isEmpty() && preview.secretKeys.isEmpty();
 }
 
+/// Ends the command unless each word is a known key of the secret.
+void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words)
+{
+    const api::RequestPreview preview = previewWithKeys(session, target, words);
+    const QStringList &known = preview.secretKeys;
+    const auto unknown =
+        std::ranges::find_if(words, [&](const QString &word) { return !known.contains(word); });
+    if (unknown == words.end())
+        return;
+    const QString name = core::quoted(target.name);
+    QString cause;
+    if (target.state == api::SecretState::Missing) {
+        const QString others = nearSecretsText(session, target.name);
+        cause =
+            u"There is no secret %1."_s.arg(name) +
+            (others.isEmpty() ? u" To create it, use “sbctl change” with --key KEY."_s : others);
+    } else if (hidesKeys(preview)) {
+        cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
+    } else if (known.isEmpty() && !preview.keyChanges.knownAt) {
+        cause =
+            u"No agent has answered, so the keys of %1 are not known. Try again later, or name them with --key KEY."_s
+                .arg(name) +
+            (preview.secretId ? QString() : nearSecretsText(session, target.name));
+    } else {
+        stop(harmless(
+            u"Word %1 after the name is not a known key of %2. %3 %4 Name a new key with --key KEY."_s
+                .arg(QString::number(unknown - words.begin() + 1), name,
+                     known.isEmpty()     ? u"The secret has no keys."_s
+                     : known.size() == 1 ? u"Its only key is %1."_s.arg(known.first())
+                                         : u"Its keys are %1."_s.arg(core::enumeration(known)),
+                     typedValueAdvice)));
+    }
+    printError(harmless(cause));
+    refuseValuesInKeys(words, known);
+    stop(u"Nothing was requested."_s);
+}
+
 } // namespace
 
 api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
@@ -72,40 +109,20 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
         stop(typedValueAdvice);
 }
 
-void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words)
+Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
-    const api::RequestPreview preview = previewWithKeys(session, target, words);
-    const QStringList &known = preview.secretKeys;
-    const auto unknown =
-        std::ranges::find_if(words, [&](const QString &word) { return !known.contains(word); });
-    if (unknown == words.end())
-        return;
-    const QString name = core::quoted(target.name);
-    QString cause;
-    if (target.state == api::SecretState::Missing) {
-        const QString others = nearSecretsText(session, target.name);
-        cause =
-            u"There is no secret %1."_s.arg(name) +
-            (others.isEmpty() ? u" To create it, use “sbctl change” with --key KEY."_s : others);
-    } else if (hidesKeys(preview)) {
-        cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
-    } else if (known.isEmpty() && !preview.keyChanges.knownAt) {
-        cause =
-            u"No agent has answered, so the keys of %1 are not known. Try again later, or name them with --key KEY."_s
-                .arg(name) +
-            (preview.secretId ? QString() : nearSecretsText(session, target.name));
-    } else {
-        stop(harmless(
-            u"Word %1 after the name is not a known key of %2. %3 %4 Name a new key with --key KEY."_s
-                .arg(QString::number(unknown - words.begin() + 1), name,
-                     known.isEmpty()     ? u"The secret has no keys."_s
-                     : known.size() == 1 ? u"Its only key is %1."_s.arg(known.first())
-                                         : u"Its keys are %1."_s.arg(core::enumeration(known)),
-                     typedValueAdvice)));
+    QStringList keys = given.options.value(u"--key"_s);
+    // Here a caller who cannot see the keys is refused too. checkTypedKeys() would only warn.
+    if (const QStringList pairs = keys.filter(u"="_s); !pairs.isEmpty())
+        refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
+    if (given.positionals.contains(u"key"_s)) {
+        const QStringList words = QStringList{given.argument(u"key"_s)} + given.further;
+        checkKeyArguments(session, target, words);
+        keys = words + keys;
+        keys.removeDuplicates();
+        given.options.insert(u"--key"_s, keys);
     }
-    printError(harmless(cause));
-    refuseValuesInKeys(words, known);
-    stop(u"Nothing was requested."_s);
+    return given;
 }
 
 } // namespace sb::cli

@@ -17,7 +17,9 @@ void refuseValuesInKeys(const QStringList &keys, const QStringList &known);
 void checkTypedKeys(Session &session, const Invocation &given, const RequestTarget &target,
                     QStringList keys);
 
-/// Ends the command unless each word is a known key of the secret.
-void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words);
+/// Adds the arguments `key` to `--key`. Ends the command unless each is a known key of the secret,
+/// because any other word may be a value.
+[[nodiscard]] Invocation withKeyArguments(Session &session, Invocation given,
+                                          const RequestTarget &target);
 
 } // namespace sb::cli
