@@ -60,7 +60,7 @@ const std::vector<Command> &commandTable()
                               valueCommands(),       storeCommands(),        reportCommands(),
                               runCommands(),         trustCommands(),        lockCommands(),
                               invitationCommands(),  protectCommands(),      coverageCommands(),
-                              copyCommands()})
+                              copyCommands(),        deleteCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
@@ -93,6 +93,7 @@ const std::vector<CommandSection> &commandSections()
           {u"read"_s},
           {u"run"_s},
           {u"copy"_s},
+          {u"delete"_s},
           {u"inbox"_s},
           {u"approve"_s},
           {u"reject"_s}}},

@@ -136,6 +136,7 @@ Commands for every day:
   sbctl run --secret NAME --key KEY -- COMMAND
                                Run a command with values in its environment
   sbctl copy FROM TO [KEY...]  Copy values to another secret
+  sbctl delete NAME            Request to delete a secret
   sbctl inbox                  Show what waits for you
   sbctl approve ID             Approve a request
   sbctl reject ID              Reject a request

@@ -4,6 +4,7 @@
 #include "cli/core/object_names.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/signed_requests.h"
+#include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
@@ -238,6 +239,8 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
         stop(u"Name one request with --alike, or several without it."_s);
     if (given.has(orderOption().name))
         stop(u"Several votes at once are not possible for locked secrets."_s);
+    if (given.has(deleteOption().name))
+        stop(u"Deletes are decided one by one."_s);
     // Otherwise a request that has just arrived would get a vote that nobody has meant.
     if (isAlike && (given.has(withoutQuestion) || !canAsk()))
         stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);

@@ -2,6 +2,7 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
+#include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
 
 #include <QJsonDocument>
@@ -22,7 +23,16 @@ void prepareStep(Session &session, const Invocation &given, const RequestStep &s
         return;
     const api::AccessRequest request =
         withToldKeys(session, session.orStop(std::move(seen)), QDeadlineTimer(maxWaitForKeys));
-    step.before(given, request);
+    if (request.deletesSecret && step.signsAs == lock::Role::Approve) {
+        confirmDelete(given, request);
+        // The server takes an approval of a delete only from a client that has shown the delete.
+        body.insert(u"deletes_secret"_s, true);
+    } else if (given.has(deleteOption().name)) {
+        stop(u"Nothing was decided. This request deletes no secret, so leave out %1."_s.arg(
+            deleteOption().name));
+    } else {
+        step.before(given, request);
+    }
     if (!step.signsAs)
         return;
     if (const QString signature = signVote(session, given, request, *step.signsAs);
@@ -47,6 +57,8 @@ Command takingStep(const RequestStep &step)
         options.push_back(*step.text);
     if (step.signsAs)
         options.push_back(orderOption());
+    if (step.signsAs == lock::Role::Approve)
+        options.push_back(deleteOption());
     return {.words = {u"request"_s, step.word},
             .positionals = {u"request"_s},
             .options = std::move(options),

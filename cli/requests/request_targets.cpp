@@ -137,7 +137,13 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     showWarnings(lines, asks);
     if (enterValues)
         enterValues();
-    if (!asksForReason(given, targets.front(), needsReason))
+    askForReason(given, targets, hint, needsReason);
+}
+
+void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
+                  bool isRequired)
+{
+    if (!asksForReason(given, targets.front(), isRequired))
         return;
     const QString reason = typedReason(hint);
     for (RequestTarget &target : targets)

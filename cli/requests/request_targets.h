@@ -41,6 +41,10 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
+/// Asks for the reason of all targets, unless it is given or nobody can answer.
+void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
+                  bool isRequired);
+
 [[nodiscard]] bool isAboutReason(const client::ApiError &error);
 
 using SendDraft =

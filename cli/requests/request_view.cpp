@@ -155,7 +155,9 @@ std::vector<Column> requestFieldsForPrograms()
             {u"new due date"_s, u"due_at"_s},
             {u"undone"_s, u"undo/at"_s},
             {u"undone by"_s, u"undo/request_id"_s},
-            {u"pipeline"_s, u"pipeline_text"_s}};
+            {u"pipeline"_s, u"pipeline_text"_s},
+            {u"deletes secret"_s, u"deletes_secret"_s},
+            {u"restores secret"_s, u"restores_secret"_s}};
 }
 
 /// The sentence above these fields says what is asked for, and names the secret.
@@ -252,12 +254,15 @@ QString titleWithin(const AccessRequest &told, int cells)
         request.id = told.id;
         request.effectiveRef = request.targetSecretRef;
     }
+    const QString name = cutAtStart(harmless(lock::titleNameOf(request)), cells);
+    if (request.deletesOrRestores())
+        return u"%1: %2 %3"_s.arg(listedId(request.id),
+                                  request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change of"_s : u"change"_s;
-    return u"%1: %2 %3 of %4"_s.arg(listedId(request.id), request.isPatch() ? change : u"read"_s,
-                                    keys.isEmpty() ? u"all values"_s
-                                                   : cutAtEnd(harmless(keys), cells),
-                                    cutAtStart(harmless(lock::titleNameOf(request)), cells));
+    return u"%1: %2 %3 of %4"_s.arg(
+        listedId(request.id), request.isPatch() ? change : u"read"_s,
+        keys.isEmpty() ? u"all values"_s : cutAtEnd(harmless(keys), cells), name);
 }
 
 QJsonObject requestForPeople(Session &session, const AccessRequest &request)

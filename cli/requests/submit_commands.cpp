@@ -382,14 +382,16 @@ Command undoCommand(std::vector<Option> options)
     });
     options.push_back({anywayOption, {}, u"Go on although the secret has changed since"_s});
     options.push_back(orderOption());
-    return {.words = {u"request"_s, u"undo"_s},
-            .positionals = {u"request"_s},
-            .options = std::move(options),
-            .help = u"Request the keys of an executed change as they were before\n\nAfter the "
-                    u"approval, an agent writes the previous values and removes added keys. Nobody "
-                    u"sees the values. This works in Vault, AWS, Azure and Google."_s,
-            .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s},
-            .run = requestUndo};
+    return {
+        .words = {u"request"_s, u"undo"_s},
+        .positionals = {u"request"_s},
+        .options = std::move(options),
+        .help =
+            u"Request the keys of an executed change as they were before\n\nAfter the "
+            u"approval, an agent writes the previous values and removes added keys. Nobody "
+            u"sees the values. This works in Vault, AWS, Azure and Google. The undo of a delete brings the secret back."_s,
+        .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s},
+        .run = requestUndo};
 }
 
 /// An undo has the secret and the keys of the change that it undoes.
@@ -412,6 +414,9 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     // Otherwise people type values for nothing.
     if (!told.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
+    if (told.deletesOrRestores())
+        stop(u"A delete or restore cannot be corrected. Withdraw it, and request it again."_s,
+             exit_codes::refused);
     if (told.mayCorrect == false)
         stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
              u"begins. “sbctl request show” has its state."_s,

@@ -499,7 +499,7 @@ void RequestDetail::renderOutcome()
 void RequestDetail::renderAgain(bool mayRepeat)
 {
     const bool mayCorrect = !isSet() && m_request.mayCorrect.value_or(false);
-    m_again->setVisible((mayCorrect || mayRepeat) &&
+    m_again->setVisible((mayCorrect || mayRepeat) && !m_request.deletesOrRestores() &&
                         m_session.may(model::permissions::secretRequest));
     m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
     const QString values = m_request.isSigned() ? QString() : tr(". Its values can stay");

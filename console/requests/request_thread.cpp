@@ -85,6 +85,9 @@ QString workOfAgent(const api::AccessRequest &request)
 {
     if (!request.isPatch())
         return tr("An agent reads the values.");
+    if (request.deletesOrRestores())
+        return request.deletesSecret ? tr("An agent deletes the secret.")
+                                     : tr("An agent restores the secret.");
     return request.removedKeys.isEmpty() && !request.undoesId ? tr("An agent writes the values.")
                                                               : tr("An agent changes the secret.");
 }

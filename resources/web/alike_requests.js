@@ -20,7 +20,8 @@ const maxAtOnce = 50;
  */
 export function alikePath(request) {
   const {project_id: project, environment, environment_type: type} = request.target_scope;
-  const isPossible = request.status === 'pending' && request.may_decide && !request.order && project && environment && type && !isProduction(request);
+  const isPossible = request.status === 'pending' && request.may_decide && !request.order && !request.deletes_secret &&
+    project && environment && type && !isProduction(request);
   return isPossible ? `?${new URLSearchParams({alike: request.requester_id, project, environment})}` : '';
 }
 

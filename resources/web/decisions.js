@@ -5,7 +5,7 @@ import {h, say, update} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {factsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText, requesterName,
+import {actionText, approvalEffect, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName,
   secretText, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
@@ -59,10 +59,13 @@ export function approve(request) {
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
   const fields = [effect, liveFacts(request), field('Comment', comment, 'Optional. The requester sees it.')];
-  return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
+  const words = request.deletes_secret ? {title: 'Approve this delete?', submit: 'Approve delete', isDangerous: true}
+    : {title: 'Approve this request?', submit: 'Approve'};
+  return confirm(request, {...words, fields}, async (post) => {
     try {
       // With the count, nobody gives the last approval without knowing it.
-      return await post('approve', {approver_id: me().id, comment: comment.value.trim(), approve_count: shown.approve_count});
+      return await post('approve', {approver_id: me().id, comment: comment.value.trim(), approve_count: shown.approve_count,
+        deletes_secret: request.deletes_secret});
     } catch (error) {
       if (!isProblem(error, 'precondition_failed')) throw error;
       shown = await get(`requests/${request.id}`);
@@ -85,7 +88,7 @@ export function reject(request) {
 /** @param {AccessRequest} request */
 export function withdraw(request) {
   const effect = `The request ends${request.approve_count > 0 ? ', and its approvals no longer count' : ''}. ` +
-    (request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.');
+    (deletesOrRestores(request) ? 'The secret stays as it is.' : request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.');
   return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('cancel', {actor_id: me().id}));
 }

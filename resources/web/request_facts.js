@@ -1,6 +1,6 @@
 // The parts of a request's page that only show something.
 import {accessText} from './access.js';
-import {undoEffect} from './change_text.js';
+import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
 import {keyState, keySummary} from './key_changes.js';
 import {prose} from './links.js';
@@ -72,14 +72,14 @@ export function factsToDecide(request, aboveKeys = request.target_keys.length > 
   return [...warningsToDecide(request),
     Boolean(aboveKeys || request.key_changes) && h('div', {}, aboveKeys && h('p', {}, aboveKeys), ...keyList(request)),
     dueNote(request),
-    request.undone && h('p', {}, undoEffect(request.undone.version_before))];
+    request.undoes_id && h('p', {}, undoText(request))];
 }
 
 /** @param {AccessRequest} request What it does, for whom and why. */
 export function change(request) {
   return [
     fact(actionText(request), ...keyList(request)),
-    fact('Undo', request.undone && undoEffect(request.undone.version_before)),
+    fact('Undo', undoText(request)),
     fact('Access', accessText(request)),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Due date of the secret', request.due_at && exact(request.due_at)),

@@ -14,8 +14,8 @@ import {forBrowsers, lockRemark} from './locked.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {change, details} from './request_facts.js';
-import {historyText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText, statusTag,
-  summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
+import {deletesOrRestores, historyText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
+  statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, reloadSoon, scrollToTop, setTitle} from './router.js';
 import {me} from './session.js';
@@ -52,7 +52,7 @@ function remarks(request) {
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
-    link(request.undoes_id, 'Show the change that this undoes'), link(request.undo?.request_id, 'Show the undo'),
+    link(request.undoes_id, `Show the ${request.restores_secret ? 'delete' : 'change'} that this undoes`), link(request.undo?.request_id, 'Show the undo'),
     ...texts('accent', [historyText(request), request.note, missedTimeText(request)]), commentNote && h('p', {class: 'remark accent for-phones'}, commentNote),
     ...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request')];
 }
@@ -180,7 +180,8 @@ export function requestPage(id) {
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
       revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
       request.may_undo && button('Undo…', () => undo(request)),
-      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && button('Request again', again),
+      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && !deletesOrRestores(request) &&
+        button('Request again', again),
       hasVoted && !request.may_decide && onwardLink());
   }
 

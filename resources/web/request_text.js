@@ -11,6 +11,8 @@ export const isOwn = (request) => request.requester_id === me().id;
 /** @param {AccessRequest} request */
 export const isProduction = (request) => request.target_scope.environment_type === 'prod';
 /** @param {AccessRequest} request */
+export const deletesOrRestores = (request) => Boolean(request.deletes_secret || request.restores_secret);
+/** @param {AccessRequest} request */
 export const isReadyToReveal = (request) => request.status === 'executed' && Boolean(request.values_expire_at);
 /** @param {AccessRequest} request Something is still to happen. */
 export const isOpen = (request) => ['pending', 'approved'].includes(request.status) || isReadyToReveal(request);

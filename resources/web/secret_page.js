@@ -1,5 +1,6 @@
 // One secret: its keys, who must approve, what is open, its history, and where it is. Never its values.
 import {get, isProblem, poster} from './api.js';
+import {requestDelete} from './delete_dialog.js';
 import {button, fill, h, heading, say, tag, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {lockedSecretText, lockedTag} from './locked.js';
@@ -134,7 +135,8 @@ export function secretPage(id) {
       update(part.list, ...rows);
     }
     const form = addressOf(`new?secret=${secret.id}`);
-    update(actions, ...takesRequests(secret) ? [h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
+    update(actions, ...takesRequests(secret) ? [secret.state === 'present' && button('Delete…', () => requestDelete(secret)),
+      h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
       button('Rotate…', () => rotate(secret)), h('a', {'class': 'button primary', 'href': form, 'data-key': 'change'}, 'Change')] : []);
   }
 

@@ -170,6 +170,8 @@ interface AccessRequest extends Warned {
   target_provider_config?: {tagFilter?: Record<string, string>; wholeValue?: boolean};
   target_keys: string[];
   removed_keys?: string[];
+  deletes_secret?: boolean;
+  restores_secret?: boolean;
   undoes_id?: string;
   /** The signed text, for a locked secret. */
   order?: string;
@@ -327,6 +329,7 @@ interface RequestPreview extends Warned {
   is_production: boolean;
   is_locked: boolean;
   max_access_seconds: number;
+  require_justification: boolean;
   justification_hint?: string;
 }
 

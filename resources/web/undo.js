@@ -1,6 +1,6 @@
-// The dialog that requests the keys of an executed change as they were before it.
+// The dialog that requests the keys of an executed change as they were before it, or a deleted secret back.
 import {Problem, get, poster} from './api.js';
-import {undoEffect} from './change_text.js';
+import {restoreEffect, undoEffect} from './change_text.js';
 import {h} from './dom.js';
 import {Slip, ask, field, messageOf} from './forms.js';
 import {laterField} from './later_field.js';
@@ -26,16 +26,19 @@ async function askForUndo(request, isAgain) {
     return;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000}, isAgain ? request.justification : '');
+  const isRestore = request.deletes_secret;
   const later = laterField(corrects && request.not_before);
   const post = poster();
   let madeId = '';
   const fields = [
-    h('p', {}, h('code', {}, request.target_keys.map(visible).join(', ')), ' of ', h('strong', {}, secretText(request)), ' ', productionTag(request)),
-    h('p', {class: 'note plain'}, undoEffect(isAgain ? request.undone?.version_before : request.version_before),
+    h('p', {}, ...isRestore ? [] : [h('code', {}, request.target_keys.map(visible).join(', ')), ' of '],
+      h('strong', {}, secretText(request)), ' ', productionTag(request)),
+    h('p', {class: 'note plain'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
       ' This needs the same approvals as any change of this secret.'),
     ...warnings.map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
-    field('Reason', justification, 'Approvers and the audit trail see it. Do not put a value here.'), later.element];
-  await ask({title: corrects ? 'Correct request' : 'Undo this change?', submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
+    field('Reason', justification, 'Approvers and the audit trail see it. Do not put a value here.'), !isRestore && later.element];
+  const title = corrects ? 'Correct request' : `Undo this ${isRestore ? 'delete' : 'change'}?`;
+  await ask({title, submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
     try {
       const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(),
         corrects_id: corrects, overwrite_newer: overwrites});

@@ -202,6 +202,13 @@ class Keys(LockedTest):
                 self.check(run, 1, text)
                 self.assertNotIn("Value of", run.out)
 
+    def test_a_locked_secret_is_neither_copied_nor_deleted(self):
+        for person, line in (("developer", "copy prod/db dev/db"), ("developer", "copy dev/db prod/db"), ("admin", "copy prod/db dev/db"),
+                             ("admin", "copy dev/db prod/db"), ("developer", "delete prod/db")):
+            with self.subTest(person=person, line=line):
+                self.check(site.attempt(person, f"{line} --reason no"), 1, "is locked")
+        self.assertEqual(site.sent("/requests") + site.sent("/read") + site.sent("/signed"), [])
+
     def test_without_the_lock_file_a_script_sends_no_value(self):
         earlier = site.sbctl_json("admin", *"request patch file dev/db --generate A --justification no".split())
         for line in ("patch file prod/db", "patch file dev/db --also prod/db", f"correct {earlier['id']} --secret prod/db"):

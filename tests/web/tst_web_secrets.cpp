@@ -328,6 +328,40 @@ private Q_SLOTS:
         person.press(u"Mine"_s);
         person.see(u"You may read all requests."_s);
     }
+
+    void aSecretIsDeletedAndComesBack()
+    {
+        const QString ref = u"shop/staging/service-29"_s;
+        const QString secret =
+            broker().value("SELECT id FROM secrets WHERE secret_ref = '" + ref.toUtf8() + '\'');
+        test::Visitor &person = visit(u"developer"_s, u"/secrets/"_s + secret);
+        person.press(u"Delete…"_s);
+        person.see(u"Delete this secret?"_s);
+        person.type(u"Reason"_s, u"service retired"_s);
+        person.look(u"work-delete"_s);
+        person.press(u"Request delete"_s);
+        person.see(u"Withdraw…"_s);
+        person.miss(u"Correct…"_s);
+        const QString id = idOfRequestFor(ref);
+
+        visit(u"approver"_s, u"/requests/"_s + id).press(u"Approve…"_s);
+        person.see(u"The renamed file keeps its readers."_s);
+        person.look(u"work-approve-delete"_s);
+        person.press(u"Approve delete"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(broker().statusOf(id), u"executed"_s, 60'000);
+        QVERIFY(m_fixture->secret(ref).isEmpty());
+
+        visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
+        person.miss(u"Request again"_s);
+        person.press(u"Undo…"_s);
+        person.see(u"The secret comes back"_s);
+        person.type(u"Reason"_s, u"still needed"_s);
+        person.press(u"Request undo"_s);
+        person.see(u"Show the delete that this undoes"_s);
+        broker().approve(
+            broker().value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->secret(ref).contains(u"PASSWORD"_s), 60'000);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestWebSecrets)

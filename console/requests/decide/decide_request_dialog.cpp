@@ -26,14 +26,14 @@ constexpr std::chrono::milliseconds settlingTime(500);
 QString titleOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
     if (decision == DecideRequestDialog::Decision::Approve)
-        return tr("Approve this request?");
+        return request.deletesSecret ? tr("Approve this delete?") : tr("Approve this request?");
     return request.isPending() ? tr("Reject this request?") : tr("Stop this request?");
 }
 
 QString buttonOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
     if (decision == DecideRequestDialog::Decision::Approve)
-        return tr("&Approve");
+        return request.deletesSecret ? tr("&Approve delete") : tr("&Approve");
     return request.isPending() ? tr("&Reject") : tr("&Stop");
 }
 
@@ -51,6 +51,11 @@ const QStringList &reasonTemplates()
 
 QString rejectionEffect(const api::AccessRequest &request)
 {
+    if (request.deletesOrRestores())
+        return request.isPending()
+                   ? tr("One rejection ends the request. The secret stays as it is.")
+                   : tr("The request is approved. If no agent has begun yet, the secret stays as "
+                        "it is.");
     if (request.isPending())
         return request.isPatch() ? tr("One rejection ends the request. Nothing is written.")
                                  : tr("One rejection ends the request. Nothing is read.");
@@ -198,10 +203,12 @@ void DecideRequestDialog::send()
     });
     if (m_decision == Decision::Approve)
         m_order->sign(context, done, [this, text, context, done](const QString &signature) {
-            m_session.requests().approve(
-                m_request.id,
-                {.comment = text, .seenApprovals = m_request.approveCount, .signature = signature},
-                key().text(), context, done);
+            m_session.requests().approve(m_request.id,
+                                         {.comment = text,
+                                          .seenApprovals = m_request.approveCount,
+                                          .signature = signature,
+                                          .deletesSecret = m_request.deletesSecret},
+                                         key().text(), context, done);
         });
     else
         m_session.requests().reject(m_request.id, text, key().text(), context, std::move(done));

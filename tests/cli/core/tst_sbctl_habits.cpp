@@ -60,6 +60,9 @@ struct Use
 const std::vector<Use> pathUses{
     {Kind::Name, "<name>", "change", "@ --generate PASSWORD --reason x"},
     {Kind::Name, "<name>", "read", "@ --reason x --timeout 1s"},
+    {Kind::Name, "<name>", "delete", "@ --reason x"},
+    {Kind::Name, "<source>", "copy", "@ crm/prod/api PASSWORD --reason x --timeout 1s"},
+    {Kind::Name, "<destination>", "copy", "crm/prod/api @ PASSWORD --reason x --timeout 1s"},
     {Kind::Name, "--also NAME", "change", "crm/prod/api --also @ --generate PASSWORD --reason x"},
     {Kind::Name, "--secret NAME", "run",
      "--secret @ --key PASSWORD --reason x --timeout 1s -- true"},
@@ -121,6 +124,9 @@ std::vector<Use> keyUses()
 {
     std::vector<Use> uses{
         {Kind::Key, "<key>", "change,read", "crm/prod/db @"},
+        {Kind::Key, "<key>", "copy", "crm/prod/db crm/prod/api @"},
+        {Kind::Key, "--key KEY", "copy", "crm/prod/db crm/prod/api --key @"},
+        {Kind::Key, "--as KEY", "copy", "crm/prod/db crm/prod/api PASSWORD --as @"},
         {Kind::Key, "<text>", "secrets", "crm/prod/db @"},
         {Kind::Key, "--key KEY", "change,read", "crm/prod/db --key @"},
         {Kind::Key, "--key KEY", "request patch,request read", "vault crm/prod/db --key @"},
@@ -320,8 +326,9 @@ private:
     SbctlRun runWith(const Use &use, const QString &typed)
     {
         const QString &command = use.commands;
-        const bool isRequest = u"change read run reveal value request"_s.split(u' ').contains(
-            command.section(u' ', 0, 0));
+        const bool isRequest =
+            u"change read run copy delete reveal value request"_s.split(u' ').contains(
+                command.section(u' ', 0, 0));
         const QString person = isRequest               ? m_developer
                                : command == u"inbox"_s ? u"approver"_s
                                                        : m_admin;
@@ -529,7 +536,7 @@ private Q_SLOTS:
               std::pair("show prod", "^5 .*Did you mean “crm/prod/api” or “crm/prod/db”\\?"),
               std::pair("secrets set crm/prod/db A=b", "^2 .*mean “sbctl change NAME \\[KEY"),
               std::pair("secrets get crm/prod/db", "^2 .*mean “sbctl read "),
-              std::pair("secrets delete crm/prod/db", "^2 .*--remove KEY"),
+              std::pair("secrets delete crm/prod/db", "^2 .*sbctl delete NAME"),
               std::pair("secrets list", "^2 .*mean “sbctl secrets "),
               std::pair("read crm/prod/db PASSWORD",
                         "^1 .*must not be blank. Give it with --reason")})

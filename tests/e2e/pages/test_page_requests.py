@@ -12,8 +12,8 @@ class Requests(DailyUse):
         self.open_site(dora="developer", ben="approver", ana="")
         self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old", "OLD_PASSWORD": "older"}, "shop/pay": {"API_KEY": "test"},
                         "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")
-        for part in (self.change_and_read, self.create_and_remove, self.correct_and_undo, self.timed_access, self.several_at_once,
-                     self.ask_a_colleague, self.change_later):
+        for part in (self.change_and_read, self.copy, self.create_and_remove, self.correct_and_undo, self.timed_access,
+                     self.several_at_once, self.ask_a_colleague, self.change_later):
             part()
 
     def change_and_read(self):
@@ -25,6 +25,11 @@ class Requests(DailyUse):
         self.follow(*recipes_of("requests", "Read a value"), "dora", [self.approve_when_asked()])
         self.follow_section("requests", "A secret in a text")
         self.assertNotIn("rotation", self.type("sbctl show 1f0c9a77"))
+
+    def copy(self):
+        self.follow(*recipes_of("requests", "Copy values"), "dora", [("Request it anyway? [y/N]", "y"), self.approve_when_asked()])
+        self.carry_out()
+        self.assertEqual(self.stored("shop/replica"), {"USER": "shop", "PASSWORD": VALUE})
 
     def create_and_remove(self):
         self.follow_section("requests", "Creating and deleting secrets", "dora")

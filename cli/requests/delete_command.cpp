@@ -1,0 +1,107 @@
+#include "cli/requests/delete_command.h"
+
+#include "cli/core/command_groups.h"
+#include "cli/core/near_secrets.h"
+#include "cli/locks/own_orders.h"
+#include "cli/requests/decide_several.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/named_targets.h"
+#include "cli/requests/request_view.h"
+#include "cli/requests/submit_commands.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+#include "shared/api/request_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void tellOfDelete(const QStringList &lines, bool asks)
+{
+    for (const QString &line : lines)
+        (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
+}
+
+bool asksAboutDelete(const Invocation &given)
+{
+    return canAsk() && !given.has(withoutQuestionOption().name);
+}
+
+int requestDelete(Session &session, const Invocation &given)
+{
+    RequestTarget target =
+        namedTargets(session, given, QStringList{given.argument(u"name"_s)}).front();
+    const QString name = harmless(core::quoted(target.name));
+    if (target.state == api::SecretState::Missing)
+        stop(u"There is no secret %1."_s.arg(name) +
+                 harmless(nearSecretsText(session, target.name)),
+             exit_codes::notFound);
+    if (lockOf(target.draft))
+        stop(u"%1 is locked, and agents delete no locked secret. Delete it in the store."_s.arg(
+                 name),
+             exit_codes::refused);
+    api::RequestDraft draft = previewDraftOf(target.draft, api::RequestType::Patch, {});
+    draft.deletesSecret = true;
+    const api::RequestPreview preview = session.call(session.requests().preview, draft);
+    stopAtRefusedPath(preview);
+    // Where changes need no approval, this question is the only check.
+    const bool asks = asksAboutDelete(given);
+    QStringList lines = secretWarnings(preview);
+    if (asks && !preview.approvalText.isEmpty())
+        lines.append(harmless(api::withLocalTimes(preview.approvalText)));
+    tellOfDelete(lines, asks);
+    if (asks && !askYesNo(u"Request to delete %1 with all its keys?"_s.arg(name), Usual::No))
+        stop(u"Nothing was requested."_s, exit_codes::refused);
+    RequestTargets targets{target};
+    askForReason(given, targets, preview.justificationHint, preview.requireJustification);
+    return submitEach(session, given, targets, [&](const client::RequestDraft &each) {
+        return session.tryCall(session.requests().submitDelete, each, client::makeIdempotencyKey());
+    });
+}
+
+} // namespace
+
+Option deleteOption()
+{
+    return {u"--delete"_s, {}, u"Confirm that the request deletes its secret"_s};
+}
+
+void confirmDelete(const Invocation &given, const api::AccessRequest &request)
+{
+    const QString option = deleteOption().name;
+    // If the caller cannot approve, the server says why.
+    const bool asks = asksAboutDelete(given) && !given.has(option) && request.mayDecide;
+    QStringList lines{request.summary ? harmless(request.summary->sentence)
+                                      : u"Request "_s + requestTitle(request)};
+    for (const QString &warning : api::warningLines(request))
+        lines.append(u"Warning: "_s + harmless(warning));
+    tellOfDelete(lines, asks);
+    if (asks && !askYesNo(shortTitle(request) + u". Approve this delete?"_s, Usual::No))
+        stop(u"Nothing was decided."_s, exit_codes::refused);
+    if (!asks && !given.has(option) && request.mayDecide)
+        stop(u"Nothing was decided. To approve a delete without a question, add %1."_s.arg(option));
+}
+
+std::vector<Command> deleteCommands()
+{
+    std::vector<Option> options = readTargetOptions();
+    std::erase_if(options, [](const Option &option) {
+        return !QStringList{u"--reason"_s, u"--project"_s, u"--environment"_s, u"--store"_s}
+                    .contains(option.name);
+    });
+    options.push_back(withoutQuestionOption());
+    return {
+        {.words = {u"delete"_s},
+         .positionals = {u"name"_s},
+         .options = std::move(options),
+         .help =
+             u"Request to delete a secret with all its keys\n\nA delete needs the approvals of a change. An agent then deletes the version that the approvers have seen, and “sbctl request undo” brings the secret back. This works in Vault, AWS, Azure and files. To remove one key, use “sbctl change NAME --remove KEY”."_s,
+         .examples = {u"sbctl delete eu:shop/old --reason \"service retired\""_s},
+         .run = requestDelete}};
+}
+
+} // namespace sb::cli

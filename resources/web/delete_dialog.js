@@ -1,0 +1,42 @@
+// The dialog that requests to delete a secret.
+import {Problem, call, poster} from './api.js';
+import {h} from './dom.js';
+import {Slip, ask, field, messageOf} from './forms.js';
+import {follow} from './notices.js';
+import {warningRemarks, withLocalTimes} from './request_text.js';
+import {navigate} from './router.js';
+import {me} from './session.js';
+import {visible} from './words.js';
+
+/** @param {SecretDetails} secret */
+export async function requestDelete(secret) {
+  const {provider_type: type, cluster_name: store, kv_mount: mount, effective_ref: ref} = secret.location;
+  const target = {target_provider_type: type, target_secret_ref: ref, target_provider_config: mount ? {kvMount: mount} : {},
+    ...store ? {cluster_name: store} : {unnamed_store: true}, deletes_secret: true};
+  /** @type {RequestPreview} */
+  let preview;
+  try {
+    preview = await call('requests/preview', {method: 'POST', body: {...target, type: 'patch'}});
+  } catch (error) {
+    await ask({title: 'The delete is not possible now', submit: 'OK', cancel: '', fields: [h('p', {}, messageOf(error))]});
+    return;
+  }
+  const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, required: preview.require_justification});
+  const post = poster();
+  let madeId = '';
+  const fields = [
+    h('p', {}, 'An agent deletes ', h('strong', {}, visible(secret.secret_name)), ' with all its keys. An undo can bring the secret back.'),
+    ...warningRemarks(preview),
+    preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)),
+    field('Reason', justification, preview.justification_hint ?? 'Approvers and the audit trail see it. Do not put a value here.')];
+  await ask({title: 'Delete this secret?', submit: 'Request delete', isDangerous: true, fields, action: async () => {
+    try {
+      const made = await post('requests', {...target, requester_id: me().id, justification: justification.value.trim()});
+      follow(made);
+      madeId = made.id;
+    } catch (error) {
+      throw error instanceof Problem && error.names('/justification') ? new Slip(justification, error.message) : error;
+    }
+  }});
+  if (madeId) await navigate(`requests/${madeId}`);
+}

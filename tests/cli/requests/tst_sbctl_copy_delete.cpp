@@ -1,0 +1,283 @@
+// `sbctl copy` and `sbctl delete`, with a real server and a real agent for files.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/programs/terminal.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QJsonArray>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlCopyDelete : public QObject
+{
+    Q_OBJECT
+
+    const QString m_admin = u"admin"_s;
+    const QString m_approver = u"approver"_s;
+    const QString m_developer = u"developer"_s;
+    const QString m_canary = u"canary-52c1e7d0"_s;
+    const QJsonObject m_values{{u"PASSWORD"_s, QString(m_canary + u" ü\n"_s)},
+                               {u"USER"_s, u"shop"_s},
+                               {u"EMPTY"_s, u""_s},
+                               {u"PORT"_s, 5432}};
+    std::unique_ptr<SbctlFixture> m_fixture;
+
+    SbctlRun developer(const QString &line) { return m_fixture->runLine(m_developer, line); }
+
+    SbctlRun approver(const QString &line) { return m_fixture->runLine(m_approver, line); }
+
+    QJsonValue newest() { return developer(u"request list -o json"_s).json()[0]; }
+
+    QString newestId() { return newest()[u"id"].toString(); }
+
+    QString count(const QByteArray &rows)
+    {
+        return sqlValue(m_fixture->programs.databaseUrl(), "SELECT count(*) FROM " + rows);
+    }
+
+    void store(const QString &name, const QJsonObject &values)
+    {
+        QFile file(m_fixture->programs.filePath(name));
+        QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
+        file.write(QJsonDocument(values).toJson());
+    }
+
+    QJsonObject stored(const QString &name)
+    {
+        QFile file(m_fixture->programs.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
+                                              : QJsonObject();
+    }
+
+    void carryOutNewest(const QString &options = {})
+    {
+        const QString id = newestId();
+        VERIFY_MATCH(approver(u"approve %1 %2"_s.arg(id, options)).ending(), u"^0 "_s);
+        VERIFY_MATCH(developer(u"request watch "_s + id).ending(), u"^0 "_s);
+    }
+
+    /// Runs a copy, and approves its read after `meanwhile`.
+    SbctlRun copy(const QString &words, const std::function<void()> &meanwhile = {})
+    {
+        QProcess process;
+        process.setProcessEnvironment(m_fixture->environmentOf(m_developer));
+        process.setReadChannel(QProcess::StandardError);
+        process.start(programPath(u"sbctl"_s), QProcess::splitCommand(u"copy "_s + words));
+        while (!process.peek(4096).contains("Pending")) {
+            if (!process.waitForReadyRead(60'000))
+                qFatal("%s", process.readAllStandardError().constData());
+        }
+        const QString id = newestId();
+        if (meanwhile)
+            meanwhile();
+        approver(u"approve "_s + id);
+        if (process.state() != QProcess::NotRunning && !process.waitForFinished(60'000))
+            qFatal("sbctl does not end: %s", process.readAllStandardError().constData());
+        return {.exitCode = process.exitCode(),
+                .out = process.readAllStandardOutput(),
+                .error = process.readAllStandardError()};
+    }
+
+    QString reveals()
+    {
+        return count("audit_events WHERE action = 'wrap.retrieve' AND actor LIKE 'user:%'");
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<SbctlFixture>();
+        for (const QString &role : {m_admin, m_approver, m_developer})
+            m_fixture->login(role);
+        QJsonObject many;
+        for (int number = 0; number < 101; ++number)
+            many.insert(u"KEY_%1"_s.arg(number), u"v"_s);
+        store(u"shop/many"_s, many);
+        for (const char *name : {"shop/db", "shop/old", "shop/older", "shop/grows", "live/db"})
+            store(QString::fromUtf8(name), m_values);
+        store(u"shop/cache"_s, {{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}});
+        m_fixture->programs.startAgent();
+        for (
+            const QString &line :
+            {u"job discover file --store cli-site --wait"_s, u"project create shop"_s,
+             u"environment create shop live --type prod"_s,
+             u"environment set-targets shop/live --target provider_type=file,secret_ref_prefix=live/"_s,
+             u"workflow create strict --require-justification yes"_s,
+             u"policy create strict --workflow strict --match secret_ref_prefix=strict/"_s})
+            VERIFY_MATCH(m_fixture->runLine(m_admin, line).ending(), u"^0 "_s);
+        for (const char *name :
+             {"shop/db", "shop/many", "shop/cache", "shop/grows", "shop/old", "shop/older"})
+            QTRY_VERIFY_WITH_TIMEOUT(!developer(u"show -o json "_s + QString::fromUtf8(name))
+                                          .json()[u"keys"]
+                                          .toArray()
+                                          .isEmpty(),
+                                     30'000);
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void allKeysAreCopiedAndNoValueIsLeftAnywhere()
+    {
+        const SbctlRun run = copy(u"shop/db shop/new --reason move"_s);
+        VERIFY_MATCH(run.ending(), u"(?s)^0 .*“PORT” looks like a number"_s);
+        const QJsonValue requests = developer(u"request list -o json"_s).json();
+        QCOMPARE(requests[0][u"justification"].toString(), u"move (copy from shop/db)"_s);
+        QCOMPARE(requests[1][u"justification"].toString(), u"move (copy to shop/new)"_s);
+        QCOMPARE(reveals(), u"4"_s);
+        carryOutNewest();
+        QJsonObject expected = m_values;
+        expected.insert(u"PORT"_s, u"5432"_s);
+        QCOMPARE(stored(u"shop/new"_s), expected);
+
+        QByteArray written = run.out + run.error + m_fixture->programs.logs();
+        QDirIterator files(m_fixture->runtimeDirectory(m_developer), QDir::Files | QDir::Hidden,
+                           QDirIterator::Subdirectories);
+        QVERIFY(files.hasNext());
+        while (files.hasNext()) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            written += file.readAll();
+        }
+        // Base64 has three forms of a text, by its position.
+        const QByteArray canary = m_canary.toUtf8();
+        for (const QByteArray &form : {canary, canary.mid(0, 12).toBase64(),
+                                       canary.mid(1, 12).toBase64(), canary.mid(2, 12).toBase64()})
+            QVERIFY(!written.contains(form));
+    }
+
+    void namedKeysAreCopiedAndOthersStay()
+    {
+        VERIFY_MATCH(copy(u"shop/db shop/cache PORT --not-before \"in 2h\" --due 90d"_s).ending(),
+                     u"(?s)^0 (?!.*looks like)"_s);
+        QVERIFY(newest()[u"not_before"].isString() && newest()[u"due_at"].isString());
+        QCOMPARE(developer(u"request cancel "_s + newestId()).exitCode, 0);
+        VERIFY_MATCH(copy(u"shop/db shop/cache USER --as DB_USER"_s).ending(), u"^0 "_s);
+        carryOutNewest();
+        QCOMPARE(stored(u"shop/cache"_s),
+                 QJsonObject({{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}, {u"DB_USER"_s, u"shop"_s}}));
+    }
+
+    void aCopyThatCannotWorkCostsNoApproval()
+    {
+        const QString before = count("access_requests");
+        for (const auto &[words, said] :
+             {std::pair("shop/none shop/new", "^5 .*no secret “shop/none”"),
+              std::pair("shop/db shop/db", "^2 .*the same secret"),
+              std::pair("shop/db shop/new --as A", "^2 .*exactly one key"),
+              std::pair("shop/db shop/new USER PORT --as A", "^2 .*exactly one key"),
+              std::pair("shop/db shop/new USR", "^2 .*not a known key"),
+              std::pair("shop/db shop/new USER --as value --whole-value", "^2 .*in aws-sm"),
+              std::pair("shop/many shop/new", "^2 .*101 keys"),
+              std::pair("live/db shop/new", "^2 .*“shop/new” is not.*--anyway"),
+              std::pair("shop/db strict/db", "^2 .*Give the reason"),
+              std::pair("shop/db shop/.hidden", "^[12] "),
+              std::pair("shop/db shop/new --request=", "^2 .*is empty")})
+            VERIFY_MATCH(developer(u"copy --timeout 1s "_s + QString::fromUtf8(words)).ending(),
+                         u"(?s)"_s + QString::fromUtf8(said));
+        QCOMPARE(count("access_requests"), before);
+        VERIFY_MATCH(copy(u"live/db shop/test --key USER --anyway"_s).ending(), u"^0 "_s);
+    }
+
+    void aFaultOfTheReadCostsNoReveal()
+    {
+        const QString before = reveals();
+        VERIFY_MATCH(copy(u"shop/db shop/new --key NONE"_s).ending(), u"(?s)^[15] .*NONE"_s);
+        VERIFY_MATCH(
+            copy(u"shop/grows shop/new"_s, [&] { store(u"shop/grows"_s, stored(u"shop/many"_s)); })
+                .ending(),
+            u"(?s)^2 .*101 keys.*is withdrawn"_s);
+        QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
+        carryOutNewest();
+        // As if the read had passed a change that no agent can take.
+        runSql(m_fixture->programs.databaseUrl(),
+               "UPDATE sync_jobs SET has_passed_change = true WHERE request_id = '" +
+                   newestId().toUtf8() + '\'');
+        VERIFY_MATCH(developer(u"copy shop/db shop/new --request "_s + newestId()).ending(),
+                     u"(?s)^6 .*after that change"_s);
+        QCOMPARE(reveals(), before);
+    }
+
+    void anEarlierReadCanBeUsed()
+    {
+        QCOMPARE(developer(u"request read file shop/db --key USER --reason x"_s).exitCode, 0);
+        const QString option = u" --request "_s + newestId();
+        carryOutNewest();
+        VERIFY_MATCH(developer(u"copy shop/old shop/other USER"_s + option).ending(),
+                     u"(?s)^2 .*The request reads “shop/db”"_s);
+        VERIFY_MATCH(developer(u"copy shop/db shop/other"_s + option).ending(),
+                     u"(?s)^2 .*reads only USER"_s);
+        VERIFY_MATCH(developer(u"copy shop/db shop/other USER"_s + option).ending(), u"^0 "_s);
+        VERIFY_MATCH(developer(u"copy shop/db shop/other USER"_s + option).ending(),
+                     u"(?s)^6 .*revealed already"_s);
+        carryOutNewest();
+        QCOMPARE(stored(u"shop/other"_s), QJsonObject({{u"USER"_s, u"shop"_s}}));
+    }
+
+    void aRefusedChangeSaysThatTheRevealIsUsedUp()
+    {
+        const SbctlRun run = copy(u"shop/db strict/db USER --reason move"_s, [&] {
+            m_fixture->runLine(m_admin,
+                               u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
+        });
+        VERIFY_MATCH(run.ending(), u"(?s)^1 .*The reveal is used up"_s);
+    }
+
+    void aScriptApprovesADeleteOnlyWithItsOption()
+    {
+        const SbctlRun made = developer(u"delete shop/old --reason retired"_s);
+        VERIFY_MATCH(made.ending() + QString::fromUtf8(made.out),
+                     u"(?s)^0 .*deletes secret: +(yes|true)"_s);
+        const QString id = newestId();
+        for (const QString &option : {QString(), u"--yes"_s})
+            VERIFY_MATCH(approver(u"approve %1 %2"_s.arg(id, option)).ending(),
+                         u"(?s)^2 .*DELETE shop/old.*add --delete"_s);
+        VERIFY_MATCH(approver(u"approve %1 %1 --yes"_s.arg(id)).ending(), u"(?s)^2 .*one by one"_s);
+        VERIFY_MATCH(developer(u"request correct %1 --reason other"_s.arg(id)).ending(),
+                     u"(?s)^1 .*cannot be corrected"_s);
+        QCOMPARE(newest()[u"approve_count"].toInt(), 0);
+        carryOutNewest(u"--delete"_s);
+        QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/old"_s)));
+        VERIFY_MATCH(developer(u"delete shop/old"_s).ending(), u"^5 .*no secret “shop/old”"_s);
+
+        VERIFY_MATCH(m_fixture->shownBy(m_developer, u"request undo --reason needed "_s + id),
+                     u": restore shop/old"_s);
+        VERIFY_MATCH(approver(u"approve --delete "_s + newestId()).ending(),
+                     u"^2 .*deletes no secret"_s);
+        carryOutNewest();
+        QCOMPARE(stored(u"shop/old"_s), m_values);
+    }
+
+    void peopleAreAskedAboutADelete()
+    {
+        const auto answer = [&](const QString &person, const QString &line,
+                                const QByteArray &question, const QByteArray &typed) {
+            Terminal terminal(programPath(u"sbctl"_s), QProcess::splitCommand(line),
+                              m_fixture->environmentOf(person));
+            if (terminal.has(question))
+                terminal.type(typed);
+            const int code = terminal.exitCode();
+            return u"%1 %2"_s.arg(code).arg(terminal.lines().join(u' '));
+        };
+        const QString line = u"delete shop/older"_s;
+        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "\n"),
+                     u"^1 .*needs .*Nothing was requested"_s);
+        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "y\nretired\n"),
+                     u"^0 .*Requested \\w+: DELETE shop/older"_s);
+        QCOMPARE(newest()[u"justification"].toString(), u"retired"_s);
+        const QString id = newestId();
+        VERIFY_MATCH(
+            answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
+            u"^1 .*asks to DELETE.*The renamed file keeps its readers.*Nothing was decided"_s);
+        VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"), u"^0 "_s);
+        QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
+        QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlCopyDelete)
+#include "tst_sbctl_copy_delete.moc"
