@@ -54,6 +54,8 @@ class Demo(programs.ProgramTest):
         self.assertEqual(places, {"shop/prod", "shop/staging", "billing/prod", "billing/staging"})
         self.assertIn("shop/prod/search", self.sbctl("dora", "secret", "list", "--due-within", "30d"))
         self.assertEqual({request["status"] for request in self.requests_of("grace")}, {"pending", "executed", "rejected"})
+        for member in ("deletes_secret", "restores_secret"):
+            self.assertEqual([request["status"] for request in self.requests_of("grace") if request.get(member)], ["executed"])
         self.assertIn("Quarterly rotation", self.sbctl("dora", "secret", "history", "shop/prod/database"))
         self.assertIn("dora@example.org", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
         newest_read = self.requests_of("dora", "--type", "read")[0]["id"]

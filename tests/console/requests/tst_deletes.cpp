@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY2(textsOf(undo).contains(u"The secret comes back"_s), qPrintable(textsOf(undo)));
         QVERIFY(!undo->findChild<console::ScheduleField *>()->isVisible());
         QTest::keyClicks(undo->focusWidget(), u"needed"_s);
-        test::settle(fixture);
+        test::settle(fixture.session());
         test::clickOn(undo, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown().restoresSecret; }));
         broker.approve(shown().id.toString(QUuid::WithoutBraces));

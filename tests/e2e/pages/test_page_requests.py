@@ -27,7 +27,7 @@ class Requests(DailyUse):
         self.assertNotIn("rotation", self.type("sbctl show 1f0c9a77"))
 
     def copy(self):
-        self.follow(*recipes_of("requests", "Copy values"), "dora", [("Request it anyway? [y/N]", "y"), self.approve_when_asked()])
+        self.follow(*recipes_of("requests", "Copy values"), "dora", [self.approve_when_asked()])
         self.carry_out()
         self.assertEqual(self.stored("shop/replica"), {"USER": "shop", "PASSWORD": VALUE})
 
