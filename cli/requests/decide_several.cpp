@@ -240,7 +240,7 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
     if (given.has(orderOption().name))
         stop(u"Several votes at once are not possible for locked secrets."_s);
     if (given.has(deleteOption().name))
-        stop(u"Deletes are decided one by one."_s);
+        stop(u"Requests to delete a secret are decided one by one."_s);
     // Otherwise a request that has just arrived would get a vote that nobody has meant.
     if (isAlike && (given.has(withoutQuestion) || !canAsk()))
         stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);

@@ -48,6 +48,8 @@ int requestDelete(Session &session, const Invocation &given)
     draft.deletesSecret = true;
     const api::RequestPreview preview = session.call(session.requests().preview, draft);
     stopAtRefusedPath(preview);
+    if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
+        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))), exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
     const bool asks = asksAboutDelete(given);
     QStringList lines = secretWarnings(preview);

@@ -1,7 +1,7 @@
 // What an undo does. From shared/api/change_text.cpp.
 import {visible} from './words.js';
 
-export const restoreEffect = 'The secret comes back with the keys and values that it had. Nobody sees the values.';
+export const restoreEffect = 'The deleted secret comes back with its values. Nobody sees the values.';
 
 /** @param {string} [versionBefore] That of the undone change. */
 export function undoEffect(versionBefore) {

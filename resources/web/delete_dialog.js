@@ -3,7 +3,7 @@ import {Problem, call, poster} from './api.js';
 import {h} from './dom.js';
 import {Slip, ask, field, messageOf} from './forms.js';
 import {follow} from './notices.js';
-import {warningRemarks, withLocalTimes} from './request_text.js';
+import {warningRemarks, warningText, withLocalTimes} from './request_text.js';
 import {navigate} from './router.js';
 import {me} from './session.js';
 import {visible} from './words.js';
@@ -13,19 +13,20 @@ export async function requestDelete(secret) {
   const {provider_type: type, cluster_name: store, kv_mount: mount, effective_ref: ref} = secret.location;
   const target = {target_provider_type: type, target_secret_ref: ref, target_provider_config: mount ? {kvMount: mount} : {},
     ...store ? {cluster_name: store} : {unnamed_store: true}, deletes_secret: true};
-  /** @type {RequestPreview} */
-  let preview;
-  try {
-    preview = await call('requests/preview', {method: 'POST', body: {...target, type: 'patch'}});
-  } catch (error) {
-    await ask({title: 'The delete is not possible now', submit: 'OK', cancel: '', fields: [h('p', {}, messageOf(error))]});
+  const refuse = (/** @type {string} */ why) => ask({title: 'The delete is not possible', submit: 'OK', cancel: '', fields: [h('p', {}, why)]});
+  /** @type {RequestPreview | undefined} */
+  const preview = await call('requests/preview', {method: 'POST', body: {...target, type: 'patch'}})
+    .catch((error) => refuse(messageOf(error)).then(() => undefined));
+  if (!preview) return;
+  if (preview.warnings.includes('cannot_delete')) {
+    await refuse(warningText(preview, 'cannot_delete'));
     return;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, required: preview.require_justification});
   const post = poster();
   let madeId = '';
   const fields = [
-    h('p', {}, 'An agent deletes ', h('strong', {}, visible(secret.secret_name)), ' with all its keys. An undo can bring the secret back.'),
+    h('p', {}, 'An agent deletes ', h('strong', {}, visible(secret.secret_name)), '. An undo can bring the secret back.'),
     ...warningRemarks(preview),
     preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)),
     field('Reason', justification, preview.justification_hint ?? 'Approvers and the audit trail see it. Do not put a value here.')];

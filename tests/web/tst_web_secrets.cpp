@@ -354,7 +354,7 @@ private Q_SLOTS:
         visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
         person.miss(u"Request again"_s);
         person.press(u"Undo…"_s);
-        person.see(u"The secret comes back"_s);
+        person.see(u"The deleted secret comes back"_s);
         person.type(u"Reason"_s, u"still needed"_s);
         person.press(u"Request undo"_s);
         person.see(u"Show the delete that this undoes"_s);
