@@ -146,11 +146,45 @@ class MixedServers(DatabaseTest):
         self.stop(self.old)
         self.assertNotIn(after.encode(), b"".join(stream))
 
-    def sbctl(self, who, words, typed=""):
+    def sbctl(self, who, words, typed="", succeeds=True):
         done = subprocess.run([f"{self.released}/sbctl", *words.split()], input=typed, capture_output=True, text=True, check=False, timeout=120, env={
             "HOME": self.folder, "XDG_RUNTIME_DIR": f"{self.folder}/{who}", "LANG": "C.UTF-8", "SB_SERVER": f"http://127.0.0.1:{self.port}"})
-        self.assertEqual(done.returncode, 0, f"{words}: {done.stderr}")
-        return done.stdout
+        self.assertEqual(done.returncode == 0, succeeds, f"{words}: {done.stderr}")
+        return done.stdout if succeeds else done.stderr
+
+    def test_the_old_sbctl_and_agent_neither_approve_nor_run_a_delete(self):
+        self.migrate(NEW)
+        self.start(NEW)
+        os.mkdir(f"{self.folder}/approver", 0o700)
+        self.sbctl("approver", "login approver@example.org --password-stdin", PASSWORD)
+        old = self.start_agent(self.released, self.agent)
+        self.wait_until_executed(self.approve(self.submit("db", key_values={"K": "tulip"})))
+        body = {"target_provider_type": "file", "target_secret_ref": "db", "justification": "test", "deletes_secret": True}
+        self.assertIn("agent", json.dumps(self.ask(409, "developer", "POST /requests", body)))
+
+        def replace(running, programs):
+            running.terminate()
+            running.wait(60)
+            started = self.start_agent(programs, self.agent)
+            can_delete = f"SELECT abilities ? 'delete' FROM agents WHERE id = '{self.agent['id']}'"
+            wait_for(lambda: self.sql(can_delete) == ("t" if programs == NEW else "f"), "the agent has reported")
+            return started
+
+        new = replace(old, NEW)
+        delete = self.ask(201, "developer", "POST /requests", body)["id"]
+        self.assertIn("browser", self.sbctl("approver", f"request approve {delete}", succeeds=False))
+        self.assertEqual(self.status_of(delete), "pending")
+
+        old = replace(new, self.released)
+        self.ask(200, "approver", f"POST /requests/{delete}/approve", {"deletes_secret": True})
+        # The old agent passes the delete in the queue.
+        self.wait_until_executed(self.approve(self.submit("other", key_values={"K": "rose"})))
+        self.assertEqual(self.sql(f"SELECT status, claimed_by FROM sync_jobs WHERE request_id = '{delete}'"), "queued|")
+        self.assertEqual(self.secret("db"), {"K": "tulip"})
+
+        replace(old, NEW)
+        self.wait_until_executed(delete)
+        self.assertFalse(os.path.exists(f"{self.folder}/secrets/db.json"))
 
     def test_the_old_sbctl_and_agent_work_with_the_new_server(self):
         self.migrate(NEW)
