@@ -183,9 +183,6 @@ JobResult DeleteJob::resultOfDelete(const KeptVersion &deleted) const
             client::SecretState{.exists = true,
                                 .version = deleted.version,
                                 .versionCreatedAt = reportableTime(deleted.times.createdAt)};
-    if (deleted.version != m_named.version)
-        result.note = u"Somebody wrote the secret at the last moment, so version %1 was deleted, "
-                      "too. An undo brings that version back."_s.arg(deleted.version);
     return result;
 }
 

@@ -354,7 +354,6 @@ private Q_SLOTS:
         QVERIFY(deleted.versionBefore != scene.version);
         QCOMPARE(deleted.secretBefore[u"version"].toString(), deleted.versionBefore);
         QVERIFY(!deleted.secretBefore.contains(u"keys"));
-        QVERIFY(deleted.note.contains(deleted.versionBefore));
         QVERIFY(failsWith(scene.endOf(scene.addRestore()), u"is not the one"_s));
         scene.version = deleted.versionBefore;
         VERIFY_SUCCESS(scene.endOf(scene.addRestore()));
