@@ -65,9 +65,11 @@ class Call(BaseHTTPRequestHandler):
 class Line(ThreadingHTTPServer):
     """Serves one process of an agent."""
 
-    def __init__(self, broker, sends_stores):
+    def __init__(self, broker, sends_stores, is_old):
         super().__init__(("127.0.0.1", 0), Call)
         self.broker, self.sends_stores = broker, sends_stores
+        # The server would ask for the keys of a secret by its clock, and so learn of changes at times that no step has chosen.
+        self.hidden_abilities = {"inspect", "delete"} if is_old else {"inspect"}
         self.jobs = queue.Queue()
         # How the agent has ended each claim, by its ID.
         self.endings = {}
@@ -82,9 +84,8 @@ class Line(ThreadingHTTPServer):
         is_well = not any("trouble" in store for store in told.get("stores", []))
         if not self.sends_stores and told.pop("stores", None):
             body = json.dumps(told)
-        # The server would ask for the keys of a secret by its clock, and so learn of changes at times that no step has chosen.
-        if "inspect" in told.get("abilities", []):
-            told["abilities"].remove("inspect")
+        if "abilities" in told:
+            told["abilities"] = [word for word in told["abilities"] if word not in self.hidden_abilities]
             body = json.dumps(told)
         if action == "claim":
             self.claim = told
@@ -122,6 +123,8 @@ class Agent:
         self.create(name)
         self.process = self.line = None
         self.is_revoked = False
+        # It does not announce that it can delete.
+        self.is_old = False
         # A process with this agent's identity and wrong settings. Its `store` is the one that it really reaches.
         self.stray = None
 
@@ -147,7 +150,7 @@ class Agent:
 
     def start(self):
         self.kill()
-        self.line = Line(self.server, self.setup.sends_stores)
+        self.line = Line(self.server, self.setup.sends_stores, self.is_old)
         settings = self.store.backend.agent_settings() | {
             "SB_CP_ENDPOINT": f"http://127.0.0.1:{self.line.server_port}", "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0",
             "SB_AGENT_ID": self.id, "SB_AGENT_SECRET": self.secret, "SB_AGENT_PRIVATE_KEY_FILE": f"{self.files}.key", "SB_CLAIM_INTERVAL": "100ms"}

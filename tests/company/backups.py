@@ -56,7 +56,7 @@ class Restore(Step):
         self.restore(company)
         for request, status in backup.statuses.items():
             for person in APPROVERS if status == "pending" else ():
-                check(not server.attempt(person, f"POST /requests/{request.id}/approve", {})[0], f"{person} can approve {request}")
+                check(not server.attempt(person, f"POST /requests/{request.id}/approve", request.vote)[0], f"{person} can approve {request}")
             for wrap in server.attempt(request.person, f"GET /requests/{request.id}/wraps")[0] or [] if request.kind == "read" else ():
                 check(not server.attempt(request.person, f"POST /requests/{request.id}/wraps/{wrap['id']}/consume")[0],
                       f"{request.person} reveals a value of {request}, which has become {request.status}")

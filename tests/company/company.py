@@ -100,8 +100,7 @@ class Company(contextlib.ExitStack):
 
     def write_by_hand(self, secret, values, days_ago=0):
         secret.store.backend.write(secret, values, days_ago)
-        secret.version = Version(values, secret.store.backend.read(secret)[1], days_ago)
-        secret.deleted = None
+        secret.become(Version(values, secret.store.backend.read(secret)[1], days_ago))
 
     def admin(self, route, body=None):
         return self.server.ask("admin", route, body)
@@ -114,6 +113,8 @@ class Company(contextlib.ExitStack):
         else:
             route = "POST /requests/read" if request.kind == "read" else "POST /requests"
             body |= self.place_of(request.typed, request.mount, request.ref)
+            if request.kind == "delete":
+                body["deletes_secret"] = True
             if request.values:
                 body["key_values"] = {key: value or {"remove": True} for key, value in request.values.items()}
             if request.due:
@@ -151,8 +152,11 @@ class Company(contextlib.ExitStack):
             self.server.await_store_sweep()
             self.look()
 
-    def work(self, first=None, backwards=False, crash=False):
-        """Lets the agents work until none gets a job. The agents of the store `first` ask first."""
+    def work(self, first=None, backwards=False, crash=False, is_victim=lambda _request: True, meanwhile=None):
+        """Lets the agents work until none gets a job. The agents of the store `first` ask first.
+
+        With `crash`, the agent of the first victim dies. `meanwhile` gets that request before its next claim.
+        """
         agents = sorted((agent.stray or agent for agent in self.model.agents.values()), key=lambda agent: agent.store.label != first)
         for request in self.model.requests.values():
             if request.is_open and not request.store:
@@ -162,9 +166,10 @@ class Company(contextlib.ExitStack):
             is_busy = False
             for agent in agents:
                 while jobs := self.claim_jobs(agent, 1 if crash or agent.store.is_away else JOBS_AT_ONCE):
+                    dies = crash and is_victim(self.request_of(jobs[0]))
                     for job in reversed(jobs) if backwards else jobs:
-                        self.carry_out(agent, job, crash and not agent.store.is_away)
-                    is_busy, crash = True, False
+                        self.carry_out(agent, job, dies and not agent.store.is_away, meanwhile)
+                    is_busy, crash = True, crash and not dies
         self.judge.rested()
         self.check_known_values(self.check_pages())
 
@@ -173,7 +178,7 @@ class Company(contextlib.ExitStack):
         if agent.is_running and not (agent.store.is_away and agent.store.was_missed):
             # The server delays the answer to an agent that asks in vain, so nobody asks while the queue is empty.
             while len(jobs) < limit and self.has_jobs() and (job := agent.claim()):
-                self.judge.handed_out(self.request_of(job), agent.store)
+                self.judge.handed_out(self.request_of(job), agent)
                 jobs.append(job)
         return jobs
 
@@ -184,11 +189,13 @@ class Company(contextlib.ExitStack):
     def request_of(self, job):
         return next(request for request in self.model.requests.values() if request.id == job["payload"]["request_id"])
 
-    def carry_out(self, agent, job, crash):
+    def carry_out(self, agent, job, crash, meanwhile):
         store, request = agent.store, self.request_of(job)
         if crash:
             agent.crash_in(job)
             request.has_crashed = True
+            if meanwhile:
+                meanwhile(request)
             job = agent.claim()
             self.judge.check(job and self.request_of(job) is request, "order", f"After a crash, {request} has lost its turn.", request=request)
         ending = agent.carry_out(job)

@@ -23,6 +23,11 @@ PROMISES = {
                "A write of every key ends that.",
     "history": "The history and the warnings of a secret tell all that has happened to it, and nothing of another store.",
     "known": "A value that a user knows and that is still in a store is never reported as replaced. After a plain change, nothing is unclear.",
+    "delete": "A secret disappears only by hand, or by a delete of the version that its voters saw. "
+              "That delete is executed only if the secret is gone.",
+    "old programs": "No vote counts for a delete that its voter was not shown. No agent without the ability gets a delete or a restore.",
+    "undo of a delete": "A restore is executed only if exactly the deleted version is back. It never replaces a live secret.",
+    "stays deleted": "No request from before a delete creates the secret again, and no change from before a delete is undone until the restore.",
     "restore": "Nothing that was open at a backup survives its restore. No change is written, no value is revealed, and no login works.",
     "secrecy": "No answer tells what a store contains that the caller's grants do not cover.",
 }
@@ -63,7 +68,7 @@ class Judge:
         model = self.model
         if request.undone:
             # Such a request has changed nothing.
-            if request.undone.after is request.undone.before:
+            if request.undone.after is request.undone.before or request.undone.is_undone or self.standing_deletes(request.undone):
                 return
             # Any name can have meant the store without one, and may belong to another store by now.
             is_same = model.known.get(model.today(request.undone.name)) is request.undone.secret.store
@@ -73,8 +78,16 @@ class Judge:
         else:
             name = request.typed or (next(iter(model.known)) if len(model.known) == 1 else None)
         is_clear = model.today(name) in model.known and (name or not model.rules.store_names)
+        if is_clear and request.kind == "delete":
+            store = model.known[model.today(name)]
+            page = store.secret(request.mount, request.ref).page
+            is_clear = page.is_present and not page.is_in_doubt and store.name == model.today(name) and model.has_able_agent(store)
         self.check(not (is_clear and model.rules.covers(request.person, model.rule_name(name), request.mount)), "progress",
                    f"The server has refused {request}: {refusal['detail']}", request=request, shown=refusal["error"])
+
+    def standing_deletes(self, change):
+        """Returns the executed deletes after this change or delete that nobody has undone."""
+        return [delete for delete in self.model.deletes_after(change.secret, change.ended_at) if delete.status == "executed" and not delete.is_undone]
 
     def submitted(self, request, answer):
         model = self.model
@@ -83,7 +96,7 @@ class Judge:
         request.store, request.approvals = model.store_called(request.name), answer["required_approvals"]
         # Until a request has a store, rules see the name that was typed.
         request.rule_name, request.warnings = model.rule_name(request.name) if request.store else request.name, answer["warnings"]
-        model.requests[request.label] = request
+        model.requests[request.label], request.submitted_at = request, next(self.turns)
         self.check(model.store_called(shown) is request.store, "store", f"Voters see {request} for “{shown}”.", request=request)
         self.check(request.name or request.store or not model.known, "store",
                    f"Voters see no store for {request}, although the server knows {', '.join(model.known)}.", request=request)
@@ -100,8 +113,26 @@ class Judge:
         self.check(request.approvals == needed, "workflow", f"{request} needs {request.approvals} approvals, not {needed}.", request=request)
         if request.store:
             self.check_warnings(request, answer["warnings"])
+        if request.kind == "delete":
+            self.take_target(request, answer["target_version"])
+        if request.undone:
+            self.check_undo_is_allowed(request, request.undone)
         model.note_half(request)
         self.take_status(request, answer)
+
+    def take_target(self, request, shown):
+        self.check(request.store, "delete", f"{request} is accepted without a store.", request=request)
+        secret = request.store.secret(request.mount, request.ref)
+        known = [page.version for page in reversed(secret.pages) if page.version and str(page.version.number) == shown]
+        self.check(known or secret.page.is_in_doubt, "delete", f"Voters see {request} for the version {shown}, which no agent has reported.",
+                   request=request, secret=secret)
+        request.shown_version, request.target = shown, known[0] if known else None
+
+    def check_undo_is_allowed(self, request, undone):
+        known = undone.secret.page.requests
+        self.check(not undone.is_undone, "undo of a delete", f"{request} is accepted, although {undone} was undone.", request=request)
+        for delete in self.standing_deletes(undone):
+            self.check(not (delete in known and undone in known), "stays deleted", f"{request} is accepted after {delete}.", request=request)
 
     def check_choice(self, request):
         # Requests without a name have always gone to this store.
@@ -203,9 +234,10 @@ class Judge:
         new = sorted(set(names) - set(self.model.known))
         self.check(not new, "names", f"The agent {stray.name} has made {stray.store.label} a further store: {new}.", store=stray.store)
 
-    def handed_out(self, request, store):
-        """The server has given the job of this request to an agent of this store."""
-        model, facts = self.model, {"request": request, "store": store}
+    def handed_out(self, request, agent):
+        """The server has given the job of this request to this agent."""
+        model, store, facts = self.model, agent.store, {"request": request, "store": agent.store}
+        self.check(not (request.needs_ability and agent.is_old), "old programs", f"The old agent {agent.name} gets {request}.", **facts)
         request.is_claimed, request.reached = True, store.secret(request.mount, request.ref)
         self.check(request.is_due, "effect", f"An agent gets {request}, which is {request.status} and not due.", **facts)
         self.check(store is (request.store or request.first_store), "store",
@@ -222,7 +254,7 @@ class Judge:
         expected = {"succeeded": "executed", "failed": "failed", "released": "approved"}[ending["status"]]
         self.check(status == expected, "effect", f"The job has {ending['status']}, but {request} is {status}.", **facts)
         self.check(status == "executed" or self.may_fail(request, secret), "progress", f"{request} is not executed: {ending}", **facts)
-        request.status, request.is_claimed = status, False
+        request.status, request.is_claimed, request.ended_at = status, False, next(self.turns)
         is_being_changed = any(other.is_claimed and other.kind != "read" and other.reached is secret for other in self.model.requests.values())
         if is_being_changed:
             secret.page.is_in_doubt = True
@@ -235,16 +267,49 @@ class Judge:
             self.check_order(request, secret)
             request.secret, request.before = secret, secret.version
             secret.page.requests.append(request)
-            if request.kind != "read":
-                self.check_write(request, secret, *contents[secret])
+            if request.kind == "delete":
+                self.check_delete(request, secret, contents[secret][0])
+            elif request.kind != "read":
+                self.check_stays_deleted(request, secret)
+                (self.check_restore if request.kind == "restore" else self.check_write)(request, secret, *contents[secret])
         for each, (values, number) in contents.items():
             self.check((values, number) == (each.version.values, each.version.number) if each.version else values is None, "effect",
                        f"The job of {request} has changed {each} to {values}.", request=request, secret=each)
 
-    @staticmethod
-    def may_fail(request, secret):
+    def check_delete(self, request, secret, values):
+        self.check_target(request, secret)
+        self.check(values is None, "delete", f"{request} is executed, but {secret} has {values}.", request=request, secret=secret)
+        secret.take_delete(request)
+
+    def check_target(self, request, secret):
+        found = secret.version
+        self.check(found and str(found.number) == request.shown_version and request.target in (found, None), "delete",
+                   f"{request} has deleted another version of {secret} than its voters saw.", request=request, secret=secret)
+
+    def deleted_unreported(self, request, secret):
+        """The agent has died after its delete. The server will never learn whether that has happened."""
+        self.check_target(request, secret)
+        secret.lose_version(request)
+        request.before.was_deleted = secret.page.has_gap = True
+
+    def check_restore(self, request, secret, values, number):
+        deleted, facts = request.undone.before, {"request": request, "secret": secret}
+        self.check(secret.version in (None, deleted), "undo of a delete", f"{request} is executed, although {secret} was created again.", **facts)
+        self.check((values, number) == (deleted.values, deleted.number), "undo of a delete",
+                   f"After {request}, {secret} has {values}, not {deleted.values}.", **facts)
+        secret.take_restore(request.undone)
+
+    def check_stays_deleted(self, request, secret):
+        for delete in [] if secret.version else self.model.deletes_after(secret, request.submitted_at):
+            self.check(False, "stays deleted", f"{request} has created {secret} again after {delete}.", request=request, secret=secret, other=delete)
+
+    def may_fail(self, request, secret):
         if secret.store.is_away:
             return True
+        if request.kind == "delete":
+            return not secret.version or secret.version is not request.target
+        if request.kind == "restore":
+            return not secret.can_restore(request.undone) or self.model.deletes_after(secret, request.submitted_at)
         if not secret.version:
             # A change creates a secret, unless the server has known that to exist.
             return request.kind != "change" or any(page.version for page in secret.pages)
@@ -259,6 +324,9 @@ class Judge:
     def check_order(self, request, secret):
         for other in self.earlier_changes(request):
             store = other.store or other.first_store
+            # A read does not wait for a job that no agent can take.
+            if request.kind == "read" and other.needs_ability and not self.model.has_able_agent(store):
+                continue
             self.check(not store or store.secret(other.mount, other.ref) is not secret, "order",
                        f"{request} of {secret} has overtaken {other}.", request=request, secret=secret, other=other)
 
@@ -282,6 +350,8 @@ class Judge:
             name = self.model.today(request.name)
             store = self.model.known.get(name)
             if request.is_due and store and store is (request.store or request.first_store) and store.name == name and not store.is_away:
+                if any(each.needs_ability for each in [request, *self.earlier_changes(request)]) and not self.model.has_able_agent(store):
+                    continue
                 self.check(not any(agent.is_running for agent in self.model.agents_of(store)), "progress",
                            f"No agent gets {request}, although {store.label} works.", request=request, store=store)
 
@@ -351,7 +421,7 @@ class Judge:
         """`rows` are the report about the person. A store that the server takes for two can have two rows for a key."""
         by_id = {request.id: request for request in self.model.requests.values()}
         in_use = {(request.secret, key) for request in by_id.values() if request.person == person
-                  for key, value in request.known_values.items() if request.secret.version and request.secret.version.values.get(key) == value}
+                  for key, value in request.known_values.items() if self.lasting_values(request.secret).get(key) == value}
         for secret, key in in_use:
             states = [row["state"] for row in rows if by_id[row["request_id"]].secret is secret and row["key"] == key]
             self.check(set(states) - {"replaced"}, "known", f"{person} knows {key} of {secret}, but the report has {states}.", secret=secret)
@@ -360,6 +430,12 @@ class Judge:
             if secret and secret_ids.get(secret) == row["secret_id"] and self.is_plainly_changed(secret, key):
                 self.check(row["state"] == ("current" if (secret, key) in in_use else "replaced"), "known",
                            f"For {person}, {key} of {secret} is {row['state']} after {secret.version.request}.", secret=secret, shown=row)
+
+    @staticmethod
+    def lasting_values(secret):
+        """A delete replaces no value."""
+        version = secret.deleted if secret.deleted_by else secret.version
+        return version.values if version else {}
 
     @staticmethod
     def is_plainly_changed(secret, key):

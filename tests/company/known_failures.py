@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from administrators import (AddAgent, Discover, DropAlias, ForgetStore, KillAgent, MergeStores, NameStore, RenameStore, RevokeAgent, SetPolicy,
                             SetTarget, StartAgent, StartWithIdentity, StartWithName, StartWithoutName, ToggleGrant)
 from backups import BackUp, Restore
+from deletes import CrashInDelete, Delete, ToggleOldAgent, UndoDelete, VoteWithOldClient
 from people import Approve, Change, Probe, Read, Reveal, Stop, Undo
 from world import ByHand, Work
 
@@ -135,6 +136,22 @@ REPAIRED = [
     ("vault", [AddAgent("p", "prod"), SetPolicy("environment_type=prod", 2), RevokeAgent("p"), RenameStore("prod"), ForgetStore("prod-eu"),
                SetTarget("prod"), Change("r", "prod", ref="shop/new")]),
 ]
+
+DISCOVERED = [AddAgent("p", "prod"), Discover("prod")]
+DELETED = [*DISCOVERED, Change("r", "prod", due=5), Approve("r"), Work(), Delete("d", "prod"), Approve("d"), Work()]
+UNDONE = [UndoDelete("u", "d"), Approve("u"), Work()]
+
+# The promises about deletes, each at its sharpest. A random run may miss these orders of steps.
+DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in [
+    [*DELETED, Discover("prod"), *UNDONE, Discover("prod"), UndoDelete("v", "d")],
+    [*DISCOVERED, Delete("d", "prod"), Approve("d"), ByHand("prod", "create again"), Work()],
+    [*DISCOVERED, Delete("d", "prod"), VoteWithOldClient("d"), Approve("d"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete(),
+     UndoDelete("u", "d"), Approve("u"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete()],
+    [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), *UNDONE],
+    [*DELETED, Change("s", "prod"), Approve("s"), Work(), *UNDONE],
+    [*DISCOVERED, Change("r", "prod"), Delete("d", "prod"), Approve("d"), Work(), Approve("r"), Work()],
+    [*DELETED, UndoDelete("v", "d"), *UNDONE, Delete("e", "prod"), Approve("e"), Work(), Approve("v"), Work()],
+]]
 
 
 @dataclass

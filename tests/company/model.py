@@ -61,6 +61,8 @@ class Secret:
     version: Version = None
     # The version that an undelete brings back.
     deleted: Version = None
+    # The request that has deleted that version, if any.
+    deleted_by: "Request" = None
     # Changes whenever the secret loses its earlier versions.
     life: int = 0
     page: Page = field(default_factory=Page)
@@ -124,8 +126,39 @@ class Secret:
         elif request.kind == "undo":
             self.take_undo(request.undone, values)
         if not before or number != before.number:
-            self.version, self.deleted = Version(values, number, request=request), None
+            self.become(Version(values, number, request=request))
         page.is_present, page.version, request.after = True, self.version, self.version
+
+    def become(self, version):
+        self.version, self.deleted, self.deleted_by = version, None, None
+
+    def lose_version(self, request=None):
+        self.version, self.deleted, self.deleted_by = None, self.version, request
+        if request:
+            request.secret, request.before, request.page_before, request.is_kept = self, self.deleted, replace(self.page), True
+
+    def take_delete(self, request):
+        self.lose_version(request)
+        self.page.is_present = False
+        self.page.is_marked = {True} if self.page.outside_at else {False, True}
+
+    def take_restore(self, delete):
+        page, then = self.page, delete.page_before
+        self.become(delete.before)
+        delete.is_kept, delete.is_undone = False, True
+        if page.version is self.version:
+            page.ages = self.ages_after("read", False)
+        else:
+            # Another secret has had the name, or the server has forgotten the store.
+            page.ages, page.own_dues, self.version.was_deleted = then.ages, then.own_dues, True
+        page.is_present, page.version = True, self.version
+        page.is_marked = {True} if page.outside_at else {False, True}
+
+    def can_restore(self, delete):
+        """Vault restores only its newest version. A directory has each deleted file under its own name."""
+        if self.version:
+            return self.version is delete.before
+        return self.deleted is delete.before if self.store.type == "vault" else delete.is_kept
 
     def take_mark(self, request, values):
         """A write of every key ends the mark for a change outside, until it is undone."""
@@ -217,7 +250,9 @@ class Rules:
         facts = {f"cluster_name={name}", f"secret_ref_prefix={request.ref}", "type=read" if request.kind == "read" else "type=patch"}
         if name and name == self.production:
             facts.add("environment_type=prod")
-        return next((count for match, count in reversed(self.policies) if match in facts), 1)
+        needed = next((count for match, count in reversed(self.policies) if match in facts), 1)
+        # A restore never approves itself if its delete has needed a vote.
+        return max(needed, 1) if request.kind == "restore" and request.undone.approvals else needed
 
     def covers(self, person, name, mount):
         return person == "paul" or name in self.grants and mount in (None, DEFAULT_MOUNT)
@@ -225,7 +260,7 @@ class Rules:
 
 @dataclass(eq=False)
 class Request:
-    """`kind` is change, removal, undo or read."""
+    """`kind` is change, removal, undo, delete, restore or read."""
     label: str
     kind: str
     person: str
@@ -248,6 +283,12 @@ class Request:
     approvals: int = None
     status: str = None
     warnings: list = None
+    # For a delete: the version as its voters see it, and the version that the server has known under that number.
+    shown_version: str = None
+    target: Version = None
+    # Its submission and its end, on the judge's clock.
+    submitted_at: int = None
+    ended_at: int = None
     voters: set = field(default_factory=set)
     # Its place among the approved requests.
     turn: int = None
@@ -262,6 +303,9 @@ class Request:
     after: Version = None
     page_before: Page = None
     life: int = None
+    # For a delete: its file lies in the directory, and a restore was executed.
+    is_kept: bool = False
+    is_undone: bool = False
     is_revealed: bool = False
     revealed: dict = field(default_factory=dict)
 
@@ -271,6 +315,15 @@ class Request:
     @property
     def is_open(self):
         return self.status in ("pending", "approved")
+
+    @property
+    def needs_ability(self):
+        return self.kind in ("delete", "restore")
+
+    @property
+    def vote(self):
+        """The body of an approval."""
+        return {"deletes_secret": True} if self.kind == "delete" else {}
 
     @property
     def known_values(self):
@@ -360,6 +413,13 @@ class Model:
 
     def agents_of(self, store):
         return [agent for agent in self.agents.values() if agent.store is store and not agent.is_revoked]
+
+    def deletes_after(self, secret, moment):
+        """Returns the requests that have deleted the secret since."""
+        return [request for request in self.requests.values() if request.kind == "delete" and request.secret is secret and request.ended_at > moment]
+
+    def has_able_agent(self, store):
+        return any(agent.is_running and not agent.is_old and agent.setup.sends_stores for agent in self.agents_of(store))
 
     def is_served(self, name):
         """Whether an agent that is not revoked reports this name."""

@@ -131,13 +131,14 @@ class Approve(Step):
         company.judge.check_status(request, company.status_of(request))
         for person in self.people.split():
             if request.status == "pending":
-                company.judge.voted(request, person, company.server.attempt(person, f"POST /requests/{request.id}/approve", {})[0])
+                company.judge.voted(request, person, company.server.attempt(person, f"POST /requests/{request.id}/approve", request.vote)[0])
 
     def text(self, model):
         voters = self.people.split()
         if self.people == Approve.people:
             voters = voters[:model.requests[self.request].approvals]
-        return "\n".join(f"{person}$ sbctl request approve ${self.request}" for person in voters)
+        flag = " --delete" if model.requests[self.request].vote else ""
+        return "\n".join(f"{person}$ sbctl request approve ${self.request}{flag}" for person in voters)
 
 
 @dataclass

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from administrators import AddAgent, AllowListing, Discover, NameStore, SetPolicy, SetTarget, ToggleGrant
 from backups import BackUp, Restore, with_restore
 from company import Company
+from deletes import Delete, UndoDelete
 from judge import PROMISES
 from people import Approve, Change
 from server import Trouble
@@ -16,7 +17,7 @@ from world import Work
 STEPS_OF_A_SEED = 70
 # What a seed does must not depend on the order of imports.
 KINDS_OF_STEPS = sorted((kind for kind in Step.__subclasses__() if kind not in (BackUp, Restore)),
-                        key=lambda kind: ("people", "administrators", "world").index(kind.__module__))
+                        key=lambda kind: ("people", "administrators", "world", "deletes").index(kind.__module__))
 
 STRICT_PRODUCTION = [SetTarget("prod"), SetPolicy("environment_type=prod", 2)]
 FREE_DEVELOPMENT = [ToggleGrant("dev"), SetPolicy("cluster_name=dev", 0)]
@@ -45,17 +46,19 @@ class Run:
     # What else has gone wrong: a key of PROMISES or "trouble", and its description.
     broken: str = None
     text: str = None
-    executed: int = 0
+    # The kind of each executed request.
+    executed: list = field(default_factory=list)
 
 
 class End(Exception):
     """The run cannot go on."""
 
 
-def random_steps(dice):
+def random_steps(dice, has_deletes):
     yield from dice.one_of(*PREPARED_COMPANIES)
     # Each seed does without some kinds of steps, and has more of others. Rare sequences then become likely in some seeds.
-    liking = {kind: 1 if kind in (Change, Approve, Work) else dice.one_of(0.1, 1, 1, 3) for kind in KINDS_OF_STEPS}
+    liking = {kind: 1 if kind in (Change, Approve, Work, Delete, UndoDelete) else dice.one_of(0.1, 1, 1, 3)
+              for kind in KINDS_OF_STEPS if has_deletes or kind.__module__ != Delete.__module__}
     for _ in range(STEPS_OF_A_SEED):
         step = None
         while not (step and step.is_possible(dice.model)):
@@ -71,7 +74,7 @@ class Simulation:
     def run_seed(self, seed):
         source = random.Random(seed)
         return self.run(source.choice(["vault", "vault", "vault", "file"]),
-                        lambda model: with_restore(random_steps(Dice(source, model)), model, random.Random(f"restore {seed}")))
+                        lambda model: with_restore(random_steps(Dice(source, model), seed % 3 == 2), model, random.Random(f"restore {seed}")))
 
     def replay(self, store_type, steps):
         return self.run(store_type, lambda _model: steps)
@@ -108,7 +111,7 @@ class Simulation:
             except Trouble as trouble:
                 run.broken, run.text = "trouble", f"{trouble}\n{ends_of_logs(company.folder)}"
             finally:
-                run.executed = sum(1 for request in company.model.requests.values() if request.secret)
+                run.executed = [request.kind for request in company.model.requests.values() if request.secret and request.status != "failed"]
         return run
 
     def shrink(self, run):

@@ -1,6 +1,6 @@
 """What all steps share. A step is data, so that a failed run can be repeated with fewer steps.
 
-To add one, derive a class from Step in people.py, administrators.py or world.py. Random runs then take it, too.
+To add one, derive a class from Step in people.py, administrators.py, world.py or deletes.py. Random runs then take it, too.
 """
 
 from dataclasses import MISSING, fields

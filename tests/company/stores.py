@@ -85,7 +85,8 @@ class Directory:
         os.rename(self.file_of(secret), f"{self.file_of(secret)}.away")
 
     def undelete(self, secret):
-        os.rename(f"{self.file_of(secret)}.away", self.file_of(secret))
+        file = self.file_of(secret)
+        os.rename(f"{os.path.dirname(file)}/.deleted-{secret.deleted_by.id}" if secret.deleted_by else f"{file}.away", file)
 
     def destroy(self, secret):
         os.remove(self.file_of(secret))

@@ -13,12 +13,14 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from company import Foundation
-from known_failures import KNOWN_FAILURES, REPAIRED
+from known_failures import DELETES, KNOWN_FAILURES, REPAIRED
 from simulation import Simulation
 
 # These execute many requests, and take the rare steps, too: undo, rename, merge, forget, wrong names and identities, and a restore.
 # The last two have directories as stores. A change of the steps or their weights makes other runs of them.
 FIXED_SEEDS = [71079, 3007, 3054, 3067, 600004, 3042, 3094]
+# These delete and restore secrets, in Vault and in directories.
+FIXED_SEEDS += [14, 38]
 # A company mostly waits for its server.
 COMPANIES_AT_ONCE = 8
 
@@ -34,19 +36,21 @@ def describe(run):
 
 
 def run_seeds(simulation, pool, seeds, seconds):
-    """Returns the runs that have failed. After the first, no further seed begins."""
-    failed, end, waiting = [], time.monotonic() + seconds, iter(seeds)
+    """Returns the runs that have failed, and the kinds of requests that were executed. After a failure, no further seed begins."""
+    failed, kinds, end, waiting = [], set(), time.monotonic() + seconds, iter(seeds)
 
     def take_seeds(_):
         while not failed and time.monotonic() < end and (seed := next(waiting, None)) is not None:
             run = simulation.run_seed(seed)
-            say(f"seed {seed}: {len(run.steps)} steps in {run.type} stores, {run.executed} requests executed"
+            say(f"seed {seed}: {len(run.steps)} steps in {run.type} stores, {len(run.executed)} requests executed"
+                + "".join(f", {run.executed.count(kind)} × {kind}" for kind in ("delete", "restore") if kind in run.executed)
                 + "".join(f"\n    known, at step {step}: {name}" for name, step in run.met.items())
                 + (f"\n    FAILED. To repeat it, use --seed {seed}\n{run.text}" if run.broken else ""))
+            kinds.update(run.executed)
             if run.broken:
                 failed.append(run)
     list(pool.map(take_seeds, range(COMPANIES_AT_ONCE)))
-    return failed
+    return failed, kinds
 
 
 def run_examples(simulation, pool):
@@ -62,7 +66,7 @@ def run_examples(simulation, pool):
         else:
             return True
         return False
-    examples = [(known.name, known.example) for known in simulation.known_failures] + [(None, example) for example in REPAIRED]
+    examples = [(known.name, known.example) for known in simulation.known_failures] + [(None, example) for example in REPAIRED + DELETES]
     return all(list(pool.map(lambda pair: is_as_listed(*pair), examples)))
 
 
@@ -84,7 +88,10 @@ def main():
                 seeds = itertools.count(int(os.environ.get("SB_TEST_SEED", random.randrange(2**30))))
             else:
                 seeds = options.seed or FIXED_SEEDS
-            failed = run_seeds(simulation, pool, seeds, options.seconds or float("inf"))
+            failed, kinds = run_seeds(simulation, pool, seeds, options.seconds or float("inf"))
+        unreached = {"change", "undo", "read", "delete", "restore"} - kinds if seeds is FIXED_SEEDS and not failed else None
+        if unreached:
+            say(f"FAILED: no fixed seed executes these kinds of requests: {', '.join(sorted(unreached))}. Choose other seeds.")
         if failed:
             run = min(failed, key=lambda each: len(each.steps))
             # Each replay of a program that hangs would take minutes.
@@ -92,7 +99,7 @@ def main():
                 say(f"Shrinking {len(run.steps)} steps …")
                 run = simulation.shrink(run)
             say(describe(run))
-        return 0 if are_examples_right and not failed else 1
+        return 0 if are_examples_right and not failed and not unreached else 1
     finally:
         foundation.database.drop()
 

@@ -75,10 +75,13 @@ class ByHand(Step):
         elif self.action == "delete":
             backend.delete(secret)
             secret.version.was_deleted = True
-            secret.version, secret.deleted = None, secret.version
+            secret.lose_version()
         elif self.action == "undelete":
             backend.undelete(secret)
-            secret.version, secret.deleted = secret.deleted, None
+            secret.deleted.was_deleted = True
+            if secret.deleted_by:
+                secret.deleted_by.is_kept = False
+            secret.become(secret.deleted)
         elif self.action == "write the same":
             company.write_by_hand(secret, secret.version.values)
         else:
