@@ -11,9 +11,9 @@ class Requests(DailyUse):
     def test_the_page(self):
         self.open_site(dora="developer", ben="approver", ana="")
         self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old", "OLD_PASSWORD": "older"}, "shop/pay": {"API_KEY": "test"},
-                        "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")
-        for part in (self.change_and_read, self.copy, self.create_and_remove, self.correct_and_undo, self.timed_access,
-                     self.several_at_once, self.ask_a_colleague, self.change_later):
+                        "shop/old": {"A": "1"}, "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")
+        for part in (self.change_and_read, self.copy, self.create_and_remove, self.delete_and_restore, self.correct_and_undo,
+                     self.timed_access, self.several_at_once, self.ask_a_colleague, self.change_later):
             part()
 
     def change_and_read(self):
@@ -32,7 +32,7 @@ class Requests(DailyUse):
         self.assertEqual(self.stored("shop/replica"), {"USER": "shop", "PASSWORD": VALUE})
 
     def create_and_remove(self):
-        self.follow_section("requests", "Creating and deleting secrets", "dora")
+        self.follow_section("requests", "Creating a secret", "dora")
         self.carry_out()
         self.assertEqual(list(self.stored("shop/cache")), ["PASSWORD"])
         self.carry_out(self.change("shop/cache", "--remove", "PASSWORD"))
@@ -49,6 +49,16 @@ class Requests(DailyUse):
         self.follow_section("requests", "Removing keys", "dora")
         self.carry_out()
         self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE})
+
+    def delete_and_restore(self):
+        delete, approve, undo = recipes_of("requests", "Delete a secret")
+        self.follow(delete, "dora")
+        self.follow(approve, "ben")
+        self.sbctl("dora", "request", "watch", self.newest())
+        self.assertIn("shop/old", self.type("sbctl secrets --status missing"))
+        self.follow(undo, "dora")
+        self.carry_out()
+        self.assertEqual(self.stored("shop/old"), {"A": "1"})
 
     def correct_and_undo(self):
         before = self.stored("shop/db")
