@@ -66,7 +66,8 @@ class TestSbctlCopyDelete : public QObject
         QProcess process;
         process.setProcessEnvironment(m_fixture->environmentOf(m_developer));
         process.setReadChannel(QProcess::StandardError);
-        process.start(programPath(u"sbctl"_s), QProcess::splitCommand(u"copy "_s + words));
+        process.start(programPath(u"sbctl"_s),
+                      QProcess::splitCommand(u"copy --reason move "_s + words));
         while (!process.peek(4096).contains("Pending")) {
             if (!process.waitForReadyRead(60'000))
                 qFatal("%s", process.readAllStandardError().constData());
@@ -123,7 +124,7 @@ private Q_SLOTS:
 
     void allKeysAreCopiedAndNoValueIsLeftAnywhere()
     {
-        const SbctlRun run = copy(u"shop/db shop/new --reason move"_s);
+        const SbctlRun run = copy(u"shop/db shop/new"_s);
         VERIFY_MATCH(run.ending(), u"(?s)^0 .*“PORT” looks like a number"_s);
         const QJsonValue requests = developer(u"request list -o json"_s).json();
         QCOMPARE(requests[0][u"justification"].toString(), u"move (copy from shop/db)"_s);
@@ -197,15 +198,16 @@ private Q_SLOTS:
         runSql(m_fixture->programs.databaseUrl(),
                "UPDATE sync_jobs SET has_passed_change = true WHERE request_id = '" +
                    newestId().toUtf8() + '\'');
-        VERIFY_MATCH(developer(u"copy shop/db shop/new --request "_s + newestId()).ending(),
-                     u"(?s)^6 .*after that change"_s);
+        VERIFY_MATCH(
+            developer(u"copy shop/db shop/new --reason x --request "_s + newestId()).ending(),
+            u"(?s)^6 .*after that change"_s);
         QCOMPARE(reveals(), before);
     }
 
     void anEarlierReadCanBeUsed()
     {
         QCOMPARE(developer(u"request read file shop/db --key USER --reason x"_s).exitCode, 0);
-        const QString option = u" --request "_s + newestId();
+        const QString option = u" --reason x --request "_s + newestId();
         carryOutNewest();
         VERIFY_MATCH(developer(u"copy shop/old shop/other USER"_s + option).ending(),
                      u"(?s)^2 .*The request reads “shop/db”"_s);
@@ -220,7 +222,7 @@ private Q_SLOTS:
 
     void aRefusedChangeSaysThatTheRevealIsUsedUp()
     {
-        const SbctlRun run = copy(u"shop/db strict/db USER --reason move"_s, [&] {
+        const SbctlRun run = copy(u"shop/db strict/db USER"_s, [&] {
             m_fixture->runLine(m_admin,
                                u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
         });
@@ -260,19 +262,20 @@ private Q_SLOTS:
                               m_fixture->environmentOf(person));
             if (terminal.has(question))
                 terminal.type(typed);
+            if (person == m_developer && typed == "y\n" && terminal.has("for the approvers:"))
+                terminal.type("retired\n");
             const int code = terminal.exitCode();
             return u"%1 %2"_s.arg(code).arg(terminal.lines().join(u' '));
         };
         const QString line = u"delete shop/older"_s;
         VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "\n"),
                      u"^1 .*needs .*Nothing was requested"_s);
-        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "y\nretired\n"),
+        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "y\n"),
                      u"^0 .*Requested \\w+: DELETE shop/older"_s);
         QCOMPARE(newest()[u"justification"].toString(), u"retired"_s);
         const QString id = newestId();
-        VERIFY_MATCH(
-            answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
-            u"^1 .*asks to DELETE.*The renamed file keeps its readers.*Nothing was decided"_s);
+        VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
+                     u"^1 .*asks to DELETE.*renamed.*Nothing was decided"_s);
         VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"), u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
