@@ -58,7 +58,7 @@ BEGIN
                                        'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
 END $$;
 
--- Whether the keys of `r` may have changed since a patch left its secret with that version. A restore makes no version, so it explains none.
+-- Whether the keys of `r` may have changed since a patch left its secret with that version. Deletes and restores make no version, so they explain none.
 CREATE OR REPLACE FUNCTION sb_changed_since(r access_requests, left_version text, left_at timestamp with time zone) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path FROM CURRENT
@@ -67,10 +67,10 @@ CREATE OR REPLACE FUNCTION sb_changed_since(r access_requests, left_version text
 BEGIN
     RETURN (
         WITH later AS (
-            SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after FROM access_requests n
+            SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after, n.deletes_secret FROM access_requests n
             WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND NOT n.restores_secret AND n.finished_at > left_at
               AND (n.status = 'executed' OR n.outcome = 'unknown')),
-        writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE),
+        writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE AND NOT deletes_secret),
         seen (version) AS (
             SELECT version_before FROM later
             UNION

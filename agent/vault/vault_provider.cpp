@@ -501,6 +501,13 @@ std::optional<WriteResult> VaultProvider::patch(VaultChannel &channel, const Ent
 WriteStep<void> VaultProvider::remove(const Target &target, const StoredSecret &before,
                                       const std::stop_token &stop)
 {
+    // A secret that is created again has the same numbers of versions.
+    const auto now = read(target, stop);
+    if (!now)
+        return notWritten(failure(now));
+    if (!now->exists || now->shownVersion != before.shownVersion ||
+        now->times.createdAt != before.times.createdAt)
+        return notWritten(changedMeanwhile());
     return markVersion(target, u"delete"_s, before.shownVersion, stop);
 }
 

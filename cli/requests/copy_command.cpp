@@ -14,6 +14,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
+#include "shared/client/inventory_api.h"
 #include "shared/codec/json_reader.h"
 #include "shared/contract/limits.h"
 #include "shared/core/clock.h"
@@ -63,6 +64,12 @@ void previewSide(Session &session, CopySide &side, api::RequestType type, const 
         stop(u"These are %1 keys, and a change has at most %2. Name the keys, and copy them in "
              "parts."_s.arg(keys.size())
                  .arg(contract::maxKeysOfRequest));
+    if (keys.size() > 1 && std::ranges::any_of(keys, [&](const QString &key) {
+            return api::isValueKey(side.target.draft.targetProviderType, key);
+        }))
+        stop(harmless(
+            u"In %1, the key “value” is the whole secret. Copy that key by itself, with %2."_s.arg(
+                core::quoted(side.target.name), copyAs)));
     auto answer =
         session.tryCall(session.requests().preview, previewDraftOf(side.target.draft, type, keys));
     if (answer || answer.error().status != 403)
@@ -128,6 +135,10 @@ Copy checkedCopy(Session &session, const Invocation &given)
     previewSide(session, copy.source, api::RequestType::Read, copy.keys);
     previewSide(session, copy.destination, api::RequestType::Patch,
                 copy.renamed(copy.keys.isEmpty() ? copy.source.preview.secretKeys : copy.keys));
+    if (const auto id = copy.destination.preview.secretId;
+        id && !session.call(client::InventoryApi(session.api()).details, *id).mayRequest)
+        stop(harmless(u"You may not request a change of %1."_s.arg(core::quoted(destination.name))),
+             exit_codes::forbidden);
     checkDirection(given, copy, copy.source.preview.isProduction);
     copy.destination.target.typed =
         confirmPlain({lock::typedLocationOf(destination.draft)}, destination.typed);
@@ -178,6 +189,9 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
         stop(harmless(api::warningLines(request).at(at)) + u" Copy the values after that change."_s,
              exit_codes::conflict);
+    // The agent leaves out keys whose names no request can have.
+    if (copy.keys.isEmpty() && !request.note.isEmpty())
+        stop(harmless(request.note) + u" Name the keys to copy."_s, exit_codes::conflict);
     QStringList keys;
     for (const api::WrapInfo &wrap : read.wraps())
         keys.append(wrap.keyName);
@@ -205,7 +219,7 @@ void warnOfType(const CopySide &destination, const client::PatchValue &value)
                 .arg(core::quoted(value.keyName))));
 }
 
-int revealAndSubmit(Session &session, const Copy &copy, AwaitedRead &read)
+int revealAndSubmit(Session &session, Invocation given, const Copy &copy, AwaitedRead &read)
 {
     std::vector<client::PatchValue> values;
     for (const api::WrapInfo &wrap : read.wraps()) {
@@ -213,10 +227,12 @@ int revealAndSubmit(Session &session, const Copy &copy, AwaitedRead &read)
                           .value = read.reveal(wrap)});
         warnOfType(copy.destination, values.back());
     }
-    // After a refused reason, submitEach() asks for another one.
+    // After a refused reason, submitEach() then asks a person for another one.
+    if (!given.has(withoutQuestionOption().name))
+        given.options.remove(copyReason);
     const QString origin = u"(copy from %1)"_s.arg(copy.source.target.name);
     const RequestTarget &target = copy.destination.target;
-    return submitEach(session, {}, {target}, [&](client::RequestDraft draft) {
+    return submitEach(session, given, {target}, [&](client::RequestDraft draft) {
         draft.justification = QString(draft.justification + u' ' + origin).trimmed();
         return sendRequest(session, draft, {.values = &values}, target.typed);
     });
@@ -248,7 +264,7 @@ int copyValues(Session &session, const Invocation &given)
         },
         [&] { checkBeforeReveal(session, given, copy, read); });
     try {
-        return revealAndSubmit(session, copy, read);
+        return revealAndSubmit(session, given, copy, read);
     } catch (const Stop &) {
         printError(u"The reveal is used up, so another try needs a new read."_s);
         throw;

@@ -87,8 +87,9 @@ export function reject(request) {
 
 /** @param {AccessRequest} request */
 export function withdraw(request) {
+  const outcome = request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.';
   const effect = `The request ends${request.approve_count > 0 ? ', and its approvals no longer count' : ''}. ` +
-    (deletesOrRestores(request) ? 'The secret stays as it is.' : request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.');
+    (deletesOrRestores(request) ? 'The secret stays as it is.' : outcome);
   return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('cancel', {actor_id: me().id}));
 }

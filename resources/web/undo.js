@@ -35,7 +35,8 @@ async function askForUndo(request, isAgain) {
       h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note plain'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
       ' This needs the same approvals as any change of this secret.'),
-    ...warnings.filter((code) => code !== 'restores_secret').map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
+    ...warnings.filter((code) => code !== 'restores_secret')
+      .map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
     field('Reason', justification, 'Approvers and the audit trail see it. Do not put a value here.'), !isRestore && later.element];
   const title = corrects ? 'Correct request' : `Undo this ${isRestore ? 'delete' : 'change'}?`;
   await ask({title, submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {

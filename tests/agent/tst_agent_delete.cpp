@@ -335,8 +335,7 @@ private Q_SLOTS:
         const JobEnd end = scene.endOf(scene.addDelete());
         QCOMPARE(end.status, u"failed"_s);
         QCOMPARE(scene.live(), second);
-        // Vault has marked the older version as deleted.
-        QCOMPARE(end.wroteNothing, type != "vault"_L1);
+        QVERIFY(end.wroteNothing);
     }
 
     void aWriteAtTheLastMomentIsReportedAndRestored_data()

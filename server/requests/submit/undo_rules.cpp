@@ -33,6 +33,9 @@ QString whyNoUndo(const AccessRequest &request)
         return u"This request reads values, so there is nothing to undo."_s;
     if (request.restoresSecret)
         return u"A restore cannot be undone. Request a delete of the secret instead."_s;
+    if (request.laterDeleteId && request.deletesSecret)
+        return u"The request %1 has deleted a secret of this name again, and only that delete can be undone. If you want an earlier secret back, restore it in the store."_s
+            .arg(core::toText(*request.laterDeleteId));
     if (request.laterDeleteId)
         return u"A later request has deleted the secret. Undo that delete first: %1."_s.arg(
             core::toText(*request.laterDeleteId));

@@ -180,6 +180,8 @@ private Q_SLOTS:
               std::pair("shop/db shop/new --request=", "^2 .*is empty")})
             VERIFY_MATCH(developer(u"copy --timeout 1s "_s + QString::fromUtf8(words)).ending(),
                          u"(?s)"_s + QString::fromUtf8(said));
+        VERIFY_MATCH(approver(u"copy shop/db shop/cache --reason x"_s).ending(),
+                     u"^4 .*may not request a change of “shop/cache”"_s);
         QCOMPARE(count("access_requests"), before);
         VERIFY_MATCH(copy(u"live/db shop/test --key USER --anyway"_s).ending(), u"^0 "_s);
     }
@@ -192,6 +194,8 @@ private Q_SLOTS:
             copy(u"shop/grows shop/new"_s, [&] { store(u"shop/grows"_s, stored(u"shop/many"_s)); })
                 .ending(),
             u"(?s)^2 .*101 keys.*is withdrawn"_s);
+        store(u"shop/odd"_s, {{u"A"_s, u"1"_s}, {u""_s, u"2"_s}});
+        VERIFY_MATCH(copy(u"shop/odd shop/new"_s).ending(), u"(?s)^6 .*Skipped.*Name the keys"_s);
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
         carryOutNewest();
         // As if the read had passed a change that no agent can take.

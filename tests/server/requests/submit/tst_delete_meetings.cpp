@@ -73,7 +73,16 @@ private Q_SLOTS:
         QCOMPARE(broker.request(change, developer)[u"may_undo"], false);
         QVERIFY(refusalIn(broker.undo(change)).contains(u"Undo that delete first: "_s + id));
         broker.executedRestore(id);
-        // Neither request has changed a key.
+        // Neither request has changed a key, or the whole value.
+        broker.sql("SET session_replication_role = replica; UPDATE access_requests SET "
+                   "target_provider_config = target_provider_config || '{\"wholeValue\": true}' "
+                   "WHERE id = '" +
+                   change.toUtf8() + '\'');
+        QVERIFY(broker.read(u"/requests/%1/undo"_s.arg(change), developer)[u"warnings"]
+                    .toArray()
+                    .isEmpty());
+        broker.sql("SET session_replication_role = replica; UPDATE access_requests SET "
+                   "target_provider_config = target_provider_config - 'wholeValue'");
         QCOMPARE(broker.warningsOf(idIn(broker.undo(change))), QStringList{u"undoes_a_change"_s});
     }
 
@@ -98,6 +107,7 @@ private Q_SLOTS:
         broker.executedDelete();
         broker.approve(waiting);
         QVERIFY(refusalToCreate(broker).contains(u"has deleted the secret again"));
+        QVERIFY(refusalIn(broker.undo(id)).contains(u"only that delete can be undone"));
     }
 
     void neitherCorrectsNorIsCorrectedNorWaits()
