@@ -279,9 +279,7 @@ void CreateAgentDialog::copyConfiguration()
 
 void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
 {
-    m_state->show(
-        Tone::Info,
-        tr("Waiting for %1… You can close this window before it connects.").arg(oneLine(name)));
+    m_state->show(Tone::Info, tr("Waiting for %1…").arg(oneLine(name)));
     auto *pause = new QTimer(this);
     auto *look = new CallSlot(this);
     const auto judge = [this, pause](const ApiResult<api::Agent> &answer) {

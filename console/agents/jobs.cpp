@@ -218,12 +218,12 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
                          std::function<QString(const Job &)> of) -> Column<Job> {
         return {.id = id, .title = title, .text = std::move(of), .width = width, .rank = rank};
     };
-    Column<Job> created = timeColumn(u"created"_s, tr("Created"), 128, &Job::createdAt);
+    Column<Job> created = timeColumn(u"created"_s, tr("Created"), 140, &Job::createdAt);
     created.rank = 1;
     return {{.id = u"status"_s,
              .title = tr("Status"),
              .text = [](const Job &row) { return wordOfJobStatus(row.status); },
-             .width = 112,
+             .width = 132,
              .exact = [](const Job &row) { return row.status.text(); },
              .tone = jobTone,
              .icon = jobIcon},
@@ -239,8 +239,8 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
              .width = 128,
              .exact = [](const Job &row) { return row.type.text(); }},
             // A narrow list tells what has happened and why. The details name the others.
-            text(u"requester"_s, tr("Requester"), 136, 3, &Job::requesterName),
-            text(u"agent"_s, tr("Agent"), 136, 2,
+            text(u"requester"_s, tr("Requester"), 160, 3, &Job::requesterName),
+            text(u"agent"_s, tr("Agent"), 160, 2,
                  [=](const Job &row) { return nameOf(row.claimedBy.value_or(QUuid())); }),
             {.id = u"attempts"_s,
              .title = tr("Attempts"),

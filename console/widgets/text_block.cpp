@@ -101,7 +101,8 @@ void TextBlock::show(const Sentence &sentence, bool hasLinks, const std::functio
         applyMarks();
         // The dots of a capital umlaut are higher than the line.
         QTextFrameFormat frame = document()->rootFrame()->frameFormat();
-        frame.setTopMargin(1);
+        // A low font stands in the middle of the chips and links beside it.
+        frame.setTopMargin(std::max(1, (scaled(20) - fontMetrics().height()) / 2));
         document()->rootFrame()->setFrameFormat(frame);
         forgetHeights();
     }
