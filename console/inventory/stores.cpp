@@ -1,4 +1,5 @@
-// The secret stores with their agents, and the agents that serve no store.
+#include "console/inventory/stores.h"
+
 #include "console/agents/agents.h"
 #include "console/agents/create_agent_dialog.h"
 #include "console/agents/discovery_watch.h"
@@ -30,15 +31,6 @@ QString storeTitle(const Store &store)
     return store.name.isEmpty() ? tr("%1 without a name").arg(store.providerType)
                                 : u"%1 · %2"_s.arg(store.providerType, store.name);
 }
-
-/// A store, or an agent that serves none. Such a row has the ID and the name of the agent.
-struct StoreRow : Store
-{
-    bool isAgent = false;
-    std::vector<Agent> servedBy = {};
-
-    bool operator==(const StoreRow &) const = default;
-};
 
 QString nameOfType(const Store &store)
 {
@@ -171,6 +163,8 @@ std::vector<Fact> storeFacts(const StoreRow &store)
     return facts;
 }
 
+} // namespace
+
 std::vector<Column<StoreRow>> storeColumns()
 {
     const auto ofStore = [](const QString &id, const QString &title,
@@ -190,7 +184,7 @@ std::vector<Column<StoreRow>> storeColumns()
         {.id = u"status"_s,
          .title = tr("Status"),
          .text = [](const StoreRow &row) { return healthOf(row).text; }},
-        {.id = u"agents"_s, .title = tr("Agents"), .text = agentsText},
+        {.id = u"agents"_s, .title = tr("Agents"), .text = agentsText, .isName = true},
         ofStore(u"secrets"_s, tr("Secrets"),
                 [](const Store &store) { return QString::number(store.secretCount); }),
         ofStore(u"automatic"_s, tr("Discovery"), discoveryModeText),
@@ -204,6 +198,8 @@ std::vector<Column<StoreRow>> storeColumns()
                 .simplified();
         })};
 }
+
+namespace {
 
 /// Leaves out what the grey line says.
 std::vector<Note> notesOfStore(const Store &store, const QString &line)

@@ -6,6 +6,7 @@
 #include "console/identity/known_values.h"
 #include "console/identity/trusts.h"
 #include "console/inventory/secret_page_columns.h"
+#include "console/inventory/stores.h"
 #include "console/pages/records.h"
 #include "console/policies/coverage_columns.h"
 #include "console/requests/considered_policy_columns.h"
@@ -121,7 +122,8 @@ void liveOfRequests()
 {
     live<api::AccessRequest>(requestColumns(),
                              {aRequest(u"a"_s), aRequest(u"b"_s, u"executed"_s), aRequest(u"c"_s)});
-    live<api::Agent>(columnsOfAgents(), {anAgent(u"one"_s), anAgent(u"two"_s)});
+    live<StoreRow>(storeColumns(), {{{.id = QUuid::createUuid(), .name = u"eu"_s}},
+                                    {{.id = QUuid::createUuid()}, true, {anAgent(u"one"_s)}}});
     live<api::AuditEvent>(auditEventColumns(), {anEvent(1), anEvent(2)});
     live<api::AccessReportRow>(accessReportColumns(),
                                {{.id = QUuid::createUuid(), .email = u"a"_s},
