@@ -15,6 +15,7 @@
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include <QPushButton>
@@ -47,12 +48,12 @@ void showEntryResult(QLabel &label, const QString &text, const QString &tone)
 
 ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToChange> secrets,
                                          const QString &reason, QWidget *parent)
-    : FormDialog(tr("Change secrets"), tr("&Create request"), Enter::DoesNothing, parent),
+    : FormDialog(tr("Change secrets"), tr("Request &change"), Enter::DoesNothing, parent),
       m_session(session)
 {
     setObjectName(u"changeSeveralDialog"_s);
-    QString hint = tr("Each secret gets a request of its own. Keys without a value stay as they "
-                      "are. A random value breaks a credential that another system has issued.");
+    QString hint = tr("Keys without a value stay as they are. A random value breaks a credential "
+                      "that another system has issued.");
     if (std::cmp_greater(secrets.size(), api::maxAtOnce)) {
         hint += tr(" The form has only the first %1 of %2 secrets.")
                     .arg(api::maxAtOnce)
@@ -65,10 +66,12 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     m_reason->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
     m_reason->setPlaceholderText(tr("Why you need this. Approvers read it."));
     addField(u"/justification"_s, tr("&Reason"), m_reason, hint);
+    m_effect->setObjectName(u"effect"_s);
+    addBelowForm(*m_effect);
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
     column().addStretch(1);
-    countRequests();
+    showEffect();
     m_reason->setFocus();
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
@@ -106,7 +109,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     entry.isBlank = entry.draft.targetKeys.isEmpty();
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->shorten();
-    entry.effect->setObjectName(u"effect"_s);
+    entry.effect->setObjectName(u"ownEffect"_s);
     entry.lockNote->setObjectName(u"lock"_s);
     entry.warnings->setObjectName(u"keyWarnings"_s);
     entry.result->setObjectName(u"result"_s);
@@ -125,7 +128,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     }
     column().addWidget(section);
     connect(entry.tick, &QCheckBox::toggled, entry.values, &QWidget::setEnabled);
-    connect(entry.tick, &QCheckBox::toggled, this, &ChangeSeveralDialog::countRequests);
+    connect(entry.tick, &QCheckBox::toggled, this, &ChangeSeveralDialog::showEffect);
     connect(entry.values, &KeyValueEditor::noticeRaised, this,
             [this](const QString &text) { showProblem(text); });
     connect(entry.values, &KeyValueEditor::edited, this, [this, at = m_entries.size()] {
@@ -138,10 +141,42 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     m_entries.push_back(std::move(entry));
 }
 
-void ChangeSeveralDialog::countRequests()
+void ChangeSeveralDialog::showEffect()
 {
-    const auto count = std::ranges::count_if(m_entries, &Entry::isWanted);
-    sendButton().setText(count > 1 ? tr("&Create %1 requests").arg(count) : tr("&Create request"));
+    // The note does not scroll.
+    constexpr qsizetype maxSharedRules = 3;
+    std::map<QString, QStringList> namesByRule;
+    qsizetype count = 0;
+    bool isProduction = false;
+    for (const Entry &entry : m_entries) {
+        if (!entry.isWanted())
+            continue;
+        namesByRule[entry.rule].append(entry.tick->accessibleName());
+        isProduction = isProduction || entry.isProduction;
+        ++count;
+    }
+    sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count) : tr("Request &change"));
+    QStringList shared;
+    QStringList lines{tr("Each secret gets a request of its own.")};
+    for (const auto &[rule, names] : namesByRule) {
+        if (rule.isEmpty() || shared.size() == maxSharedRules || (names.size() == 1 && count > 1))
+            continue;
+        shared.append(rule);
+        lines.append(count == 1 ? rule
+                                : tr("For %1: %2")
+                                      .arg(names.size() == count ? tr("all %1").arg(count)
+                                                                 : someSecretsText(names),
+                                           rule));
+    }
+    m_effect->show(isProduction ? Tone::Production : Tone::Info, lines.join(u'\n'));
+    for (const Entry &entry : m_entries) {
+        const QStringList keys = keysWithValue(*entry.values);
+        const QStringList own{keys.isEmpty() ? QString()
+                                             : tr("Changes %1.").arg(keys.join(u", "_s)),
+                              shared.contains(entry.rule) ? QString() : entry.rule};
+        showEntryResult(*entry.effect,
+                        entry.isWanted() ? oneLine(own.join(u' ').trimmed()) : QString(), {});
+    }
 }
 
 void ChangeSeveralDialog::previewNext()
@@ -184,11 +219,11 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
     }
     entry.values->offerKeys(preview.secretKeys);
     showLock(entry);
-    const QStringList keys = keysWithValue(*entry.values);
-    const QStringList effect{keys.isEmpty() ? QString() : tr("Changes %1.").arg(keys.join(u", "_s)),
-                             preview.isProduction ? tr("Production.") : QString(),
-                             api::withLocalTimes(preview.approvalText), preview.justificationHint};
-    showEntryResult(*entry.effect, oneLine(effect.join(u' ').simplified()), {});
+    entry.isProduction = preview.isProduction;
+    const QStringList rule{preview.isProduction ? tr("Production.") : QString(),
+                           api::withLocalTimes(preview.approvalText), preview.justificationHint};
+    entry.rule = oneLine(rule.join(u' ').simplified());
+    showEffect();
     const QStringList warnings = previewWarnings(preview);
     if (warnings.isEmpty())
         entry.warnings->hide();
@@ -326,7 +361,7 @@ void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, con
 
 void ChangeSeveralDialog::endAttempt()
 {
-    countRequests();
+    showEffect();
     if (const auto created = std::exchange(m_created, {}); !created.empty()) {
         const QString code = u"value_in_justification"_s;
         const bool isShown = std::ranges::any_of(

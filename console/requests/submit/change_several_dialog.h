@@ -54,6 +54,9 @@ private:
         Banner *warnings = nullptr;
         QLabel *result = nullptr;
         client::IdempotencyKey key = {};
+        /// Who must approve, and what the reason must say. Empty until the server has told it.
+        QString rule = {};
+        bool isProduction = false;
         bool needsPreview = true;
         /// The editor has neither keys nor input, so the known keys may replace its rows.
         bool isBlank = true;
@@ -66,7 +69,8 @@ private:
     using Contents = std::vector<RequestContent>;
 
     void addEntry(const SecretToChange &secret);
-    void countRequests();
+    /// Tells a rule that several secrets share once, in the note above the buttons.
+    void showEffect();
     void previewNext();
     void showPreview(Entry &entry, const api::RequestPreview &preview);
     /// True if a secret may be locked without this form knowing it. It then asks, and sends again.
@@ -81,6 +85,7 @@ private:
     Session &m_session;
     RequestSender m_sender{m_session};
     QPlainTextEdit *m_reason = new QPlainTextEdit(this);
+    Banner *m_effect = new Banner(this);
     std::vector<Entry> m_entries;
     std::vector<api::AccessRequest> m_created;
     /// A value has changed while the form waits for the locks.

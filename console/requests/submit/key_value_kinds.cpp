@@ -28,7 +28,7 @@ void KeyValueEditor::addKinds(Row &row)
     row.kinds->setAccessibleName(tr("Source of the value"));
     row.kinds->setToolTip(tr("Who gives this key its value, or whether the key is removed"));
     for (const auto &[text, tip] :
-         {std::pair(tr("Type"), tr("You type or paste the value")),
+         {std::pair(tr("Enter"), tr("You type or paste the value")),
           std::pair(tr("Random"), tr("The agent makes the value. Nobody else sees it")),
           std::pair(tr("Ask"), tr("A colleague or somebody with a link enters the value")),
           std::pair(tr("Remove"), tr("The agent removes this key from the secret")),
@@ -51,7 +51,7 @@ void KeyValueEditor::followKind(Row &row)
         row.become(Kind::Value);
         return chooseFile(row);
     }
-    // Choosing “Type” again brings the value back.
+    // Choosing “Enter” again brings the value back.
     if (row.takesNoValue() && !row.typed->text().isEmpty()) {
         row.held = row.typed->take();
         row.origin = tr("typed");

@@ -1,6 +1,5 @@
 // The part of SubmitRequestDialog that begins with an earlier request.
 #include "console/requests/submit/submit_request_dialog.h"
-#include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/store_rules.h"
@@ -61,11 +60,7 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
     setHeading(tr("Correct request"));
     sendButton().setText(tr("&Correct request"));
     findChild<QPushButton *>(u"anotherSecret"_s)->hide();
-    QLabel *effect =
-        makeLabel(TextRole::Body,
-                  tr("A new request replaces the first one, and needs its own approvals."), this);
-    effect->setWordWrap(true);
-    column().insertWidget(1, effect);
+    showWorkflow({});
     m_justification->moveCursor(QTextCursor::End);
 }
 

@@ -57,7 +57,11 @@ void SubmitRequestDialog::countSecrets()
         return;
     const qsizetype count =
         m_several->missing().size() + (m_secret->text().trimmed().isEmpty() ? 0 : 1);
-    sendButton().setText(count > 1 ? tr("&Create %1 requests").arg(count) : tr("&Create request"));
+    if (m_patch->isChecked())
+        sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count)
+                                       : tr("Request &change"));
+    else
+        sendButton().setText(count > 1 ? tr("Re&quest %1 reads").arg(count) : tr("Re&quest read"));
 }
 
 void SubmitRequestDialog::submitSeveral(std::vector<client::PatchValue> values)

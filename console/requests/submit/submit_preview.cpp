@@ -97,13 +97,17 @@ void SubmitRequestDialog::showWorkflow(const api::RequestPreview &preview)
     m_justification->setToolTip(m_hint->text().isEmpty() ? m_justification->placeholderText()
                                                          : m_hint->text().toHtmlEscaped());
     // The other secrets of the list may have other workflows.
-    if (!isKnown || !m_several->isEmpty())
+    const bool hasRule = isKnown && m_several->isEmpty();
+    const bool isProduction = hasRule && preview.isProduction;
+    QStringList effect{
+        isProduction ? tr("Production.") : QString(),
+        m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")
+                    : QString(),
+        hasRule ? oneLine(api::withLocalTimes(preview.approvalText)) : QString()};
+    effect.removeAll(QString());
+    if (effect.isEmpty())
         return m_approval->hide();
-    const QString text = oneLine(api::withLocalTimes(preview.approvalText));
-    if (preview.isProduction)
-        m_approval->show(Tone::Production, tr("Production. %1").arg(text));
-    else
-        m_approval->show(Tone::Info, text);
+    m_approval->show(isProduction ? Tone::Production : Tone::Info, effect.join(u' '));
 }
 
 void SubmitRequestDialog::addKeys(const QStringList &keys)

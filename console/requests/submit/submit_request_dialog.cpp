@@ -66,7 +66,7 @@ protected:
 } // namespace
 
 SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent)
-    : FormDialog(tr("Create request"), tr("&Create request"), Enter::DoesNothing, parent),
+    : FormDialog(tr("Create request"), tr("Request &change"), Enter::DoesNothing, parent),
       m_session(session), m_store(store), m_directory(session),
       m_patch(new KindButton(tr("Chan&ge values"), this)),
       m_read(new KindButton(tr("Rea&d values"), this)), m_secret(new SecretPicker(this)),
@@ -212,6 +212,7 @@ void SubmitRequestDialog::followKind()
     setFieldVisible(*m_later, m_patch->isChecked());
     setFieldVisible(*m_due, m_patch->isChecked());
     setFieldVisible(*m_access, !m_patch->isChecked());
+    countSecrets();
     // The error was about the other keys.
     forgetFault(*m_what);
 }

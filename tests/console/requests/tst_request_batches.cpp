@@ -390,18 +390,18 @@ private Q_SLOTS:
         test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
         test::typeInto(dialog, u"value"_s, u"hidden"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
-        pressSend(dialog, u"&Create 3 requests"_s);
+        pressSend(dialog, u"Request 3 &changes"_s);
         QVERIFY(comesToTell(dialog, u"result-shop/a"_s, u"unclear"_s));
         QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
         fixture.proxy.spoilNothing();
-        pressSend(dialog, u"&Create 3 requests"_s);
+        pressSend(dialog, u"Request 3 &changes"_s);
         QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Request created."_s));
         QVERIFY(comesToTell(dialog, u"result-../up"_s, u"No request was created."_s));
         QVERIFY2(dialog->problem().contains(u"../up"_s), qPrintable(dialog->problem()));
         QCOMPARE(page->notice(), u"Created 2 requests. 2 wait for approvers."_s);
         ConsoleFixture::click(ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s));
         test::typeInto(dialog, u"secret"_s, u"shop/c"_s);
-        pressSend(dialog, u"&Create request"_s);
+        pressSend(dialog, u"Request &change"_s);
         test::waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.value("SELECT string_agg(effective_ref, ' ' ORDER BY created_at) "
                                       "FROM access_requests WHERE justification = 'rotate'"),
@@ -417,11 +417,11 @@ private Q_SLOTS:
                                              .targetSecretRef = u"shop/d"_s});
         clickOn(second, u"anotherSecret"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
-        pressSend(second, u"&Create request"_s);
+        pressSend(second, u"Re&quest read"_s);
         QVERIFY(comesToTell(second, u"result-shop/d"_s, u"unclear"_s));
         fixture.proxy.spoilNothing();
         ConsoleFixture::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
-        pressSend(second, u"&Create request"_s);
+        pressSend(second, u"Re&quest read"_s);
         QTRY_COMPARE(ConsoleFixture::child<QLabel>(second, u"result-shop/d"_s)->text(),
                      u"An earlier attempt has arrived with other content. Check its result before "
                      "you send this too."_s);
@@ -454,7 +454,7 @@ private Q_SLOTS:
         dialog = form();
         dialog->startWith(api::DiscoveredSecret{});
         QVERIFY(!dialog->findChild<QToolButton *>(u"remove-shop/a"_s));
-        awaitButton(dialog.get(), u"send"_s, u"&Create request"_s);
+        awaitButton(dialog.get(), u"send"_s, u"Re&quest read"_s);
         dialog.reset();
 
         dialog = form();
@@ -466,7 +466,7 @@ private Q_SLOTS:
         fixture.proxy.spoil("POST /api/v1/requests",
                             {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
                               "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
-        pressSend(dialog.get(), u"&Create 2 requests"_s);
+        pressSend(dialog.get(), u"Request 2 &changes"_s);
         QVERIFY(comesToTell(dialog.get(), u"result-shop/b"_s,
                             u"too old for changes at a later time"_s));
         const QJsonDocument first =

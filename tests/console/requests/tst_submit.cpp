@@ -438,7 +438,7 @@ private Q_SLOTS:
         QVERIFY(file.open() && file.write("a\nb\n") > 0 && file.flush());
         Q_EMIT keys.findChild<QFileDialog *>()->fileSelected(file.fileName());
         QCOMPARE(std::string(keys.values().value().front().value.view()), "a\nb\n");
-        QCOMPARE(kind->currentText(), u"Type"_s);
+        QCOMPARE(kind->currentText(), u"Enter"_s);
     }
 
     void aLineWithoutAClearValueGetsAnEmptyRow()
@@ -481,7 +481,7 @@ private Q_SLOTS:
         QCOMPARE(first(), "typed");
         kind->setCurrentText(u"Random"_s);
         QCOMPARE(first(), "");
-        kind->setCurrentText(u"Type"_s);
+        kind->setCurrentText(u"Enter"_s);
         QCOMPARE(first(), "typed");
         const QList<QToolButton *> bins = keys.findChildren<QToolButton *>(u"removeKey"_s);
         for (QToolButton *bin : bins)
