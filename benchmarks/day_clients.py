@@ -391,7 +391,8 @@ class ConsoleInbox(Inbox):
             self.shown = first_id(self.rows) or self.shown
         if (row := self.find_shown_row()) and row != self.shown_row:
             self.shown_row = row
-            self.details.after_action()
+            if any(row.get(member) != self.request.get(member) for member in ("id", "updated_at", "status", "approve_count", "may_decide")):
+                self.details.after_action()
         elif not row and self.request.get("id") == self.shown and self.request["may_decide"]:
             self.details.after_action()
         self.emergencies.after_change()
@@ -399,7 +400,8 @@ class ConsoleInbox(Inbox):
     async def load_shown(self) -> None:
         async def load_request(path: str) -> None:
             self.request = json.loads(await self.get(path))
-            await self.explain_if_changed(self.request)
+            if "quorum" not in self.request:
+                await self.explain_if_changed(self.request)
 
         if self.shown:
             path = f"{REQUESTS}/{self.shown}"

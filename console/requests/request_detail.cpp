@@ -33,6 +33,16 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
+/// True if the row of a list tells nothing that the details lack.
+bool isAsNewAsRow(const api::AccessRequest &details, const api::AccessRequest &row)
+{
+    return details.approvals && details.id == row.id && details.updatedAt == row.updatedAt &&
+           details.status.text() == row.status.text() && details.approveCount == row.approveCount &&
+           details.commentCount == row.commentCount && details.mayDecide == row.mayDecide &&
+           details.askedValues == row.askedValues &&
+           details.isReadyToReveal() == row.isReadyToReveal();
+}
+
 QString rejectTip(bool isPending)
 {
     return isPending ? tr("Asks for a reason, and ends the request (R in the list)")
@@ -251,8 +261,10 @@ void RequestDetail::makeDetails()
 
 void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
 {
-    if (request == m_row)
+    if (request == m_row || (m_problem.isEmpty() && isAsNewAsRow(m_request, request))) {
+        m_row = request;
         return showSet(set);
+    }
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
         clear();

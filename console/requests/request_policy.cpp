@@ -44,8 +44,10 @@ void RequestPolicy::clear()
 
 void RequestPolicy::follow(const api::AccessRequest &request, bool needsAll)
 {
-    const bool knowsApprovers = !m_validity.hasExpired() && request.updatedAt == m_updatedAt &&
-                                request.approveCount == m_approveCount;
+    // The details of a request with several groups name their approvers.
+    const bool knowsApprovers =
+        request.quorum || (!m_validity.hasExpired() && request.updatedAt == m_updatedAt &&
+                           request.approveCount == m_approveCount);
     const bool isNeeded = needsAll || (request.isPending() && !knowsApprovers);
     if (!isNeeded || request.id.isNull() || !m_session.isSignedIn())
         return;

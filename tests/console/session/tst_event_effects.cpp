@@ -2,7 +2,7 @@
 #include "console/requests/inbox_page.h"
 #include "console/session/event_effects.h"
 #include "shared/core/uuid_text.h"
-#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
 
@@ -168,6 +168,31 @@ private Q_SLOTS:
         QCOMPARE(calls.filter(u"/explain"_s), QStringList());
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"details"_s));
         QCOMPARE(recorder.calls().filter(shown + u"/explain"_s).size(), 1);
+    }
+
+    void whatTheDetailsHaveToldIsNotFetchedAgain()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(R"(UPDATE workflow_definitions SET further_groups = (
+            SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
+            FROM roles WHERE name = 'admin'))");
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
+        CallRecorder recorder(fixture.session());
+        const QString id = fixture.broker.submitPatch();
+        QCOMPARE(recorder.callsAfter(u"request.submit"_s).filter(u"/explain"_s), QStringList());
+        QVERIFY(test::approversIn(inbox).contains(u"approver"_s));
+
+        // The details have a change before its row has.
+        fixture.broker.sql("UPDATE access_requests SET updated_at = now()");
+        inbox->detail().refresh();
+        recorder.calls();
+        inbox->TablePage::refreshAll();
+        QCOMPARE(recorder.calls().filter(id), QStringList());
+        fixture.broker.sql("UPDATE access_requests SET updated_at = now()");
+        inbox->TablePage::refreshAll();
+        QVERIFY(!recorder.calls().filter(id).isEmpty());
     }
 
     void aNewAskIsShownAtOnce()
