@@ -151,7 +151,7 @@ void ObjectSearch::collectLinked(std::vector<PaletteCommand> &found) const
         return;
     const bool isSecret = linked.contains("/secrets/"_L1);
     collect(
-        isSecret ? u"secret"_s : u"inbox"_s, std::array{*id},
+        isSecret ? u"secrets"_s : u"inbox"_s, std::array{*id},
         [&](const QUuid &) {
             return resultTitle(isSecret ? tr("Secret") : tr("Request"), {words});
         },
@@ -169,7 +169,7 @@ void ObjectSearch::offer()
             },
             [](const NameDirectory::Entry &entry) { return core::toText(entry.first); }, found);
     collect(
-        u"secret"_s, m_secrets,
+        u"secrets"_s, m_secrets,
         [this](const api::DiscoveredSecret &secret) {
             QString title =
                 resultTitle(tr("Secret"), {secret.shownName(), secret.matchingKeys.join(u", "_s)});

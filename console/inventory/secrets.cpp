@@ -1,19 +1,16 @@
 // Secrets that agents have discovered, without their values.
 #include "console/agents/discovery_watch.h"
+#include "console/inventory/secret_detail.h"
 #include "console/pages/records.h"
-#include "console/requests/inbox_page.h"
-#include "console/requests/submit/change_several_dialog.h"
-#include "console/requests/submit/submit_request_dialog.h"
-#include "console/session/call_slot.h"
-#include "console/style/text_style.h"
+#include "console/style/icon.h"
 #include "console/tables/columns.h"
 #include "console/texts/secret_text.h"
 #include "console/widgets/banner.h"
 
 #include <algorithm>
 
+#include <QKeyEvent>
 #include <QMenu>
-#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -23,400 +20,405 @@ using api::DiscoveredSecret;
 namespace {
 
 constexpr std::chrono::milliseconds typingPause(350);
-/// In the list of statuses, although they are none.
+/// IDs of views. The others are the statuses of secrets.
+const QString allSecrets;
 const QString pastDue = u"overdue"_s;
 const QString dueSoon = u"due"_s;
 const QString changedOutside = u"outside"_s;
 constexpr std::int64_t dueSoonSeconds = 30LL * 24 * 3600;
+
+/// They have a tab only while they are shown.
+std::vector<HeadingTab> rarerViewsOfSecrets()
+{
+    return {{dueSoon, tr("Due in 30 days"), tr("Secrets that are overdue, or will be soon")},
+            {u"present"_s, tr("Present"), tr("Secrets that agents find")},
+            {u"missing"_s, tr("Missing"), tr("Secrets that agents no longer find")}};
+}
 
 bool isPresent(const DiscoveredSecret &secret)
 {
     return secret.status == api::SecretStatus::Present;
 }
 
-bool isOverdue(const DiscoveredSecret &secret)
-{
-    return secret.dueAt && *secret.dueAt <= currentTime();
-}
-
 /// Servers up to version 0.4.0 send no tags.
-QString alarmsOf(const DiscoveredSecret &secret)
+std::vector<api::RequestTag> tagsOfSecret(const DiscoveredSecret &secret)
 {
-    QStringList texts;
-    for (const api::RequestTag &tag : secret.tags)
-        texts.append(tag.text);
-    if (texts.isEmpty())
-        texts = QStringList{isPresent(secret) ? QString() : tr("missing"),
-                            isOverdue(secret) ? tr("overdue") : QString(),
-                            secret.changedOutsideAt ? tr("changed outside") : QString()};
-    texts.removeAll(QString());
-    return texts.join(u", "_s);
+    if (!secret.tags.empty())
+        return secret.tags;
+    std::vector<api::RequestTag> tags;
+    for (const auto &[isSo, text] :
+         {std::pair(!isPresent(secret), tr("missing")),
+          std::pair(secret.dueAt && *secret.dueAt <= currentTime(), tr("overdue")),
+          std::pair(secret.changedOutsideAt.has_value(), tr("changed outside"))}) {
+        if (isSo)
+            tags.push_back({.text = text, .level = u"warning"_s});
+    }
+    return tags;
 }
 
-Tone toneOfSecret(const DiscoveredSecret &secret)
+ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isByDate)
 {
-    if (secret.changedOutsideAt)
-        return Tone::Bad;
-    return isOverdue(secret) || !isPresent(secret) ? Tone::Warning : Tone::Neutral;
+    ListRow row{.kind = RowKind::Name, .badge = {.icon = u"secret"_s}};
+    const QString name = secret.shownName();
+    // A name may end with a slash.
+    const qsizetype slash = isByDate ? -1 : name.lastIndexOf(u'/', -2);
+    if (!isByDate)
+        row.group = slash > 0 ? oneLine(name.left(slash)) : tr("No folder");
+    if (isProduction && !isByDate)
+        row.groupChip = {tr("Production"), Tone::Production};
+    row.title = oneLine(slash > 0 ? name.mid(slash + 1) : name);
+    if (!secret.matchingKeys.isEmpty())
+        row.title.add(u' ' + oneLine(secret.matchingKeys.join(u", "_s)), Stress::Muted);
+    QStringList remarks;
+    for (const api::RequestTag &tag : tagsOfSecret(secret)) {
+        if (tag.level == "warning"_L1 || tag.level == "danger"_L1)
+            row.chips.push_back({oneLine(tag.text), Tone::Bad});
+        else
+            remarks.append(oneLine(tag.text));
+    }
+    // Only a date that is near has a tag.
+    if (isByDate && secret.dueAt && *secret.dueAt > currentTime().plusSeconds(dueSoonSeconds))
+        remarks.prepend(tr("due %1").arg(relativeText(*secret.dueAt)));
+    row.aside = remarks.join(u" · "_s);
+    return row;
 }
 
-SecretToChange toChange(const DiscoveredSecret &secret)
-{
-    client::RequestDraft draft{
-        {.targetProviderType = secret.providerType, .targetSecretRef = secret.secretRef}};
-    if (const QString mount = mountOf(secret); !mount.isEmpty())
-        draft.targetProviderConfig.insert(u"kvMount"_s, mount);
-    if (secret.clusterName.isEmpty())
-        draft.unnamedStore = true;
-    else
-        draft.clusterName = secret.clusterName;
-    if (secret.projectId)
-        draft.project = core::toText(*secret.projectId);
-    draft.environment = secret.environment;
-    return {.name = secret.shownName(), .draft = draft};
-}
-
-bool isLabel(const QString &word)
-{
-    return word.indexOf(u':') > 0;
-}
-
-/// Splits `a:b c:d` into its words.
-QStringList wordsFrom(const QString &text)
-{
-    static const QRegularExpression separators(u"[,\\s]+"_s);
-    return text.split(separators, Qt::SkipEmptyParts);
-}
-
-/// A word without a colon is still being typed and is ignored.
-QStringList labelsFrom(const QString &text)
-{
-    QStringList labels = wordsFrom(text);
-    labels.removeIf([](const QString &word) { return !isLabel(word); });
-    return labels;
-}
-
-class SecretsPage final : public RecordPage<DiscoveredSecret>
+class SecretsPage final : public TablePage
 {
 public:
     SecretsPage(const PageInfo &info, const PageContext &context, QWidget *parent)
-        : RecordPage(info, context, parent), m_labels(new QLineEdit(this)),
-          m_problem(makeLabel(TextRole::Body, {}, this)), m_status(new QComboBox(this))
+        : TablePage(info, context, parent), m_detail(*this, context)
     {
-        start(record());
+        showSplit(m_model, m_detail.view());
+        makeList();
+        makeSearch();
+        makeHeading();
         explainEmptyList();
-        panel().searchOnServer();
-        panel().quickFilter().setToolTip(
-            tr("Words in the name, keys, provider, store or KV mount, in any order"));
-        makeFilters();
-        makeAlarms();
-        makeButtons();
-        m_typing.setSingleShot(true);
-        m_typing.setInterval(typingPause);
-        connect(&m_typing, &QTimer::timeout, this, &SecretsPage::startOver);
-        connect(&panel().quickFilter(), &QLineEdit::textChanged, this,
-                [this] { m_typing.start(); });
-        connect(&panel().quickFilter(), &QLineEdit::returnPressed, this, [this] {
-            m_typing.stop();
-            m_isEntering = true;
-            startOver();
-        });
+        connect(&m_names, &NameDirectory::changed, this, [this] { m_model.refreshTexts(); });
     }
 
     ~SecretsPage() override
     {
         // The base classes delete the list later, which can change its selection.
-        panel().view().disconnect(this);
+        panel().view().removeEventFilter(this);
         panel().view().selectionModel()->disconnect(this);
     }
 
-    /// Selects a secret, given as `ID PATH`. The server searches for it, as the list can be long.
-    /// `status=overdue` shows the overdue secrets instead.
-    void open(const QString &secret) override
+    /// Shows the secret of a `secretArgument`, and looks up its keys. `status=overdue` shows a
+    /// view, and any other text is searched.
+    void open(const QString &argument) override
     {
-        if (secret.startsWith("status="_L1))
-            return showOnly(secret.section(u'=', 1));
-        m_labels->clear();
-        m_status->setCurrentIndex(0);
-        panel().quickFilter().setText(secret.section(u' ', 1));
-        m_typing.stop();
-        startOver();
-        RecordPage::open(secret.section(u' ', 0, 0));
+        const auto id = core::uuidFromText(argument.section(u' ', 0, 0));
+        if (!id) {
+            const bool isView = argument.startsWith("status="_L1);
+            clearFilters();
+            panel().quickFilter().setText(isView ? QString() : argument);
+            return showView(isView ? argument.section(u'=', 1) : allSecrets);
+        }
+        m_keepsDetail = true;
+        m_detail.showId(*id, argument.section(u' ', 1));
+        panel().view().selectSourceRow(-1);
+        panel().view().selectSourceRow(m_model.rowOf(core::toText(*id)));
+        split().openDetail();
     }
 
 protected:
-    /// The row says it all, and Enter opens the secret.
-    void showRow(int) override {}
+    void fetch(const client::PageRequest &page) override
+    {
+        QObject *context = callContext();
+        const client::SecretFilter wanted = filter();
+        session().apis().inventory.secrets(
+            wanted, page, context,
+            [this, page, take = receiving(m_model), hasLabels = !wanted.labels.isEmpty()](
+                client::ApiResult<client::Page<DiscoveredSecret>> answer) {
+                if (answer && page.cursor.isEmpty()) {
+                    // A word with a colon can also be a name with its store.
+                    if (hasLabels && answer->items.empty() && std::exchange(m_readsLabels, false))
+                        return fetch(page);
+                    m_gap = oneLine(answer->note);
+                }
+                take(std::move(answer));
+            });
+    }
 
     void fetchRelated() override
     {
-        RecordPage::fetchRelated();
+        m_readsLabels = true;
+        m_detail.refresh();
         QObject *context = m_summaryCall.start();
         session().apis().inventory.summary(
-            context,
-            m_summaryCall.ending<api::SecretsSummary>(
-                [this](const client::ApiResult<api::SecretsSummary> &answer) {
-                    if (answer)
-                        return showAlarms(*answer);
-                    // The window tells of an ended session and of a server that is away.
-                    if (answer.error().kind == client::ApiError::Kind::Refused &&
-                        answer.error().status != 401 && !client::isMissingFeature(answer.error()))
-                        m_alarms->show(Tone::Warning, tr("Overdue secrets could not be counted. %1")
-                                                          .arg(problemText(answer.error())));
-                }));
+            context, m_summaryCall.ending<api::SecretsSummary>(
+                         [this](const client::ApiResult<api::SecretsSummary> &answer) {
+                             m_summary = answer.value_or(api::SecretsSummary());
+                             // The window tells of an ended session and of a server that is away.
+                             const bool isTold =
+                                 answer || answer.error().kind != client::ApiError::Kind::Refused ||
+                                 answer.error().status == 401 ||
+                                 client::isMissingFeature(answer.error());
+                             m_summaryProblem = isTold ? QString() : problemText(answer.error());
+                             showTabs();
+                             showNote();
+                         }));
     }
 
     void received() override
     {
-        QSet<QUuid> projects;
-        for (const DiscoveredSecret &secret : model().rows()) {
-            if (secret.projectId)
-                projects.insert(*secret.projectId);
-        }
-        names().learn(NameDirectory::Kind::Projects, projects);
+        learnNames();
         explainEmptyList();
-        if (model().rows().empty() && session().may(model::permissions::agentList))
+        if (m_model.rows().empty() && session().may(model::permissions::agentList))
             askForFailingStore();
-        panel().view().groupBy(isAboutDates() ? QStringList()
-                                              : QStringList{u"project"_s, u"environment"_s});
-        RecordPage::received();
-        offerButtons();
+        TableView &list = panel().view();
+        const int shown = m_model.rowOf(core::toText(m_detail.shownId()));
+        const bool keepsDetail = std::exchange(m_keepsDetail, true) && !m_detail.shownId().isNull();
+        if (list.selectedSourceRows().empty() && shown >= 0) {
+            list.selectSourceRow(shown);
+        } else if (list.selectedSourceRows().empty() && !keepsDetail) {
+            m_detail.show({});
+            list.selectSourceRow(panel().filter().mapToSource(panel().filter().index(0, 0)).row());
+        }
+        showSelected();
+        showTabs();
+        showNote();
         if (std::exchange(m_isEntering, false) && panel().quickFilter().hasFocus())
             panel().enterList();
     }
 
+    /// On some desktops, one click activates a row. That must not start a job.
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const int key =
+            event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+        if (watched != &panel().view() || (key != Qt::Key_Return && key != Qt::Key_Enter))
+            return TablePage::eventFilter(watched, event);
+        m_detail.lookUpKeys();
+        split().openDetail();
+        return true;
+    }
+
 private:
-    Record<DiscoveredSecret> record()
+    void makeList()
     {
-        const NameOf nameOf = std::cref(names());
-        const auto isProduction = [this](const DiscoveredSecret &secret) {
-            return names().isProduction(secret.projectId.value_or(QUuid()),
-                                        secret.environment.value_or(QString()));
+        panel().setRowName(tr("secret"), tr("secrets"));
+        panel().searchOnServer();
+        const auto rowAt = [this](int row) {
+            const DiscoveredSecret &secret = m_model.at(row);
+            return rowOfSecret(secret, isProduction(secret), isByDate());
         };
-        return {.one = tr("secret"),
-                .many = tr("secrets"),
-                .columns = secretColumns(nameOf, isProduction),
-                .names = {NameDirectory::Kind::Environments},
-                .list =
-                    [this](const client::PageRequest &page, QObject *caller,
-                           const client::PeopleCallback<client::Page<DiscoveredSecret>> &done) {
-                        fetchSecrets(page, caller, done);
-                    },
-                .creation = discovery<DiscoveredSecret>(session(), *this)};
+        m_model.setSpokenText([rowAt](int row) { return spokenText(rowAt(row)); });
+        panel().showAsRows(rowAt, tr("Name, key or label"));
+        split().setListWidth(Split::ListWidth::Short);
+        m_note->setObjectName(u"listNote"_s);
+        auto *above = new QWidget(this);
+        auto *margins = new QVBoxLayout(above);
+        margins->setContentsMargins(12, 0, 12, 0);
+        margins->addWidget(m_note);
+        panel().addAboveRows(*above);
+        connect(m_note, &Banner::actionTriggered, this,
+                [this] { m_detail.changeSeveral(secretsWithWork()); });
+        TableView &list = panel().view();
+        list.setAccessibleDescription(
+            tr("Enter looks up the keys. The menu key shows more actions."));
+        list.allowSeveral();
+        list.installEventFilter(this);
+        connect(list.selectionModel(), &QItemSelectionModel::selectionChanged, this,
+                &SecretsPage::showSelected);
+        connect(&list, &TableView::doubleClicked, &m_detail, &SecretDetail::lookUpKeys);
+        connect(&list, &TableView::contextMenuWanted, this,
+                [this](QMenu *menu) { m_detail.fillMenu(*menu); });
+        connect(&panel(), &TablePanel::emptyActionTriggered, m_discovery, &DiscoveryWatch::start);
     }
 
-    void fetchSecrets(const client::PageRequest &page, QObject *caller,
-                      const client::PeopleCallback<client::Page<DiscoveredSecret>> &done)
+    void makeSearch()
     {
-        session().apis().inventory.secrets(
-            filter(), page, caller,
-            [this, done, isFirst = page.cursor.isEmpty()](
-                client::ApiResult<client::Page<DiscoveredSecret>> answer) {
-                if (answer && isFirst) {
-                    m_gap->setText(oneLine(answer->note));
-                    m_gap->setVisible(!answer->note.isEmpty());
-                }
-                done(std::move(answer));
-            });
-    }
-
-    void makeAlarms()
-    {
-        m_gap->setObjectName(u"searchGap"_s);
-        m_gap->setWordWrap(true);
-        m_gap->hide();
-        column().insertWidget(0, m_gap);
-        m_alarms->setObjectName(u"alarms"_s);
-        column().insertWidget(0, m_alarms);
-        connect(m_alarms, &Banner::actionTriggered, this, [this] { showOnly(m_offeredStatus); });
-        connect(m_status, &QComboBox::currentIndexChanged, this, [this] {
-            // The server's order is that of the work.
-            if (isAboutDates())
-                panel().view().sortByColumn(-1, Qt::AscendingOrder);
+        QLineEdit &search = panel().quickFilter();
+        search.setToolTip(
+            tr("Words in the name, keys, provider, store or KV mount, and labels such "
+               "as app:shop (Ctrl+F)"));
+        m_typing.setSingleShot(true);
+        m_typing.setInterval(typingPause);
+        connect(&m_typing, &QTimer::timeout, this, &SecretsPage::startList);
+        connect(&search, &QLineEdit::textChanged, this, [this] { m_typing.start(); });
+        connect(&search, &QLineEdit::returnPressed, this, [this] {
+            m_isEntering = true;
+            startList();
         });
     }
 
-    /// Its button leads to the next list that has work, and at last back to all secrets.
-    void showAlarms(const api::SecretsSummary &summary)
+    void makeHeading()
     {
-        if (summary.text.isEmpty())
-            return m_alarms->hide();
-        const QString status = m_status->currentData().toString();
-        QString action = tr("Show all");
-        m_offeredStatus.clear();
-        if (summary.overdue > 0 && status != pastDue && status != changedOutside) {
-            m_offeredStatus = pastDue;
-            action = tr("Show overdue");
-        } else if (summary.changedOutside > 0 && status != changedOutside) {
-            m_offeredStatus = changedOutside;
-            action = tr("Show changed outside");
-        }
-        m_alarms->show(Tone::Warning, oneLine(summary.text), action);
+        connect(&heading(), &PageHeading::tabChosen, this, [this](const QString &view) {
+            showView(view);
+            // The arrow keys of the tabs lead from view to view.
+            if (!heading().tabs().hasFocus())
+                takeFocus();
+        });
+        showTabs();
+        auto *options = new QPushButton(tr("&Options"), this);
+        options->setObjectName(u"listOptions"_s);
+        options->setToolTip(tr("Orders, filters and exports the list, or discovers secrets"));
+        setTone(*options, u"quiet"_s);
+        options->setMenu(makeOptions(options));
+        headingBar().addWidget(options);
+        if (!session().may(model::permissions::secretRequest))
+            return;
+        auto *add = new QPushButton(icon(u"add"_s), tr("New secret…"), this);
+        add->setObjectName(u"newSecret"_s);
+        add->setToolTip(tr("Requests the first values of a secret"));
+        headingBar().addWidget(add);
+        connect(add, &QPushButton::clicked, this, [this] { m_detail.requestNew(); });
     }
 
-    void showOnly(const QString &status)
+    QMenu *makeOptions(QWidget *parent)
     {
-        m_labels->clear();
-        clearFilters();
+        auto *menu = new QMenu(parent);
+        QAction *byDate = menu->addAction(tr("&Order by due date"), this, [this] {
+            m_wantsDates = !m_wantsDates;
+            showView(m_view);
+        });
+        byDate->setCheckable(true);
+        connect(menu, &QMenu::aboutToShow, this, [this, byDate] {
+            byDate->setChecked(isByDate());
+            byDate->setEnabled(!isAboutDates());
+        });
+        QMenu *only = menu->addMenu(icon(u"filter"_s), tr("&Show only"));
+        for (const HeadingTab &view : rarerViewsOfSecrets())
+            only->addAction(view.title, this, [this, id = view.id] { showView(id); });
+        only->addSeparator();
+        const QStringList filtered{u"cluster"_s, u"project"_s, u"environment"_s};
+        for (int column = 0; column < m_model.columnCount(); ++column) {
+            if (filtered.contains(m_model.columnId(column)))
+                only->addAction(
+                    tr("%1…").arg(m_model.headerData(column, Qt::Horizontal).toString()), this,
+                    [this, column] { panel().view().askForFilter(column); });
+        }
+        menu->addAction(icon(u"export"_s), tr("&Export…"), &panel(), &TablePanel::chooseExport);
+        if (session().may(model::permissions::jobCreate))
+            menu->addAction(icon(u"search"_s), tr("&Discover secrets…"), m_discovery,
+                            &DiscoveryWatch::start);
+        return menu;
+    }
+
+    void showTabs()
+    {
+        const auto titled = [](const QString &title, std::int64_t count) {
+            return count > 0 ? u"%1 %2"_s.arg(title, QLocale().toString(qint64{count})) : title;
+        };
+        // The number of a list that is searched or partly loaded would not be that of all secrets.
+        if (m_view == allSecrets && panel().quickFilter().text().isEmpty())
+            m_total = m_model.hasMore() ? 0 : m_model.rowCount();
+        std::vector<HeadingTab> tabs{
+            {allSecrets, titled(tr("All"), m_total), tr("All secrets that you may list")},
+            {pastDue, titled(tr("Overdue"), m_summary.overdue),
+             tr("The most overdue secret first")},
+            {changedOutside, titled(tr("Changed outside"), m_summary.changedOutside),
+             tr("Secrets that somebody has changed directly in their store")}};
+        std::ranges::copy_if(rarerViewsOfSecrets(), std::back_inserter(tabs),
+                             [this](const HeadingTab &tab) { return tab.id == m_view; });
+        heading().setTabs(tabs, m_view);
+    }
+
+    /// Says what the list lacks, or offers its work.
+    void showNote()
+    {
+        const std::size_t work = isAboutDates() && session().may(model::permissions::secretRequest)
+                                     ? secretsWithWork().size()
+                                     : 0;
+        QStringList lines{
+            m_summaryProblem.isEmpty()
+                ? QString()
+                : tr("Overdue secrets could not be counted. %1").arg(m_summaryProblem),
+            m_gap, isAboutDates() ? oneLine(m_summary.text) : QString()};
+        lines.removeAll(QString());
+        if (lines.isEmpty() && work > 0)
+            lines.append(tr("One form can change these secrets."));
+        if (lines.isEmpty())
+            return m_note->hide();
+        m_note->show(m_summaryProblem.isEmpty() ? Tone::Info : Tone::Bad, lines.join(u' '),
+                     work > 0 ? tr("Change %1…").arg(work) : QString());
+    }
+
+    void showView(const QString &view)
+    {
+        m_view = view;
+        m_model.clear();
+        m_note->hide();
+        startList();
+    }
+
+    void startList()
+    {
         m_typing.stop();
-        const int at = status.isEmpty() ? 0 : std::max(0, m_status->findData(status));
-        if (at == m_status->currentIndex())
-            startOver();
-        m_status->setCurrentIndex(at);
+        m_keepsDetail = false;
+        startOver();
     }
 
-    [[nodiscard]] bool isAboutDates() const
+    /// The detail keeps a secret that has left the list.
+    void showSelected()
     {
-        const QString status = m_status->currentData().toString();
-        return status == pastDue || status == dueSoon;
+        std::vector<DiscoveredSecret> selected;
+        for (const int row : panel().view().selectedSourceRows())
+            selected.push_back(m_model.at(row));
+        if (!selected.empty() || m_detail.shownId().isNull())
+            m_detail.show(std::move(selected));
     }
 
-    void makeButtons()
-    {
-        TableView &view = panel().view();
-        view.allowSeveral();
-        auto *bar = new QHBoxLayout;
-        bar->setSpacing(spacing::one);
-        column().addLayout(bar);
-        const auto add = [this, bar](const QString &name, const QString &text, const QString &what,
-                                     const std::function<void()> &action) {
-            auto *button = new QPushButton(text, this);
-            button->setObjectName(name);
-            button->setToolTip(what);
-            button->setAutoDefault(false);
-            bar->addWidget(button);
-            connect(button, &QPushButton::clicked, this, action);
-            return button;
-        };
-        m_show = add(u"showSecret"_s, tr("Sho&w secret"),
-                     tr("Opens its keys, its open requests and its history"),
-                     [this] { showSecret(model().at(currentRow())); });
-        openWith(*m_show);
-        m_request = add(u"requestAccess"_s, tr("&Read…"), tr("Opens a new request for this secret"),
-                        [this] { openDialog(requestFor(model().at(currentRow()), window())); });
-        m_change = add(u"changeSelected"_s, tr("&Change…"),
-                       tr("Opens one form for the selected secrets. Shift or Ctrl selects several"),
-                       [this] { change(panel().view().selectedSourceRows()); });
-        m_changeDue = add(u"changeDue"_s, tr("Change &all due…"),
-                          tr("Opens one form for the listed secrets for which no change waits"),
-                          [this] { change(rowsWithWork()); });
-        setTone(*m_changeDue, u"primary"_s);
-        bar->addStretch(1);
-        connect(&view, &TableView::currentSourceRowChanged, this, &SecretsPage::offerButtons);
-        connect(view.selectionModel(), &QItemSelectionModel::selectionChanged, this,
-                &SecretsPage::offerButtons);
-        connect(&view, &TableView::contextMenuWanted, this, [this](QMenu *menu) {
-            for (const QPushButton *button : {m_show, m_request, m_change}) {
-                if (button->isVisible())
-                    menu->addAction(button->text(), button, &QPushButton::click);
-            }
-        });
-        offerButtons();
-    }
+    [[nodiscard]] bool isAboutDates() const { return m_view == pastDue || m_view == dueSoon; }
 
-    void offerButtons()
-    {
-        const bool mayRequest = session().may(model::permissions::secretRequest);
-        const std::size_t selected = panel().view().selectedSourceRows().size();
-        m_show->setEnabled(currentRow() >= 0);
-        m_request->setVisible(mayRequest);
-        m_request->setEnabled(currentRow() >= 0 && selected < 2);
-        m_change->setVisible(mayRequest);
-        m_change->setEnabled(selected > 0);
-        m_change->setText(selected > 1 ? tr("&Change %1 secrets…").arg(selected) : tr("&Change…"));
-        m_changeDue->setVisible(mayRequest && isAboutDates() && !rowsWithWork().empty());
-    }
+    [[nodiscard]] bool isByDate() const { return m_wantsDates || isAboutDates(); }
 
-    std::vector<int> rowsWithWork()
+    /// Returns the listed secrets that have a date, and for which no change waits.
+    std::vector<DiscoveredSecret> secretsWithWork()
     {
-        const TableFilterModel &shown = panel().filter();
-        std::vector<int> rows;
-        for (int at = 0; at < shown.rowCount(); ++at) {
-            const int row = shown.mapToSource(shown.index(at, 0)).row();
-            if (row >= 0 && model().at(row).dueAt && isPresent(model().at(row)) &&
-                !model().at(row).changeWaits.value_or(false))
-                rows.push_back(row);
+        std::vector<DiscoveredSecret> secrets;
+        for (int row = 0; row < m_model.rowCount(); ++row) {
+            const DiscoveredSecret &secret = m_model.at(row);
+            if (panel().filter().matches(row) && secret.dueAt && isPresent(secret) &&
+                !secret.changeWaits.value_or(false))
+                secrets.push_back(secret);
         }
-        return rows;
-    }
-
-    void change(const std::vector<int> &rows)
-    {
-        std::vector<SecretToChange> secrets;
-        secrets.reserve(rows.size());
-        for (const int row : rows)
-            secrets.push_back(toChange(model().at(row)));
-        auto *dialog = new ChangeSeveralDialog(session(), std::move(secrets), {}, window());
-        connect(dialog, &ChangeSeveralDialog::told, this, &Page::tell);
-        openDialog(dialog);
+        return secrets;
     }
 
     client::SecretFilter filter()
     {
-        client::SecretFilter wanted{.search = panel().quickFilter().text().simplified(),
-                                    .labels = labelsFrom(m_labels->text()),
-                                    .withKeys = true,
-                                    .order = isAboutDates() ? api::SecretOrder::Due
-                                                            : api::SecretOrder::Project};
-        const QString status = m_status->currentData().toString();
-        if (status == pastDue)
+        client::SecretFilter wanted{.withKeys = true,
+                                    .order = isByDate() ? api::SecretOrder::Due
+                                                        : api::SecretOrder::Project};
+        QStringList words;
+        for (const QString &word : panel().quickFilter().text().simplified().split(u' '))
+            (m_readsLabels && word.indexOf(u':') > 0 ? wanted.labels : words).append(word);
+        wanted.search = words.join(u' ');
+        if (m_view == pastDue)
             wanted.dueBefore = currentTime();
-        else if (status == dueSoon)
+        else if (m_view == dueSoon)
             wanted.dueBefore = currentTime().plusSeconds(dueSoonSeconds);
-        else if (status == changedOutside)
+        else if (m_view == changedOutside)
             wanted.changedOutside = true;
         else
-            wanted.status = status;
+            wanted.status = m_view;
         return wanted;
     }
 
-    void showSecret(const DiscoveredSecret &secret)
+    /// Servers up to version 0.4.0 send neither the name of the project nor the type of the
+    /// environment.
+    void learnNames()
     {
-        Q_EMIT pageWanted(u"secret"_s, secretArgument(secret.id, secret.shownName()));
+        QSet<QUuid> projects;
+        for (const DiscoveredSecret &secret : m_model.rows()) {
+            if (secret.projectId && secret.projectName.isEmpty())
+                projects.insert(*secret.projectId);
+        }
+        if (projects.isEmpty())
+            return;
+        m_names.learn(NameDirectory::Kind::Projects, projects);
+        m_names.refresh(NameDirectory::Kind::Environments);
     }
 
-    void makeFilters()
+    [[nodiscard]] bool isProduction(const DiscoveredSecret &secret) const
     {
-        m_labels->setObjectName(u"labels"_s);
-        m_labels->setAccessibleName(tr("Labels"));
-        m_labels->setPlaceholderText(tr("Labels, such as app:shop"));
-        m_labels->setMinimumWidth(
-            fontMetrics().horizontalAdvance(m_labels->placeholderText() + u"mmm"_s));
-        m_labels->setToolTip(
-            tr("Shows only secrets with all of these labels, separated by spaces"));
-        m_labels->setClearButtonEnabled(true);
-        connect(m_labels, &QLineEdit::textChanged, this, [this] {
-            setTone(*m_labels, {});
-            m_problem->hide();
-            m_typing.start();
-        });
-        connect(m_labels, &QLineEdit::editingFinished, this, &SecretsPage::checkLabels);
-        m_problem->setObjectName(u"labelProblem"_s);
-        m_problem->setText(
-            tr("Enter labels with name and value, such as app:shop. Other words do not filter."));
-        m_problem->setProperty("tone", u"bad"_s);
-        m_problem->setWordWrap(true);
-        m_problem->hide();
-        column().insertWidget(0, m_problem);
-        panel().bar().insertWidget(0, m_labels);
-        m_status->addItem(tr("Any status"));
-        m_status->addItem(tr("present"), u"present"_s);
-        m_status->addItem(tr("missing"), u"missing"_s);
-        m_status->addItem(tr("overdue"), pastDue);
-        m_status->addItem(tr("due in 30 days"), dueSoon);
-        m_status->addItem(tr("changed outside"), changedOutside);
-        addFilter(1, *m_status, u"status"_s, tr("Status"),
-                  tr("Shows only secrets that agents find or miss, that come due, or that were "
-                     "changed outside"));
-    }
-
-    /// Marks labels that do not filter.
-    void checkLabels()
-    {
-        const QStringList words = wordsFrom(m_labels->text());
-        const bool isGood = std::all_of(words.begin(), words.end(), isLabel);
-        setTone(*m_labels, isGood ? QString() : u"bad"_s);
-        m_problem->setVisible(!isGood);
+        return secret.environmentType == api::EnvironmentType::Prod ||
+               m_names.isProduction(secret.projectId.value_or(QUuid()),
+                                    secret.environment.value_or(QString()));
     }
 
     /// The list may be empty because a store does not work.
@@ -444,44 +446,40 @@ private:
     /// Says what to do when no secret matches.
     void explainEmptyList()
     {
+        const bool isSearch = !panel().quickFilter().text().isEmpty();
+        const bool offersDiscovery =
+            m_view == allSecrets && session().may(model::permissions::jobCreate);
         const QString advice =
-            panel().quickFilter().text().isEmpty()
-                ? tr("No known secret matches. Agents report the names of secrets, never their "
-                     "values.")
-                : tr("The search covers names, known keys, providers, stores and KV mounts. For a "
-                     "project or an environment, use “Filter by” under “Options” instead.");
+            isSearch ? tr("The search covers names, known keys, stores, and labels such as "
+                          "app:shop. “Options” filters by project or environment.")
+            : m_view == allSecrets ? tr("Agents report the names of secrets, never their values.")
+                                   : tr("The tab “All” has the other secrets.");
         panel().setEmptyText(
             {.icon = info().icon,
              .title = tr("No secrets found"),
              .detail = QStringList{m_storeProblem, advice}.join(u"\n\n"_s).trimmed(),
-             .action = session().may(model::permissions::jobCreate) ? tr("Discover secrets…")
-                                                                    : QString()});
+             .action = offersDiscovery ? tr("Discover secrets…") : QString()});
     }
 
-    /// Returns the dialog that requests access to the secret.
-    QDialog *requestFor(const DiscoveredSecret &secret, QWidget *parent)
-    {
-        auto *dialog = new SubmitRequestDialog(session(), store(), parent);
-        dialog->startWith(secret);
-        // The requests page shows the request, and what it waits for.
-        if (auto *requests = window()->findChild<InboxPage *>())
-            requests->expectRequestOf(*dialog);
-        return dialog;
-    }
-
-    QLineEdit *m_labels;
-    QLabel *m_problem;
-    QComboBox *m_status;
-    Banner *m_alarms = new Banner(this);
-    /// The list to which the button of the alarms leads.
-    QString m_offeredStatus;
-    CallSlot m_summaryCall{this};
+    NameDirectory m_names{session()};
+    RowTableModel<DiscoveredSecret> &m_model =
+        *new RowTableModel<DiscoveredSecret>(secretColumns(std::cref(m_names)), this);
+    SecretDetail m_detail;
+    DiscoveryWatch *m_discovery = new DiscoveryWatch(session(), *this);
+    Banner *m_note = new Banner(this);
+    QString m_view = allSecrets;
+    bool m_wantsDates = false;
+    /// False until the rows of another view or search have arrived. The first one is then selected.
+    bool m_keepsDetail = true;
+    /// False after no secret has had the labels of the search.
+    bool m_readsLabels = true;
     /// Says what the search has not covered.
-    QLabel *m_gap = makeLabel(TextRole::Body, {}, this);
-    QPushButton *m_show = nullptr;
-    QPushButton *m_request = nullptr;
-    QPushButton *m_change = nullptr;
-    QPushButton *m_changeDue = nullptr;
+    QString m_gap;
+    /// 0 if it is not known.
+    int m_total = 0;
+    api::SecretsSummary m_summary;
+    QString m_summaryProblem;
+    CallSlot m_summaryCall{this};
     /// Delays the search until the user stops typing.
     QTimer m_typing;
     /// The user has pressed Enter in the search and goes on in the list when its rows arrive.
@@ -493,79 +491,33 @@ private:
 
 } // namespace
 
-std::vector<Column<DiscoveredSecret>>
-secretColumns(const NameOf &projectName,
-              const std::function<bool(const DiscoveredSecret &)> &isProduction)
+std::vector<Column<DiscoveredSecret>> secretColumns(const NameOf &projectName)
 {
-    const auto environment = [](const DiscoveredSecret &row) {
-        return row.environment.value_or(QString());
-    };
-    std::vector<Column<DiscoveredSecret>> columns{
-        {.id = u"ref"_s,
-         .title = tr("Secret"),
-         .text =
-             [](const DiscoveredSecret &row) {
-                 return row.matchingKeys.isEmpty()
-                            ? row.shownName()
-                            : u"%1 (%2)"_s.arg(row.shownName(), row.matchingKeys.join(u", "_s));
-             },
-         .width = 320,
-         .isName = true,
-         .cut = Qt::ElideLeft,
-         .isMono = true,
-         .exact = &DiscoveredSecret::shownName},
-        textColumn(u"provider"_s, tr("Provider"), 88, &DiscoveredSecret::providerType),
-        textColumn(u"cluster"_s, tr("Store"), 88, &DiscoveredSecret::clusterName),
-        {.id = u"mount"_s, .title = tr("KV mount"), .text = mountOf, .width = 88, .rank = 2},
-        {.id = u"project"_s,
-         .title = tr("Project"),
-         .text =
-             [=](const DiscoveredSecret &row) {
-                 return row.projectId ? projectName(*row.projectId) : QString();
-             },
-         .width = 136,
-         .rank = 2},
-        {.id = u"environment"_s,
-         .title = tr("Environment"),
-         .text =
-             [=](const DiscoveredSecret &row) {
-                 return isProduction(row) ? tr("Production") : environment(row);
-             },
-         .width = 136,
-         .rank = 1,
-         .toolTip = environment,
-         .exact = environment,
-         .tone =
-             [=](const DiscoveredSecret &row) {
-                 return isProduction(row) ? Tone::Production : Tone::Neutral;
-             }},
-        {.id = u"status"_s,
-         .title = tr("Status"),
-         .text = alarmsOf,
-         .width = 240,
-         .less =
-             [](const DiscoveredSecret &left, const DiscoveredSecret &right) {
-                 return left.dueAt && (!right.dueAt || *left.dueAt < *right.dueAt);
-             },
-         .exact = [](const DiscoveredSecret &row) { return row.status.text(); },
-         .tone = toneOfSecret,
-         .icon =
-             [](const DiscoveredSecret &row) {
-                 return toneOfSecret(row) == Tone::Neutral ? QString() : u"warning"_s;
-             }},
-        {.id = u"labels"_s,
-         .title = tr("Labels"),
-         .text = [](const DiscoveredSecret &row) { return labelsText(row.labels); },
-         .width = 160,
-         .rank = 2},
-        textColumn(u"version"_s, tr("Version"), 80, &DiscoveredSecret::version),
-        timeColumn(u"seen"_s, tr("Last seen"), 128, &DiscoveredSecret::lastSeenAt),
-        timeColumn(u"due"_s, tr("Due"), 96, &DiscoveredSecret::dueAt),
-        timeColumn(u"outside"_s, tr("Changed outside"), 128, &DiscoveredSecret::changedOutsideAt)};
-    const QStringList first{u"ref"_s, u"project"_s, u"environment"_s, u"status"_s};
-    for (Column<DiscoveredSecret> &column : columns)
-        column.isHidden = !first.contains(column.id);
-    return columns;
+    using Secret = DiscoveredSecret;
+    return {{.id = u"ref"_s, .title = tr("Secret"), .text = &Secret::shownName, .isName = true},
+            textColumn(u"provider"_s, tr("Provider"), 88, &Secret::providerType),
+            textColumn(u"cluster"_s, tr("Store"), 88, &Secret::clusterName),
+            textColumn(u"mount"_s, tr("KV mount"), 88, mountOf),
+            {.id = u"project"_s,
+             .title = tr("Project"),
+             .text =
+                 [=](const Secret &row) {
+                     return row.projectId && row.projectName.isEmpty() ? projectName(*row.projectId)
+                                                                       : row.projectName;
+                 }},
+            {.id = u"environment"_s,
+             .title = tr("Environment"),
+             .text = [](const Secret &row) { return row.environment.value_or(QString()); }},
+            {.id = u"status"_s,
+             .title = tr("Status"),
+             .text = [](const Secret &row) { return row.status.text(); }},
+            {.id = u"labels"_s,
+             .title = tr("Labels"),
+             .text = [](const Secret &row) { return labelsText(row.labels); }},
+            textColumn(u"version"_s, tr("Version"), 80, &Secret::version),
+            timeColumn(u"seen"_s, tr("Last seen"), 128, &Secret::lastSeenAt),
+            timeColumn(u"due"_s, tr("Due"), 96, &Secret::dueAt),
+            timeColumn(u"outside"_s, tr("Changed outside"), 128, &Secret::changedOutsideAt)};
 }
 
 PageEntry secretsPage()

@@ -32,7 +32,6 @@ namespace sb::console {
 [[nodiscard]] PageEntry projectsPage();
 [[nodiscard]] PageEntry rolesPage();
 /// Opens the secret of a `secretArgument`.
-[[nodiscard]] PageEntry secretPage();
 [[nodiscard]] PageEntry secretsPage();
 [[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
@@ -62,9 +61,7 @@ struct PolicyRow : api::Policy
                                                 const QString &email);
 [[nodiscard]] Record<api::Workflow> workflows(Session &session, NameDirectory &names);
 
-[[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(
-    const NameOf &projectName,
-    const std::function<bool(const api::DiscoveredSecret &)> &isProduction = always(false));
+[[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(const NameOf &projectName);
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
 [[nodiscard]] std::vector<Column<PolicyRow>> policyColumns(const NameOf &nameOf);
 

@@ -70,12 +70,16 @@ void Card::showLines()
         m_column->addWidget(widget);
         widget->show();
     };
+    // A first line that has only cells names the columns, and does not count.
+    const std::size_t heads =
+        !m_items.empty() && m_items.front().lead.isEmpty() && !m_items.front().cells.empty() ? 1
+                                                                                             : 0;
     const std::size_t count =
-        m_isUnfolded ? m_items.size() : std::min(m_items.size(), itemsAtFirst);
+        m_isUnfolded ? m_items.size() : std::min(m_items.size(), heads + itemsAtFirst);
     for (std::size_t at = 0; at < count; ++at)
         add(m_items[at], true);
     m_column->addWidget(m_more);
-    m_showAll->setText(tr("Show all %1").arg(m_items.size()));
+    m_showAll->setText(tr("Show all %1").arg(m_items.size() - heads));
     m_more->setVisible(count < m_items.size());
     for (const CardLine &line : m_rest)
         add(line, false);

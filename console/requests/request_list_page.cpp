@@ -112,7 +112,7 @@ void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
 
 void RequestListPage::showSecretOf(const api::AccessRequest &request)
 {
-    Q_EMIT pageWanted(u"secret"_s,
+    Q_EMIT pageWanted(u"secrets"_s,
                       secretArgument(request.secretId.value_or(QUuid()), request.shownName()));
 }
 

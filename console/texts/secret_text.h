@@ -9,7 +9,7 @@ namespace sb::console {
 
 /// Returns the KV mount in which an agent found the secret. Empty: the agent's default mount.
 [[nodiscard]] QString mountOf(const api::DiscoveredSecret &secret);
-/// Returns `ID PATH`, by which the pages `secret` and `secrets` open a secret.
+/// Returns `ID PATH`, by which the page `secrets` opens a secret.
 [[nodiscard]] QString secretArgument(const QUuid &id, const QString &path);
 /// Returns e.g. `app:shop, tier:web`.
 [[nodiscard]] QString labelsText(const QJsonObject &labels);

@@ -65,9 +65,9 @@ DeclineValueDialog::DeclineValueDialog(Session &session, const api::WantedValue 
     m_reason->setTabChangesFocus(true);
     m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(u"/reason"_s, tr("&Reason"), m_reason,
-             tr("The whole request for %1 ends. Everyone who can see it reads your reason. Do not "
-                "put a value here.")
-                 .arg(oneLine(wanted.shownName().left(160))));
+             tr("Everyone who can see the request reads it. Do not put a value here."));
+    addEffect(Tone::Info,
+              tr("The whole request for %1 ends.").arg(oneLine(wanted.shownName().left(160))));
     setTone(sendButton(), u"danger"_s);
     m_reason->setFocus();
 }
@@ -97,9 +97,9 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
     addRow(tr("&Key"), m_choice);
     form().addRow(m_facts);
     m_typed->setObjectName(u"value"_s);
-    addField(u"/value"_s, tr("&Value"), m_typed,
-             tr("The request does not show it. You cannot change it afterwards, "
-                "or vote on the request."));
+    addField(u"/value"_s, tr("&Value"), m_typed);
+    addEffect(Tone::Info, tr("The request does not show the value. You cannot change it "
+                             "afterwards, or vote on the request."));
     auto *file = new QPushButton(tr("&Load file…"), this);
     file->setAutoDefault(false);
     file->setToolTip(tr("Uses the whole content of a file, unchanged"));

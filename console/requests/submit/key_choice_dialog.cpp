@@ -6,8 +6,8 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-KeyChoiceDialog::KeyChoiceDialog(const QString &title, const QString &hint, const QStringList &keys,
-                                 QWidget *parent)
+KeyChoiceDialog::KeyChoiceDialog(const QString &title, const QString &outcome,
+                                 const QStringList &keys, QWidget *parent)
     : FormDialog(title, tr("&Continue"), Enter::Sends, parent), m_keys(keys),
       m_list(new QListWidget(this))
 {
@@ -20,9 +20,16 @@ KeyChoiceDialog::KeyChoiceDialog(const QString &title, const QString &hint, cons
             ->setCheckState(keys.size() == 1 ? Qt::Checked : Qt::Unchecked);
     m_list->setSpacing(spacing::half);
     m_list->setCurrentRow(0);
-    addField(u"/keys"_s, tr("&Keys"), m_list, hint);
+    addField(u"/keys"_s, tr("&Keys"), m_list);
+    addEffect(Tone::Info, outcome);
     connect(m_list, &QListWidget::itemChanged, this, [this] { forgetFault(*m_list); });
     m_list->setFocus();
+}
+
+void KeyChoiceDialog::tick(const QStringList &keys)
+{
+    for (const QString &key : keys)
+        m_list->item(static_cast<int>(m_keys.indexOf(key)))->setCheckState(Qt::Checked);
 }
 
 void KeyChoiceDialog::send()

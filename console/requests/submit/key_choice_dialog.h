@@ -12,9 +12,12 @@ class KeyChoiceDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `hint` says what happens to the chosen keys. The dialog deletes itself when it closes.
-    KeyChoiceDialog(const QString &title, const QString &hint, const QStringList &keys,
+    /// `outcome` says what happens to the chosen keys. The dialog deletes itself when it closes.
+    KeyChoiceDialog(const QString &title, const QString &outcome, const QStringList &keys,
                     QWidget *parent);
+
+    /// Each must be one of its keys.
+    void tick(const QStringList &keys);
 
 Q_SIGNALS:
     /// Emitted after the dialog has closed, with at least one key.

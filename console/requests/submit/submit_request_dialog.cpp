@@ -307,13 +307,12 @@ void SubmitRequestDialog::explainPlace()
                 : tr("Type the whole path. You can set its place under “Advanced”."));
 }
 
-void SubmitRequestDialog::startWith(const api::DiscoveredSecret &secret)
+void SubmitRequestDialog::startEmpty()
 {
     clearFields();
-    m_read->setChecked(true);
-    m_secret->setText(secret.secretRef);
-    choose(secret);
-    m_justification->setFocus();
+    m_patch->setChecked(true);
+    m_secret->clear();
+    forgetChoice();
 }
 
 void SubmitRequestDialog::clearFields()

@@ -39,8 +39,8 @@ public:
     SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent = nullptr);
     ~SubmitRequestDialog() override;
 
-    /// Begins with this secret instead of the draft.
-    void startWith(const api::DiscoveredSecret &secret);
+    /// Begins with a change of no secret yet, instead of the draft.
+    void startEmpty();
     /// Begins with everything that the earlier request asked for. If that can still be corrected,
     /// sending replaces it and its values can stay. Otherwise the user enters them again.
     void startWith(const api::AccessRequest &earlier);

@@ -30,17 +30,17 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
         sendButton().setText(tr("&Correct request"));
     }
     auto *facts = new FactArea(tr("Change"), this);
-    facts->facts().show(
-        {{tr("Secret"), locationText(request), true},
-         {tr("Environment"), request.environment.value_or(QString())},
-         {tr("Keys"), request.targetKeys.join(u", "_s), true},
-         {tr("Effect"), isAgain ? api::undoText(request) : api::undoEffect(request.versionBefore)},
-         {tr("Approvals"), tr("The same as for any change of this secret.")}});
+    facts->facts().show({{tr("Secret"), locationText(request), true},
+                         {tr("Environment"), request.environment.value_or(QString())},
+                         {tr("Keys"), request.targetKeys.join(u", "_s), true}});
     column().insertWidget(1, facts, 1);
     m_warnings->setObjectName(u"warnings"_s);
     m_warnings->hide();
     column().insertWidget(2, m_warnings);
     column().insertWidget(1, m_order);
+    addEffect(Tone::Info,
+              tr("%1 It needs the same approvals as any change of this secret.")
+                  .arg(isAgain ? api::undoText(request) : api::undoEffect(request.versionBefore)));
     addBelowForm(m_order->summary());
     if (isAgain)
         m_order->showChangeOf(request);

@@ -5,6 +5,7 @@
 #include "console/pages/object_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -128,24 +129,20 @@ private Q_SLOTS:
         const auto reported = fixture.broker.asAgent(agent, "POST", u"/secrets/bulk"_s, found);
         QVERIFY2(reported.status / 100 == 2, reported.body.constData());
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         const auto &table = page->panel().view().table()->table();
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 3; }));
         typeInto(page, u"quickFilter"_s, u"vault SHOP"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
-        typeInto(page, u"labels"_s, u"app:search"_s);
+        typeInto(page, u"quickFilter"_s, u"vault app:search"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 1; }));
         QCOMPARE(table.index(0, 0).data().toString(), u"shop/search"_s);
-        typeInto(page, u"quickFilter"_s, u"nowhere"_s);
+        // No secret has this label, so it is a name with its store.
+        typeInto(page, u"quickFilter"_s, u"eu-1:mail/relay"_s);
+        QTRY_VERIFY(table.rowCount() == 1 &&
+                    table.index(0, 0).data().toString().endsWith(u"mail/relay"_s));
+        typeInto(page, u"quickFilter"_s, u"app:nowhere"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
-        // A word that is no label does not filter, and says so.
-        const auto *problem = ConsoleFixture::child<QLabel>(page, u"labelProblem"_s);
-        QVERIFY(!problem->isVisible());
-        typeInto(page, u"labels"_s, u"search"_s);
-        QTest::keyClick(ConsoleFixture::child<QLineEdit>(page, u"labels"_s), Qt::Key_Return);
-        QVERIFY(problem->isVisible());
-        typeInto(page, u"labels"_s, u"app:search"_s);
-        QVERIFY(!problem->isVisible());
     }
 
     void accessIsRequestedFromTheListOfSecrets()
@@ -176,15 +173,10 @@ private Q_SLOTS:
                 100,
             2);
         fixture.signIn(u"developer"_s);
-        auto *secrets = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *secrets = fixture.page<console::TablePage>(u"secrets"_s);
         chooseRow(secrets, u"shop/database"_s);
-        QTRY_COMPARE(secrets->panel().view().model()->index(0, 5).data().toString(),
-                     u"Production"_s);
-        const QModelIndex environment = secrets->panel().view().model()->index(0, 5);
-        QCOMPARE(environment.data(console::TableModel::ToneRole).toInt(),
-                 int(console::Tone::Production));
-        QCOMPARE(environment.data(console::TableModel::ExactRole).toString(), u"live"_s);
-        clickOn(secrets, u"requestAccess"_s);
+        QCOMPARE(test::selectedRowIn(secrets), u"shop, Production, database"_s);
+        clickOn(secrets, u"read"_s);
         auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
         dialog->findChildren<QRadioButton *>().at(1)->setChecked(true);
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
@@ -238,8 +230,8 @@ private Q_SLOTS:
                      100,
                  2);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
-        clickOn(page, u"discover"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        test::chooseOption(page, u"&Discover secrets…"_s);
         auto *dialog = fixture.dialog<console::DiscoverDialog>();
         // No agent serves the first provider of the list.
         const auto *provider = ConsoleFixture::child<QComboBox>(dialog, u"provider"_s);

@@ -228,7 +228,7 @@ private Q_SLOTS:
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
             fixture.window().showPage(entry.info.id,
-                                      entry.info.id == u"secret"_s ? data.secret : QString());
+                                      entry.info.id == u"secrets"_s ? data.secret : QString());
             console::Page *page = fixture.window().currentPage();
             QCOMPARE(page->info().id, entry.info.id);
             // Some widgets of a page exist only while a row is selected.

@@ -244,11 +244,6 @@ private Q_SLOTS:
             return shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}) &&
                    tells(jobs, u"Message"_s);
         }));
-        auto *secrets = fixture.page<ObjectPage>(u"secrets"_s);
-        chooseRow(secrets, u"shop/database"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return shows(secrets, {u"Secret"_s, u"Status"_s});
-        }));
         // The result of a test stands below its form.
         auto *policies = fixture.page<ObjectPage>(u"policies"_s);
         chooseRow(policies, u"production"_s);

@@ -215,7 +215,7 @@ private Q_SLOTS:
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
             fixture.window().showPage(entry.info.id,
-                                      entry.info.id == u"secret"_s ? data.secret : QString());
+                                      entry.info.id == u"secrets"_s ? data.secret : QString());
             for (const QString &text : cutForGoodIn(fixture, &fixture.window()))
                 faults.append(entry.info.id + u": "_s + text);
             // Room next to the navigation.

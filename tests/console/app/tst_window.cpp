@@ -246,11 +246,11 @@ private Q_SLOTS:
         openResult(fixture, u"zoe"_s, u"User: zoe@example.org"_s);
         QVERIFY(comesToShow(u"users"_s, u"E-mail"_s, u"zoe@example.org"_s));
         openResult(fixture, u"relay eu-1"_s, u"Secret: eu-1:mail/relay"_s);
-        QVERIFY(comesToShow(u"secret"_s, u"Labels"_s, u"app:mail"_s));
+        QVERIFY(comesToShow(u"secrets"_s, u"About"_s, u"app:mail"_s));
         openResult(fixture, u"vault/eu-1:shop/search"_s, u"Secret: eu-1:shop/search"_s);
-        QVERIFY(comesToShow(u"secret"_s, u"Labels"_s, u"app:search"_s));
+        QVERIFY(comesToShow(u"secrets"_s, u"About"_s, u"app:search"_s));
         openResult(fixture, u"eu-1:mail/relay"_s, u"Secret: eu-1:mail/relay"_s);
-        QVERIFY(comesToShow(u"secret"_s, u"Labels"_s, u"app:mail"_s));
+        QVERIFY(comesToShow(u"secrets"_s, u"About"_s, u"app:mail"_s));
         openResult(fixture, u"leaked dora"_s, u"Request: eu-1:shop/database"_s);
         QVERIFY(comesToShow(u"inbox"_s, u"Reason"_s, u"leaked into a log"_s));
 

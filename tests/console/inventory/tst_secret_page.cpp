@@ -1,16 +1,15 @@
-// The list of secrets, and the page of one.
+// The list of secrets, and the detail of one.
 #include "console/app/command_palette.h"
 #include "console/forms/edit_dialog.h"
-#include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/key_choice_dialog.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
-
-#include <algorithm>
+#include "tests/console/support/story_reader.h"
 
 #include <QTest>
 
@@ -18,7 +17,12 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
 using test::ConsoleFixture;
-using test::factIn;
+using test::press;
+using test::rowsIn;
+using test::sectionIn;
+using test::storyIn;
+
+#define SB_COMES_TO_SAY(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
 
 namespace {
 
@@ -33,11 +37,29 @@ test::PlayedVault shopIn(ConsoleFixture &fixture)
     return vault;
 }
 
+/// The project shop has `db` in three of its environments. Nobody has looked up keys yet.
+test::PlayedVault environmentsIn(ConsoleFixture &fixture)
+{
+    fixture.broker.sql(R"(
+        INSERT INTO projects (name) VALUES ('shop');
+        INSERT INTO environments (project_id, name, type)
+        SELECT id, e, CASE e WHEN 'prod' THEN e ELSE 'other' END FROM projects, unnest('{dev,prod,staging,test,uat}'::text[]) e;
+        INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+        SELECT id, 'vault', 'shop/' || name || '/' FROM environments)");
+    test::PlayedVault vault(fixture.broker);
+    vault.write(u"shop/prod/db"_s, {u"PASSWORD"_s, u"REPLICA"_s});
+    vault.write(u"shop/staging/db"_s, {u"PASSWORD"_s});
+    vault.write(u"shop/dev/db"_s, {u"DEBUG"_s, u"PASSWORD"_s, u"REPLICA"_s});
+    vault.discover();
+    return vault;
+}
+
 console::TablePage *shownPage(ConsoleFixture &fixture)
 {
     return qobject_cast<console::TablePage *>(fixture.window().currentPage());
 }
 
+/// Links of earlier versions name a page `secret`.
 console::TablePage *openSecret(ConsoleFixture &fixture, const QString &argument)
 {
     fixture.window().showPage(u"secret"_s, argument);
@@ -59,14 +81,7 @@ QStringList textsIn(console::TablePanel &list, const QString &id)
 
 QString keysOn(QWidget *page)
 {
-    return textsIn(test::listIn(page, u"keys"_s), u"name"_s).join(u", "_s);
-}
-
-bool hasLabelWith(QWidget *page, const QString &text)
-{
-    return std::ranges::any_of(page->findChildren<QLabel *>(), [&](const QLabel *label) {
-        return label->isVisible() && label->text().contains(text);
-    });
+    return sectionIn(page, u"keys"_s);
 }
 
 void choose(QWidget *parent, const QString &name, const QString &text)
@@ -88,25 +103,150 @@ private Q_SLOTS:
         test::PlayedVault vault = shopIn(fixture);
         vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
         fixture.signIn(u"developer"_s);
-        console::TablePage *list = shownPage(fixture);
-        QCOMPARE(list->info().id, u"secrets"_s);
-        QTRY_COMPARE(list->panel().filter().rowCount(), 2);
-        test::typeInto(list, u"quickFilter"_s, u"password"_s);
-        QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{u"shop/db (DB_PASSWORD)"_s});
-        list->panel().enterList();
-        QTest::keyClick(&list->panel().view(), Qt::Key_Return);
         console::TablePage *page = shownPage(fixture);
-        QCOMPARE(page->info().id, u"secret"_s);
-        QTRY_COMPARE(keysOn(page), u"DB_PASSWORD, DB_USER"_s);
-        QCOMPARE(textsIn(test::listIn(page, u"keys"_s), u"set"_s),
-                 (QStringList{u"not known"_s, u"just now"_s}));
-        QVERIFY(factIn(page, u"A change or read needs"_s).startsWith(u"1 approval"_s));
-        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"editWatch"_s)->isVisible());
-        // The entry of the list is still the current one, and leads back.
-        auto *navigation = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
-        QCOMPARE(navigation->currentItem()->text(), u"Secrets"_s);
-        QTest::keyClick(navigation, Qt::Key_Return);
-        QCOMPARE(shownPage(fixture), list);
+        QCOMPARE(page->info().id, u"secrets"_s);
+        QTRY_COMPARE(rowsIn(page), (QStringList{u"mail, relay"_s, u"shop, db"_s}));
+        SB_COMES_TO_SAY(storyIn(page), u"mail/relay"_s);
+        test::typeInto(page, u"quickFilter"_s, u"password"_s);
+        QTRY_COMPARE(rowsIn(page), QStringList{u"shop, db DB_PASSWORD"_s});
+        SB_COMES_TO_SAY(keysOn(page), u"DB_PASSWORD, yes: present\nDB_USER, yes: set just now"_s);
+        SB_COMES_TO_SAY(keysOn(page), u"A request needs, 1 approval"_s);
+        QVERIFY(!test::offers(page, u"editWatch"_s));
+        QVERIFY(!storyIn(page).contains(vault.argumentOf(database).left(36)));
+        QCOMPARE(test::detailIn(page, u"ID"_s), vault.argumentOf(database).left(36));
+    }
+
+    void onlyEnterLooksUpTheKeysOfAllEnvironments()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = environmentsIn(fixture);
+        vault.execute(u"shop/prod/db"_s, R"({"key_values":{"PASSWORD":"v"}})");
+        const int jobs = fixture.broker.count("sync_jobs");
+        fixture.signIn(u"developer"_s);
+        console::TablePage *page = shownPage(fixture);
+        QTRY_COMPARE(rowsIn(page).size(), 3);
+        QTest::keyClick(&page->panel().view(), Qt::Key_Down);
+        QCOMPARE(test::selectedRowIn(page), u"shop/prod, Production, db"_s);
+        SB_COMES_TO_SAY(keysOn(page), u"prod · this secret, dev, staging"_s);
+        SB_COMES_TO_SAY(keysOn(page), u"REPLICA, yes: present, not known, not known"_s);
+        page->refreshAll();
+        test::settle(fixture.session());
+        QCOMPARE(fixture.broker.count("sync_jobs"), jobs);
+
+        QTest::keyClick(&page->panel().view(), Qt::Key_Return);
+        test::settle(fixture.session());
+        // The page waits for the keys without an event.
+        const QSignalBlocker noEvents(fixture.session());
+        QCOMPARE(vault.work(), 2);
+        SB_COMES_TO_SAY(keysOn(page), u"REPLICA, yes: present, yes: present, not in staging"_s);
+        SB_COMES_TO_SAY(keysOn(page), u"DEBUG, not in prod, yes: present, not in staging"_s);
+        test::followLink(page, u"staging"_s);
+        QCOMPARE(test::selectedRowIn(page), u"shop/staging, db"_s);
+    }
+
+    void threeSiblingsAreCompared()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = environmentsIn(fixture);
+        for (const QString &ref : {u"shop/test/db"_s, u"shop/uat/db"_s})
+            vault.write(ref, {u"PASSWORD"_s});
+        vault.discover();
+        fixture.signIn(u"developer"_s);
+        console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
+        SB_COMES_TO_SAY(keysOn(page), u"prod · this secret, dev, staging, test\n"_s);
+        SB_COMES_TO_SAY(keysOn(page), u"Other environments have 4 secrets with this name."_s);
+    }
+
+    void aDifferenceStandsAboveTheFold()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = environmentsIn(fixture);
+        const QStringList same = u"A B C D E F G H I"_s.split(u' ');
+        vault.write(u"shop/prod/db"_s, same + QStringList{u"Z"_s});
+        vault.write(u"shop/staging/db"_s, same);
+        vault.write(u"shop/dev/db"_s, same);
+        fixture.signIn(u"developer"_s);
+        console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
+        vault.work();
+        SB_COMES_TO_SAY(keysOn(page), u"Z, yes: present, not in dev, not in staging\nA,"_s);
+        QCOMPARE(
+            ConsoleFixture::child<QPushButton>(page->findChild<QWidget *>(u"keys"_s), u"showAll"_s)
+                ->text(),
+            u"Show all 10"_s);
+    }
+
+    void aLinkLeadsFarDownAndLoadsOnePage()
+    {
+        test::ProxiedFixture fixture;
+        fixture.broker.sql(
+            "INSERT INTO secrets (cluster_name, provider_type, secret_ref) SELECT 'eu', "
+            "'vault', 'shop/' || lpad(n::text, 5, '0') FROM generate_series(1, 50000) n; ANALYZE "
+            "secrets");
+        fixture.signIn(u"developer"_s);
+        console::TablePage *page = shownPage(fixture);
+        SB_COMES_TO_SAY(keysOn(page), u"not known"_s);
+        test::settle(fixture.session());
+        // A held key has one detail on its way.
+        const auto calls = [&] { return fixture.proxy.requests("GET /api/v1/secrets/").size(); };
+        const auto before = calls();
+        for (int step = 0; step < 12; ++step) {
+            QKeyEvent down(QEvent::KeyPress, Qt::Key_Down, {});
+            QCoreApplication::sendEvent(&page->panel().view(), &down);
+        }
+        test::settle(fixture.session());
+        SB_COMES_TO_SAY(storyIn(page), u"shop/00013"_s);
+        QVERIFY(calls() <= before + 3);
+
+        openSecret(fixture,
+                   fixture.broker.value("SELECT id FROM secrets WHERE secret_ref = 'shop/49999'"));
+        page->refresh();
+        test::settle(fixture.session());
+        SB_COMES_TO_SAY(storyIn(page), u"shop/49999"_s);
+        QVERIFY(test::offers(page, u"change"_s));
+        QCOMPARE(page->panel().view().currentSourceRow(), -1);
+        QCOMPARE(page->panel().filter().rowCount(), 100);
+    }
+
+    void eachPermissionAloneOffersItsOwnButtons()
+    {
+        namespace may = model::permissions;
+        ConsoleFixture fixture;
+        const test::PlayedVault vault = shopIn(fixture);
+        const std::pair<QString, QString> cases[] = {
+            {may::auditRead, {}},
+            {may::secretRequest, u"newSecret read change"_s},
+            {may::projectEdit, u"editWatch"_s}};
+        for (const auto &[permission, buttons] : cases) {
+            fixture.broker.sql(
+                uR"(INSERT INTO roles (name, permissions) VALUES ('%1', '["secret.list", "%1"]'))"_s
+                    .arg(permission)
+                    .toUtf8());
+            fixture.broker.addUser(permission, {permission});
+            fixture.signIn(permission);
+            console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
+            SB_COMES_TO_SAY(sectionIn(page, u"history"_s),
+                            u"No executed request that you may see"_s);
+            QStringList offered = u"newSecret read change editWatch"_s.split(u' ');
+            offered.removeIf([&](const QString &name) { return !test::offers(page, name); });
+            QCOMPARE(offered.join(u' '), buttons);
+            fixture.session().signOut();
+        }
+    }
+
+    void markupStaysText()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault = environmentsIn(fixture);
+        vault.execute(u"shop/prod/db"_s,
+                      R"({"key_values":{"PASSWORD":"v"},"justification":"<b>why</b>"})");
+        fixture.broker.sql(R"(UPDATE environments SET name = '<b>x</b>' WHERE name = 'dev';
+            UPDATE secrets SET labels = '{"a":"<b>label</b>"}';
+            INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu-1', 'vault', '<b>x</b>'))");
+        fixture.signIn(u"developer"_s);
+        console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
+        for (const QString &text : {u"<b>x</b>"_s, u"<b>why</b>"_s, u"a:<b>label</b>"_s})
+            SB_COMES_TO_SAY(storyIn(page), text);
+        QCOMPARE(rowsIn(page).last(), u"<b>x<, b>"_s);
     }
 
     void aLowerBoundOfTheAgeIsToldAsSuch()
@@ -116,8 +256,8 @@ private Q_SLOTS:
         fixture.broker.sql("UPDATE secrets SET changed_at = now() - interval '400 days 2 hours'");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        QTRY_VERIFY(
-            factIn(page, u"Last changed"_s).endsWith(u"The value is at least 400 days old."_s));
+        SB_COMES_TO_SAY(test::detailIn(page, u"Last changed"_s),
+                        u"The value is at least 400 days old."_s);
     }
 
     void whoReadItIsTwoStepsAway()
@@ -134,18 +274,21 @@ private Q_SLOTS:
         const auto *results = ConsoleFixture::child<QListWidget>(palette, u"commands"_s);
         QTRY_COMPARE(results->count(), 1);
         QTest::keyClick(ConsoleFixture::child<QLineEdit>(palette, u"words"_s), Qt::Key_Return);
-        QTRY_COMPARE(fixture.window().currentPage()->info().id, u"secret"_s);
+        QTRY_COMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
         console::TablePage *page = shownPage(fixture);
-        QTRY_COMPARE(page->panel().filter().rowCount(), 2);
-        choose(page, u"kind"_s, u"Reads"_s);
-        QTRY_COMPARE(page->panel().filter().rowCount(), 1);
-        QVERIFY(textsIn(page->panel(), u"text"_s)
-                    .first()
-                    .contains(u" may still reveal “DB_PASSWORD”. A reveal is possible until "_s));
-        QCOMPARE(textsIn(page->panel(), u"requester"_s).first(), u"developer@example.org"_s);
-        QVERIFY(
-            textsIn(page->panel(), u"approval"_s).first().startsWith(u"Approved by approver"_s));
-        QTest::keyClick(&page->panel().view(), Qt::Key_Return);
+        for (
+            const QString &text :
+            {u"developer@example.org may still reveal “DB_PASSWORD”. A reveal is possible until "_s,
+             u"Approved by approver"_s})
+            SB_COMES_TO_SAY(sectionIn(page, u"history"_s), text);
+        press(page, u"wholeHistory"_s);
+        auto *whole = fixture.dialog<QDialog>(u"secretHistoryDialog"_s);
+        console::TablePanel &entries = test::listIn(whole, u"history"_s);
+        QTRY_COMPARE(entries.filter().rowCount(), 2);
+        choose(whole, u"kind"_s, u"Reads"_s);
+        QTRY_COMPARE(textsIn(entries, u"requester"_s), QStringList{u"developer@example.org"_s});
+        entries.enterList();
+        QTest::keyClick(&entries.view(), Qt::Key_Return);
         QCOMPARE(
             core::toText(fixture.window().findChild<console::InboxPage *>()->detail().shownId()),
             read);
@@ -156,25 +299,25 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
         vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
-        vault.submit(database, R"({"target_keys":["DB_USER"]})");
+        const QString open = vault.submit(database, R"({"target_keys":["DB_USER"]})");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        console::TablePanel &open = test::listIn(page, u"openRequests"_s);
-        QCOMPARE(textsIn(open, u"status"_s), QStringList{u"pending"_s});
+        SB_COMES_TO_SAY(storyIn(page), u"asks to read 1 key. 0 of 1 approvals."_s);
+        press(page, u"showRequest"_s);
+        QCOMPARE(
+            core::toText(fixture.window().findChild<console::InboxPage *>()->detail().shownId()),
+            open);
 
-        fixture.window().showPage(u"secret"_s, vault.argumentOf(u"mail/relay"_s));
-        QCOMPARE(open.filter().rowCount() + page->panel().filter().rowCount(), 0);
-        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"change"_s)->isVisible());
-        // The page has asked for the keys, and waits for them without an event.
-        QTRY_VERIFY(hasLabelWith(page, u"An agent is asked"_s));
-        const QSignalBlocker noEvents(fixture.session());
+        fixture.window().showPage(u"secrets"_s, vault.argumentOf(u"mail/relay"_s));
+        QVERIFY(!storyIn(page).contains(u"DB_USER"_s) && !storyIn(page).contains(u"asks to"_s));
+        // A link looks up the keys.
+        SB_COMES_TO_SAY(keysOn(page), u"An agent is asked"_s);
         QCOMPARE(vault.work(), 1);
-        QTRY_COMPARE(keysOn(page), u"TOKEN"_s);
-        QCOMPARE(open.filter().rowCount() + page->panel().filter().rowCount(), 0);
+        SB_COMES_TO_SAY(keysOn(page), u"TOKEN"_s);
 
         openSecret(fixture, core::toText(QUuid::createUuid()));
-        QTRY_VERIFY(!page->notice().isEmpty());
-        QCOMPARE(keysOn(page), QString());
+        SB_COMES_TO_SAY(keysOn(page), u"Not found."_s);
+        QVERIFY(!storyIn(page).contains(u"TOKEN"_s) && !test::offers(page, u"change"_s));
     }
 
     void chosenKeysAreRotatedAndThatIsUndone()
@@ -184,7 +327,7 @@ private Q_SLOTS:
         vault.execute(database, R"({"target_keys":["DB_USER"]})");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"undo"_s)->isEnabled());
+        QVERIFY(!test::offers(page, u"undo"_s));
         const auto sendAndExecute = [&](QDialog *form) {
             test::settle(fixture.session());
             ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)->setPlainText(u"x"_s);
@@ -197,7 +340,7 @@ private Q_SLOTS:
             vault.work();
             openSecret(fixture, vault.argumentOf(database));
         };
-        clickOn(page, u"rotate"_s);
+        press(page, u"rotate"_s);
         auto *keys = ConsoleFixture::child<QListWidget>(fixture.dialog<console::KeyChoiceDialog>(),
                                                         u"keys"_s);
         QTest::keyClick(keys, Qt::Key_Space);
@@ -208,12 +351,11 @@ private Q_SLOTS:
                 "SELECT concat_ws(' ', target_keys, generated_values->'DB_PASSWORD'->'length') "
                 "FROM access_requests WHERE type = 'patch'"),
             u"[\"DB_PASSWORD\"] 32"_s);
-        clickOn(page, u"undo"_s);
+        press(page, u"undo"_s);
         sendAndExecute(fixture.dialog<console::UndoDialog>());
-        const QStringList history = textsIn(page->panel(), u"text"_s);
-        QCOMPARE(history.size(), 3);
-        QVERIFY(history[0].endsWith(u" undid a change of “DB_PASSWORD”."_s));
-        QVERIFY(history[1].endsWith(u" changed “DB_PASSWORD”. Undone just now."_s));
+        SB_COMES_TO_SAY(sectionIn(page, u"history"_s), u" undid a change of “DB_PASSWORD”."_s);
+        SB_COMES_TO_SAY(sectionIn(page, u"history"_s),
+                        u" changed “DB_PASSWORD”. Undone just now."_s);
     }
 
     void changeAndReadOpenTheFormForThisSecret()
@@ -224,7 +366,7 @@ private Q_SLOTS:
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
         // Without known keys, the user names the one to rotate in the form.
         for (const QString &button : {u"change"_s, u"read"_s, u"rotate"_s}) {
-            clickOn(page, button);
+            press(page, button);
             auto *form = fixture.dialog<console::SubmitRequestDialog>();
             QCOMPARE(ConsoleFixture::child<QLineEdit>(form, u"secret"_s)->text(), database);
             QCOMPARE(ConsoleFixture::child<QLabel>(form, u"place"_s)->text(),
@@ -234,6 +376,11 @@ private Q_SLOTS:
             QCOMPARE(form->keys().generated().size(), button == u"rotate"_s ? 1 : 0);
             form->reject();
         }
+        press(page, u"newSecret"_s);
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(fixture.dialog<console::SubmitRequestDialog>(),
+                                                  u"secret"_s)
+                     ->text(),
+                 QString());
     }
 
     void aDueDateAndAChangeOutsideAreSetShownAndFiltered()
@@ -243,7 +390,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
         const auto edit = [&](const std::function<void(QWidget *)> &change) {
-            clickOn(page, u"editWatch"_s);
+            press(page, u"editWatch"_s);
             auto *form = fixture.dialog<console::EditDialogBase>();
             test::settle(fixture.session());
             change(form);
@@ -258,32 +405,33 @@ private Q_SLOTS:
                      u"Enter a date."_s);
             test::typeInto(form, u"due_at"_s, u"2020-05-01"_s);
         });
-        QVERIFY2(factIn(page, u"Due"_s).startsWith(u"Overdue since Fri 2020-05-01 00:00"_s),
-                 qPrintable(factIn(page, u"Due"_s)));
+        SB_COMES_TO_SAY(storyIn(page), u"Overdue since Fri 2020-05-01 00:00"_s);
         edit([](QWidget *form) {
             ConsoleFixture::child<QCheckBox>(form, u"outside_changes"_s)->click();
         });
-        QCOMPARE(factIn(page, u"Changes outside"_s), u"Ignored"_s);
+        SB_COMES_TO_SAY(storyIn(page), u"Changes outside are ignored"_s);
         QCOMPARE(fixture.broker.count(
                      "audit_events WHERE action IN ('secret.due.set', 'secret.watch.set')"),
                  2);
 
         fixture.broker.sql(
             "UPDATE secrets SET changed_outside_at = now() WHERE secret_ref = 'mail/relay'");
-        auto *list = fixture.page<console::ObjectPage>(u"secrets"_s);
-        choose(list, u"status"_s, u"due in 30 days"_s);
-        QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{database});
-        QVERIFY(textsIn(list->panel(), u"status"_s).first().endsWith(u" days overdue"_s));
-        choose(list, u"status"_s, u"changed outside"_s);
-        QTRY_COMPARE(textsIn(list->panel(), u"outside"_s), QStringList{u"just now"_s});
+        page->open(u"status=due"_s);
+        QTRY_COMPARE(textsIn(page->panel(), u"ref"_s), QStringList{database});
+        QVERIFY(rowsIn(page).first().endsWith(u" days overdue"_s));
+        QTabBar &tabs = page->heading().tabs();
+        QCOMPARE(tabs.tabText(tabs.currentIndex()), u"Due in 30 days"_s);
+        QTRY_COMPARE(tabs.tabText(2), u"Changed outside 1"_s);
+        tabs.setCurrentIndex(2);
+        QTRY_COMPARE(rowsIn(page), QStringList{u"mail, relay, changed outside"_s});
 
         openSecret(fixture, vault.argumentOf(database));
         edit([](QWidget *form) { choose(form, u"never_due"_s, u"Never"_s); });
-        QCOMPARE(factIn(page, u"Due"_s), u"Never due."_s);
+        SB_COMES_TO_SAY(storyIn(page), u"Never due"_s);
         edit([](QWidget *form) {
             choose(form, u"never_due"_s, u"By its store or its environment"_s);
         });
-        QCOMPARE(factIn(page, u"Due"_s), QString());
+        QVERIFY(!storyIn(page).contains(u"due"_s, Qt::CaseInsensitive));
     }
 
     void jobsAndAuditEventsLeadToTheirSecret()
@@ -295,12 +443,12 @@ private Q_SLOTS:
         for (const auto &[id, row] :
              {std::pair(u"jobs"_s, u"change"_s), std::pair(u"audit"_s, u"Ask agent for keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
-            auto *list = fixture.page<console::ObjectPage>(id);
+            auto *list = fixture.page<console::TablePage>(id);
             test::typeInto(list, u"quickFilter"_s, database + u' ' + row);
             QTRY_COMPARE(list->panel().filter().rowCount(), 1);
             list->panel().enterList();
             clickOn(list, u"showSecret"_s);
-            QTRY_COMPARE(keysOn(shownPage(fixture)), u"DB_PASSWORD, DB_USER"_s);
+            SB_COMES_TO_SAY(keysOn(shownPage(fixture)), u"DB_PASSWORD"_s);
         }
     }
 
@@ -320,15 +468,15 @@ private Q_SLOTS:
             fixture.proxy.spoil(
                 call, {.status = 404, .body = R"({"error":"not_found","message":"No."})"});
         fixture.signIn(u"admin"_s);
-        auto *list = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *list = fixture.page<console::TablePage>(u"secrets"_s);
         test::typeInto(list, u"quickFilter"_s, u"shop"_s);
         QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{database});
-        list->panel().enterList();
-        clickOn(list, u"showSecret"_s);
-        QTRY_VERIFY(list->notice().contains(u"too old for the keys and the history"_s));
-        QCOMPARE(shownPage(fixture), list);
-        QTRY_COMPARE(list->panel().view().currentSourceRow(), 0);
-        auto *stores = fixture.page<console::ObjectPage>(u"stores"_s);
+        SB_COMES_TO_SAY(keysOn(list), u"too old for the keys and the history"_s);
+        QVERIFY(test::offers(list, u"read"_s));
+        list->open(core::toText(QUuid::createUuid()) + u" mail/relay"_s);
+        press(list, u"searchSecret"_s);
+        QTRY_COMPARE(test::selectedRowIn(list), u"mail, relay"_s);
+        auto *stores = fixture.page<console::TablePage>(u"stores"_s);
         QTRY_VERIFY(ConsoleFixture::child<console::Banner>(stores, u"tooOld"_s)
                         ->text()
                         .contains(u"too old for the list of stores"_s));

@@ -1,6 +1,5 @@
 // Secrets as a place of work: what needs somebody, and one form for several secrets.
 #include "console/pages/object_page.h"
-#include "console/pages/records.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/widgets/banner.h"
@@ -9,7 +8,7 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
-#include <QImage>
+#include <QMenu>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -18,14 +17,6 @@ using test::clickOn;
 using test::ConsoleFixture;
 
 namespace {
-
-QStringList cellsOf(console::TablePanel &list, int column)
-{
-    QStringList texts;
-    for (int row = 0; row < list.filter().rowCount(); ++row)
-        texts.append(list.filter().index(row, column).data().toString());
-    return texts;
-}
 
 console::Banner &bannerOf(QWidget *parent, const QString &name)
 {
@@ -73,18 +64,16 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         test::press(fixture.page<console::Page>(u"overview"_s), u"overdue"_s,
                     u"Longest: shop/7, by 70 days. 1 has a change waiting."_s);
-        auto *page = qobject_cast<console::ObjectPage *>(fixture.window().currentPage());
+        auto *page = qobject_cast<console::TablePage *>(fixture.window().currentPage());
         QVERIFY(page);
         QTRY_COMPARE(page->panel().filter().rowCount(), 7);
-        QTRY_COMPARE(bannerOf(page, u"alarms"_s).text(),
+        QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
                      u"7 overdue, 1 of them has a change waiting."_s);
-        const std::vector<int> columns = page->panel().view().wantedColumns();
-        QCOMPARE(columns.size(), 4U);
-        QCOMPARE(cellsOf(page->panel(), columns.front()).first(), u"shop/7"_s);
-        QCOMPARE(cellsOf(page->panel(), columns.back()).first(), u"70 days overdue"_s);
-        QCOMPARE(cellsOf(page->panel(), columns.back()).last(), u"10 days overdue, change waits"_s);
+        QCOMPARE(page->heading().tabs().tabText(1), u"Overdue 7"_s);
+        QCOMPARE(test::rowsIn(page).first(), u"shop/7, 70 days overdue"_s);
+        QCOMPARE(test::rowsIn(page).last(), u"shop/1, 10 days overdue, change waits"_s);
 
-        clickOn(page, u"changeDue"_s);
+        pressActionOf(bannerOf(page, u"listNote"_s));
         auto *form = fixture.dialog<console::ChangeSeveralDialog>();
         const auto editors = form->findChildren<console::KeyValueEditor *>();
         QCOMPARE(editors.size(), 6);
@@ -114,31 +103,29 @@ private Q_SLOTS:
             fixture.broker.count(
                 R"(access_requests WHERE effective_ref = 'shop/2' AND target_keys = '["USER"]')"),
             1);
-        QTRY_COMPARE(bannerOf(page, u"alarms"_s).text(),
+        QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
                      u"7 overdue, 7 of them have a change waiting."_s);
     }
 
-    void eachEnvironmentIsSetApart()
+    void theListIsOrderedByDateFilteredAndExported()
     {
-        console::RowTableModel<api::DiscoveredSecret> model(console::secretColumns({}));
-        std::vector<api::DiscoveredSecret> secrets;
-        for (const QString &environment : {u"eu"_s, u"eu"_s, u"us"_s, u"us"_s}) {
-            api::DiscoveredSecret &secret = secrets.emplace_back();
-            secret.id = QUuid::createUuid();
-            secret.environment = environment;
-        }
-        model.setRows(secrets);
-        console::TableFilterModel filter(model);
-        console::TableView view;
-        view.setTable(filter);
-        view.resize(900, 300);
-        const QImage plain = view.grab().toImage();
-        view.groupBy({u"project"_s, u"environment"_s});
-        QVERIFY(view.grab().toImage() != plain);
-        for (int row = 0; row < 4; ++row)
-            QCOMPARE(view.startsGroup(row), row % 2 == 0);
-        filter.sort(0);
-        QVERIFY(!view.startsGroup(2));
+        ConsoleFixture fixture;
+        overdueShopIn(fixture);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        QTRY_COMPARE(page->heading().tabs().tabText(0), u"All 8"_s);
+        test::chooseOption(page, u"&Order by due date"_s);
+        QTRY_COMPARE(test::rowsIn(page).value(0), u"shop/7, 70 days overdue"_s);
+        QCOMPARE(test::rowsIn(page).last(), u"mail/relay"_s);
+        fixture.broker.sql("UPDATE secrets SET status = 'missing' WHERE secret_ref = 'mail/relay'");
+        test::chooseOption(page, u"Missing"_s);
+        QTRY_COMPARE(test::rowsIn(page), QStringList{u"mail/relay, missing"_s});
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"secrets.csv"_s));
+        page->panel().exportTo(file.fileName());
+        QTRY_VERIFY(file.exists());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QVERIFY(file.readAll().contains("mail/relay,vault,eu-1,kv,,,missing,"));
     }
 
     void selectedRowsTakeOneFormToo()
@@ -146,13 +133,43 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         overdueShopIn(fixture);
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         test::chooseRow(page, u"shop/2"_s);
         QTest::keyClick(&page->panel().view(), Qt::Key_Down, Qt::ShiftModifier);
-        clickOn(page, u"changeSelected"_s);
+        QCOMPARE(test::sectionIn(page, u"secrets"_s), u"shop/2\nshop/3"_s);
+        QCOMPARE(ConsoleFixture::child<QPushButton>(page, u"change"_s)->text(), u"&Change 2…"_s);
+        QVERIFY(!test::offers(page, u"read"_s));
+        clickOn(page, u"change"_s);
         auto *form = fixture.dialog<console::ChangeSeveralDialog>();
         QCOMPARE(form->findChildren<console::KeyValueEditor *>().size(), 2);
         QVERIFY(form->findChild<QWidget *>(u"secret-shop/3"_s));
+        QCOMPARE(ConsoleFixture::child<QPushButton>(form, u"send"_s)->text(),
+                 u"Request 2 &changes"_s);
+    }
+
+    void aRuleThatSecretsShareIsToldOnce()
+    {
+        ConsoleFixture fixture;
+        overdueShopIn(fixture);
+        fixture.broker.sql(
+            R"(INSERT INTO workflow_definitions (name, min_approvers) VALUES ('strict', 2);
+            INSERT INTO policy_rules (name, priority, selector, workflow_id)
+            SELECT name, 900, '{"secret_ref_prefix": "mail/"}', id FROM workflow_definitions WHERE name = 'strict')");
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        test::chooseRow(page, u"mail/relay"_s);
+        for (int more = 0; more < 2; ++more)
+            QTest::keyClick(&page->panel().view(), Qt::Key_Down, Qt::ShiftModifier);
+        clickOn(page, u"change"_s);
+        auto *form = fixture.dialog<console::ChangeSeveralDialog>();
+        QTRY_VERIFY(
+            test::effectIn(form).contains(u"For shop/1, shop/2: This request needs 1 approval"_s));
+        QVERIFY(!test::effectIn(form).contains(u"strict"_s));
+        const auto own = form->findChildren<QLabel *>(u"ownEffect"_s);
+        QVERIFY(own[0]->text().contains(u"needs 2 approvals"_s));
+        QVERIFY(own[1]->isHidden() && own[2]->isHidden());
+        form->findChild<QCheckBox *>(u"tick"_s)->click();
+        QVERIFY(test::effectIn(form).contains(u"For all 2: This request needs 1 approval"_s));
     }
 
     void incompleteAnswersSaySo()
@@ -164,17 +181,15 @@ private Q_SLOTS:
         vault.discover();
         vault.execute(u"shop/db"_s, R"({"key_values":{"PASSWORD":"v"}})");
         fixture.signIn(u"developer"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         test::typeInto(page, u"quickFilter"_s, u"password"_s);
-        QTRY_COMPARE(ConsoleFixture::child<QLabel>(page, u"searchGap"_s)->text(),
+        QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
                      u"The keys of 2 secrets are not known."_s);
-        fixture.window().showPage(u"secret"_s, vault.argumentOf(u"shop/db"_s));
-        QTRY_COMPARE(
-            ConsoleFixture::child<QLabel>(fixture.window().currentPage(), u"historyNote"_s)->text(),
-            u"You see only your own requests."_s);
+        QTRY_VERIFY(
+            test::sectionIn(page, u"history"_s).contains(u"You see only your own requests."_s));
     }
 
-    void eachKeyHasChangeAndRead()
+    void tickedKeysPresetChangeAndRead()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -182,21 +197,20 @@ private Q_SLOTS:
         vault.discover();
         vault.execute(u"shop/db"_s, R"({"key_values":{"PASSWORD":"v"}})");
         fixture.signIn(u"developer"_s);
-        fixture.window().showPage(u"secret"_s, vault.argumentOf(u"shop/db"_s));
-        console::TablePanel &keys = test::listIn(fixture.window().currentPage(), u"keys"_s);
-        QTRY_COMPARE(keys.filter().rowCount(), 2);
-        QVERIFY(keys.isVisible());
-        keys.view().selectSourceRow(1);
-        QTest::keyClick(&keys.view(), Qt::Key_Return);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        QTRY_COMPARE(page->findChildren<QCheckBox *>().size(), 2);
+        QTest::keyClick(page->findChildren<QCheckBox *>().last(), Qt::Key_Space);
+        page->refresh();
+        test::settle(fixture.session());
+        clickOn(page, u"change"_s);
         auto *form = fixture.dialog<console::SubmitRequestDialog>();
         QCOMPARE(form->keys().keys(), QStringList{u"USER"_s});
         form->reject();
         test::settle(fixture.session());
-        QTest::mouseClick(keys.view().viewport(), Qt::LeftButton, {},
-                          keys.view().visualRect(keys.filter().index(0, 3)).center());
+        clickOn(page, u"read"_s);
         form = fixture.dialog<console::SubmitRequestDialog>();
-        QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s)->toPlainText(),
-                 u"PASSWORD"_s);
+        QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s)->toPlainText(), u"USER"_s);
+        QCOMPARE(ConsoleFixture::child<QPushButton>(form, u"send"_s)->text(), u"Re&quest read"_s);
     }
 
     void aChangeOutsideWasInOrder()
@@ -207,11 +221,9 @@ private Q_SLOTS:
         vault.discover();
         fixture.broker.sql("UPDATE secrets SET changed_outside_at = now()");
         fixture.signIn(u"admin"_s);
-        fixture.window().showPage(u"secret"_s, vault.argumentOf(u"shop/db"_s));
-        console::Banner &alarm = bannerOf(fixture.window().currentPage(), u"changedOutside"_s);
-        QTRY_VERIFY(alarm.isVisible());
-        pressActionOf(alarm);
-        QTRY_VERIFY(!alarm.isVisible());
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        test::press(page, u"acknowledge"_s, u"Changed outside Secret Broker"_s);
+        QTRY_VERIFY(!test::storyIn(page).contains(u"Changed outside"_s));
         QCOMPARE(fixture.broker.count("secrets WHERE changed_outside_at IS NOT NULL"), 0);
     }
 

@@ -196,9 +196,8 @@ private Q_SLOTS:
                                       text->cursorRect(end).center() - QPoint(12, 0));
                 }
             }
-            QCOMPARE(fixture.window().currentPage()->info().id, u"secret"_s);
-            QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s),
-                         u"vault · eu-1 · kv"_s);
+            QCOMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
+            QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Secret"_s), database);
         }
     }
 

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTRY_VERIFY(
             test::sectionIn(overview, u"attention"_s).contains(u"The store eu-1 does not work"_s));
 
-        auto *secrets = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *secrets = fixture.page<console::TablePage>(u"secrets"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             return std::ranges::any_of(secrets->findChildren<QLabel *>(), [](const QLabel *label) {
                 return label->isVisible() && label->text().contains(u"No such mount."_s);

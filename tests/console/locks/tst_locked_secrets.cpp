@@ -179,8 +179,8 @@ private Q_SLOTS:
         QCOMPARE(fixture().valueInVault(ref), u"old-canary-4711"_s);
 
         fixture().window().showPage(
-            u"secret"_s, console::secretArgument(fixture().request(id).secretId.value(), ref));
-        SB_SAYS(test::factIn(fixture().window().currentPage(), u"Protection"_s), u"Locked."_s);
+            u"secrets"_s, console::secretArgument(fixture().request(id).secretId.value(), ref));
+        SB_SAYS(test::factIn(fixture().window().currentPage(), u"Note"_s), u"Locked."_s);
         look(&fixture().window(), u"secret"_s);
     }
 

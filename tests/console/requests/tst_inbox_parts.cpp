@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(m_visited, (QStringList{u"one.example.org"_s, u"two.example.org"_s}));
         for (const Qt::Key key : {Qt::Key_Backtab, Qt::Key_Backtab, Qt::Key_Return})
             press(fixture, key);
-        QCOMPARE(fixture.window().currentPage()->info().id, u"secret"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
     }
 
     void aNarrowWindowShowsOneAtATime()

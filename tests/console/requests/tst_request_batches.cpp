@@ -452,7 +452,7 @@ private Q_SLOTS:
         dialog.reset();
 
         dialog = form();
-        dialog->startWith(api::DiscoveredSecret{});
+        dialog->startWith({.type = api::RequestType::Read});
         QVERIFY(!dialog->findChild<QToolButton *>(u"remove-shop/a"_s));
         awaitButton(dialog.get(), u"send"_s, u"Re&quest read"_s);
         dialog.reset();

@@ -28,7 +28,7 @@ void photographOwnRequests(ConsoleFixture &fixture, Photographer &photographer,
                            SampleCompany &company)
 {
     fixture.signIn(u"dora"_s);
-    fixture.window().showPage(u"secret"_s, company.vault.argumentOf(u"shop/prod/search"_s));
+    fixture.window().showPage(u"secrets"_s, company.vault.argumentOf(u"shop/prod/search"_s));
     settle(fixture.session());
     clickOn(fixture.window().currentPage(), u"change"_s);
     auto *form = fixture.dialog<console::SubmitRequestDialog>();

@@ -210,10 +210,11 @@ public:
         auto *jobs = m_fixture.page<console::ObjectPage>(u"jobs"_s);
         test::chooseRow(jobs, u"refused the token"_s);
         shoot(u"jobs"_s);
-        auto *secrets = m_fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *secrets = m_fixture.page<console::TablePage>(u"secrets"_s);
         test::chooseRow(secrets, u"feature-flags"_s);
         shoot(u"secrets"_s);
-        open<console::DiscoverDialog>(secrets, u"discover"_s, u"discover"_s);
+        open<console::DiscoverDialog>(m_fixture.page<console::ObjectPage>(u"jobs"_s), u"discover"_s,
+                                      u"discover"_s);
         m_fixture.session().signOut();
     }
 

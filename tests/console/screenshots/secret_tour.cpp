@@ -81,16 +81,15 @@ public:
     void developer()
     {
         m_fixture.signIn(u"dora"_s);
-        auto *list = m_fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *list = m_fixture.page<console::TablePage>(u"secrets"_s);
         Photographer::settle();
         m_photographer.shoot(u"secrets-all"_s);
         list->open(u"status=overdue"_s);
-        ConsoleFixture::waitFor([list] {
-            return ConsoleFixture::child<QPushButton>(list, u"changeDue"_s)->isVisible();
-        });
+        settle(m_fixture.session());
         Photographer::settle();
         m_photographer.shoot(u"secrets-due"_s);
-        clickOn(list, u"changeDue"_s);
+        ConsoleFixture::click(
+            ConsoleFixture::child<QWidget>(list, u"listNote"_s)->findChild<QPushButton *>());
         const auto editors = m_fixture.dialog<QDialog>(u"changeSeveralDialog"_s)
                                  ->findChildren<console::KeyValueEditor *>();
         settle(m_fixture.session());
@@ -125,8 +124,9 @@ public:
         shootAndClose(u"decideRequestDialog"_s, u"approve-keys"_s);
         console::Page *page = openSecret();
         m_photographer.shoot(u"secret"_s);
-        page->findChild<QTabWidget *>()->setCurrentIndex(1);
-        m_photographer.shoot(u"secret-requests"_s);
+        clickOn(page, u"wholeHistory"_s);
+        settle(m_fixture.session());
+        shootAndClose(u"secretHistoryDialog"_s, u"secret-history"_s);
         clickOn(page, u"editWatch"_s);
         Photographer::settle();
         ConsoleFixture::child<QComboBox>(m_fixture.dialog<QDialog>(u"secretWatchDialog"_s),
@@ -184,7 +184,8 @@ private:
 
     console::Page *openSecret()
     {
-        m_fixture.window().showPage(u"secret"_s, m_vault.argumentOf(ordersDatabase));
+        m_fixture.window().showPage(u"secrets"_s, m_vault.argumentOf(ordersDatabase));
+        settle(m_fixture.session());
         Photographer::settle();
         return m_fixture.window().currentPage();
     }

@@ -29,7 +29,7 @@ const QStringList names{
     u"long/"_s + QString(4000, u'x'),
 };
 
-/// Returns the part of a secret's page that shows a name which the title cannot show.
+/// Returns the title of the detail.
 console::TextBlock *shownName(QWidget *page)
 {
     for (auto *block : page->findChildren<console::TextBlock *>()) {
@@ -82,27 +82,21 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         const QSize size = fixture.window().size();
         for (const QString &name : names) {
-            auto *list = fixture.page<console::ObjectPage>(u"secrets"_s);
+            auto *list = fixture.page<console::TablePage>(u"secrets"_s);
             test::chooseRow(list, name);
             const QByteArray said = name.left(40).toUtf8();
             list->panel().view().copyAsText();
             QVERIFY2(QGuiApplication::clipboard()->text().split(u'\t').contains(name),
                      said.constData());
-            test::clickOn(list, u"showSecret"_s);
-            console::Page *page = fixture.window().currentPage();
-            QTRY_VERIFY(!test::factIn(page, u"Store"_s).isEmpty());
-            console::TextBlock *block = shownName(page);
-            if (!block) {
-                QCOMPARE(page->findChild<console::ObjectDetail *>()->title().text(), name);
-                continue;
-            }
+            QTRY_COMPARE(shownName(list)->text(), name);
+            console::TextBlock *block = shownName(list);
             const auto isWhole = [&] {
                 return block->horizontalScrollBar()->maximum() == 0 &&
                        block->document()->size().height() <= block->viewport()->height();
             };
             QVERIFY2(ConsoleFixture::waitFor(isWhole), said.constData());
             QVERIFY2(fixture.window().rect().contains(
-                         QRect(page->mapTo(&fixture.window(), QPoint()), page->size())),
+                         QRect(list->mapTo(&fixture.window(), QPoint()), list->size())),
                      said.constData());
             QCOMPARE(fixture.window().size(), size);
             block->selectAll();

@@ -24,6 +24,16 @@ void triggerMenu(console::MainWindow &window, const QString &text)
     qFatal("there is no menu item %s", qPrintable(text));
 }
 
+void chooseOption(QWidget *page, const QString &text)
+{
+    const auto *options = ConsoleFixture::child<QPushButton>(page, u"listOptions"_s);
+    for (QAction *action : options->findChildren<QAction *>()) {
+        if (action->text() == text)
+            return action->trigger();
+    }
+    qFatal("there is no option %s", qPrintable(text));
+}
+
 void typeInto(QWidget *parent, const QString &name, const QString &text)
 {
     ConsoleFixture::child<QLineEdit>(parent, name)->setText(text);

@@ -14,6 +14,8 @@ namespace sb::test {
 void clickOn(QWidget *parent, const QString &name);
 /// Chooses the visible menu item with that text, which has its `&`.
 void triggerMenu(console::MainWindow &window, const QString &text);
+/// Chooses the item with that text in the menu “Options” of the page Secrets.
+void chooseOption(QWidget *page, const QString &text);
 /// Types into the line edit with that object name.
 void typeInto(QWidget *parent, const QString &name, const QString &text);
 /// Selects the row that contains the text, ignoring case. Waits for the row and fails the test if

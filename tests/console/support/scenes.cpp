@@ -22,9 +22,10 @@ void overviewScene(ConsoleFixture &fixture, SampleCompany &)
     fixture.window().showPage(u"overview"_s);
 }
 
-void secretsScene(ConsoleFixture &fixture, SampleCompany &company)
+void secretsScene(ConsoleFixture &fixture, SampleCompany &)
 {
-    fixture.window().showPage(u"secret"_s, company.vault.argumentOf(u"shop/prod/database"_s));
+    auto *secrets = fixture.page<console::TablePage>(u"secrets"_s);
+    chooseRow(secrets, u"shop/prod/database"_s);
 }
 
 void rulesScene(ConsoleFixture &fixture, SampleCompany &)

@@ -48,7 +48,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         panel.filter().setColumnFilter(0, u"needle"_s);
@@ -61,7 +61,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         const console::TableModel &table = panel.filter().table();
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 100; }));
@@ -117,7 +117,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         const console::TableModel &table = panel.filter().table();
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 100; }));
@@ -201,7 +201,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture, 7000);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         panel.filter().setColumnFilter(0, u"needle"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         seedSecrets(fixture, 300);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         QString notice;
@@ -243,9 +243,11 @@ private Q_SLOTS:
     void aColumnIsFilteredInSightAndForGood()
     {
         ConsoleFixture fixture;
-        seedSecrets(fixture, 20);
+        fixture.broker.sql("INSERT INTO sync_jobs (job_type, correlation_id, status) SELECT "
+                           "'discover', gen_random_uuid(), CASE WHEN n > 3 THEN "
+                           "'succeeded' ELSE 'failed' END FROM generate_series(1, 20) n");
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        auto *page = fixture.page<console::TablePage>(u"jobs"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 20; }));
         const int column = 0;
         QMenu menu;
@@ -255,7 +257,7 @@ private Q_SLOTS:
         menu.actions().front()->trigger();
         auto *dialog = page->findChild<QInputDialog *>(u"columnFilter"_s);
         QVERIFY(dialog);
-        dialog->setTextValue(u"needle"_s);
+        dialog->setTextValue(u"failed"_s);
         QCOMPARE(page->panel().filter().rowCount(), 3);
         dialog->accept();
         const auto chipOf = [](QWidget *shown) {
@@ -269,7 +271,7 @@ private Q_SLOTS:
 
         fixture.restartConsole();
         fixture.signIn(u"admin"_s);
-        page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        page = fixture.page<console::TablePage>(u"jobs"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 3; }));
         ConsoleFixture::click(chipOf(page));
         QCOMPARE(page->panel().filter().rowCount(), 20);

@@ -5,7 +5,7 @@
 #include "console/audit/reports.h"
 #include "console/identity/known_values.h"
 #include "console/identity/trusts.h"
-#include "console/inventory/secret_page_columns.h"
+#include "console/inventory/secret_story.h"
 #include "console/inventory/stores.h"
 #include "console/pages/records.h"
 #include "console/policies/coverage_columns.h"
@@ -207,8 +207,6 @@ void liveOfSecrets()
     live<api::SecretHistoryEntry>(historyColumns(),
                                   {{.id = one, .text = u"Bo read all keys."_s},
                                    {.id = two, .kind = api::HistoryKind::ChangedOutside}});
-    live<api::SecretKey>(secretKeyColumns(), {{.name = u"A"_s}, {.name = u"B"_s}},
-                         [](const api::SecretKey &key) { return key.name; });
     live<api::CoverageRow>(coverageColumns(),
                            {{{.folder = u"shop/"_s, .secrets = 2}}, {{.folder = u"crm/"_s}}},
                            [](const api::CoverageRow &row) { return row.folder; });

@@ -1,0 +1,427 @@
+#include "console/inventory/secret_detail.h"
+
+#include "console/inventory/secret_history_dialog.h"
+#include "console/inventory/secret_story.h"
+#include "console/pages/records.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/submit/change_several_dialog.h"
+#include "console/requests/submit/key_choice_dialog.h"
+#include "console/style/time_text.h"
+#include "console/texts/key_text.h"
+#include "console/texts/secret_text.h"
+#include "shared/api/request_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMenu>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::RequestType;
+using api::SecretDetails;
+
+namespace {
+
+constexpr qsizetype maxSiblings = 3;
+constexpr std::size_t openRequestsAtFirst = 3;
+constexpr int entriesOfHistory = 8;
+
+SecretToChange toChange(const api::DiscoveredSecret &secret)
+{
+    client::RequestDraft draft{
+        {.targetProviderType = secret.providerType, .targetSecretRef = secret.secretRef}};
+    if (const QString mount = mountOf(secret); !mount.isEmpty())
+        draft.targetProviderConfig.insert(u"kvMount"_s, mount);
+    if (secret.clusterName.isEmpty())
+        draft.unnamedStore = true;
+    else
+        draft.clusterName = secret.clusterName;
+    if (secret.projectId)
+        draft.project = core::toText(*secret.projectId);
+    draft.environment = secret.environment;
+    return {.name = secret.shownName(), .draft = draft};
+}
+
+InboxPage &inboxBeside(const Page &page)
+{
+    return *page.window()->findChild<InboxPage *>();
+}
+
+} // namespace
+
+SecretDetail::SecretDetail(Page &page, const PageContext &context)
+    : m_page(page), m_context(context), m_view(new StoryDetail(tr("Secret"), &page))
+{
+    makeFooter();
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(this, [this] {
+        m_details.expire();
+        if (m_page.isVisible())
+            render();
+    });
+    renewEachMinute(this, [this] {
+        if (m_page.isVisible())
+            render();
+    });
+}
+
+void SecretDetail::makeFooter()
+{
+    using Place = StoryDetail::Place;
+    const auto add = [this](Place place, const QString &name, const QString &text,
+                            const QString &what, const std::function<void()> &run) {
+        QPushButton *button = m_view->addToFooter(place, name, text, what);
+        connect(button, &QPushButton::clicked, this, run);
+        return button;
+    };
+    m_link = add(Place::Link, u"copyLink"_s, tr("Copy link"),
+                 tr("Copies the address of this secret's page"), [this] {
+                     QGuiApplication::clipboard()->setText(m_secret.url);
+                     m_page.tell({.text = tr("Link copied.")});
+                 });
+    m_edit = add(Place::Link, u"editWatch"_s, tr("&Edit watch…"),
+                 tr("Sets the due date, and whether changes outside are ignored"),
+                 [this] { editWatch(); });
+    m_read = add(Place::Button, u"read"_s, tr("&Read…"),
+                 tr("Requests to see the values of the ticked keys, or of all"),
+                 [this] { request(preset(RequestType::Read)); });
+    m_rotate = add(Place::Button, u"rotate"_s, tr("Ro&tate…"),
+                   tr("Requests random values for the keys that you choose"), [this] { rotate(); });
+    m_change =
+        add(Place::Main, u"change"_s, tr("&Change…"),
+            tr("Requests new values. Shift or Ctrl in the list selects several secrets"), [this] {
+                if (m_rows.size() > 1)
+                    changeSeveral(m_rows);
+                else
+                    request(preset(RequestType::Patch));
+            });
+}
+
+void SecretDetail::show(std::vector<api::DiscoveredSecret> rows)
+{
+    m_rows = std::move(rows);
+    follow(m_rows.size() == 1 ? m_rows.front().id : QUuid());
+    render();
+}
+
+void SecretDetail::showId(const QUuid &id, const QString &name)
+{
+    m_rows.clear();
+    m_name = name;
+    follow(id);
+    lookUpKeys();
+}
+
+void SecretDetail::follow(const QUuid &id)
+{
+    if (std::exchange(m_id, id) == id)
+        return;
+    m_ticked.clear();
+    m_showsAllRequests = false;
+    m_lookedUp.reset();
+    m_keysPause.stop();
+    m_details.follow(core::toText(id));
+    m_requests.follow(core::toText(id));
+}
+
+void SecretDetail::refresh()
+{
+    m_details.expire();
+    m_requests.expire();
+    render();
+}
+
+void SecretDetail::lookUpKeys()
+{
+    m_lookedUp.emplace();
+    m_details.expire();
+    render();
+}
+
+Loaded<SecretDetails> SecretDetail::loadDetails(const QUuid &id)
+{
+    const auto details = m_details.load<SecretDetails>(
+        core::toText(id), [&](QObject *context, const client::PeopleCallback<SecretDetails> &done) {
+            const client::InventoryApi &inventory = m_context.session.apis().inventory;
+            if (!m_lookedUp || m_lookedUp->contains(id))
+                return inventory.details(id, context, done);
+            m_lookedUp->insert(id);
+            inventory.refresh(id, context, done);
+        });
+    if (details && details->isRefreshing && !m_keysPause.isActive())
+        m_keysPause.start(keysPause);
+    return details;
+}
+
+void SecretDetail::render()
+{
+    if (!m_context.session.isSignedIn())
+        return;
+    m_secret = {};
+    if (m_id.isNull() && m_rows.empty())
+        return m_view->hide();
+    if (m_id.isNull())
+        return renderSeveral();
+    const Loaded<SecretDetails> details = loadDetails(m_id);
+    if (details) {
+        m_secret = *details;
+    } else if (!m_rows.empty()) {
+        m_secret = detailsOfRow(m_rows.front());
+        m_secret.mayRequest = m_context.session.may(model::permissions::secretRequest);
+    }
+    Story story = m_secret.id.isNull() ? Story{.title = m_name.isEmpty() ? tr("Secret") : m_name}
+                                       : storyOfSecret(m_secret, [this] { acknowledge(); });
+    if (details) {
+        addOpenRequests(story);
+        story.sections = {keys(), history()};
+    } else {
+        // An older server has no details, but its list has the secret.
+        const bool offersSearch = details.status != 0 && m_rows.empty() && !m_name.isEmpty();
+        story.sections = {{.name = u"keys"_s,
+                           .title = tr("Keys"),
+                           .action = {.name = u"searchSecret"_s,
+                                      .text = offersSearch ? tr("Search the list") : QString(),
+                                      .run = m_page.linkTo(m_page.info().id, m_name),
+                                      .what = tr("Shows the secrets with this name")},
+                           .text = details.text}};
+    }
+    m_view->show(core::toText(m_id), story, m_secret.source);
+    offerButtons();
+}
+
+void SecretDetail::renderSeveral()
+{
+    Section names{.name = u"secrets"_s};
+    for (const api::DiscoveredSecret &row : m_rows)
+        names.lines.push_back({.name = tr("Secret"), .title = oneLine(row.shownName())});
+    m_view->show(
+        {}, {.title = tr("%1 secrets are selected").arg(m_rows.size()), .sections = {names}}, {});
+    offerButtons();
+}
+
+void SecretDetail::offerButtons()
+{
+    const bool isSeveral = m_rows.size() > 1;
+    QList<QPushButton *> buttons;
+    if (!m_secret.url.isEmpty())
+        buttons << m_link;
+    if (m_secret.mayEdit)
+        buttons << m_edit;
+    if (m_secret.mayRequest)
+        buttons << m_read << m_rotate << m_change;
+    if (isSeveral && m_context.session.may(model::permissions::secretRequest))
+        buttons << m_change;
+    m_change->setText(isSeveral ? tr("&Change %1…").arg(m_rows.size()) : tr("&Change…"));
+    m_view->offer(buttons);
+}
+
+void SecretDetail::fillMenu(QMenu &menu)
+{
+    if (!m_id.isNull())
+        menu.addAction(tr("Look up keys\tEnter"), this, [this] { lookUpKeys(); });
+    for (const QPushButton *button : {m_read, m_rotate, m_change, m_edit, m_link}) {
+        if (m_view->offers(button))
+            menu.addAction(button->text(), button, &QPushButton::click);
+    }
+}
+
+void SecretDetail::addOpenRequests(Story &story)
+{
+    using Requests = client::Page<api::AccessRequest>;
+    const auto open = m_requests.load<Requests>(
+        u"open"_s, [&](QObject *context, const client::PeopleCallback<Requests> &done) {
+            m_context.session.requests().list(
+                {.secretId = core::toText(m_id), .isOpen = true, .withSummary = true},
+                {.limit = 1000}, context, done);
+        });
+    if (open.status != 0)
+        story.notes.push_back({.tone = Tone::Bad,
+                               .text = tr("Open requests could not be loaded. %1").arg(open.text)});
+    if (!open)
+        return;
+    const std::size_t all = open->items.size();
+    const std::size_t shown = m_showsAllRequests ? all : std::min(all, openRequestsAtFirst);
+    for (std::size_t at = 0; at < shown; ++at)
+        story.notes.push_back(noteOfOpenRequest(
+            open->items[at], m_page.linkTo(u"inbox"_s, core::toText(open->items[at].id))));
+    const auto unfold = [this] {
+        m_showsAllRequests = true;
+        render();
+    };
+    if (shown < all)
+        story.notes.push_back({.text = tr("%1 requests and accesses are open.").arg(all),
+                               .action = {.name = u"showAllRequests"_s,
+                                          .text = tr("Show all"),
+                                          .run = unfold,
+                                          .what = tr("Shows the older ones, too")}});
+}
+
+Section SecretDetail::keys()
+{
+    std::vector<ComparedSecret> compared{{.details = m_secret}};
+    QStringList remarks;
+    for (const QString &id : m_secret.siblings.mid(0, maxSiblings)) {
+        const Loaded<SecretDetails> sibling = loadDetails(QUuid(id));
+        if (sibling)
+            compared.push_back(
+                {.details = *sibling,
+                 .open = m_page.linkTo(m_page.info().id,
+                                       secretArgument(sibling->id, sibling->shownName()))});
+        else if (sibling.status != 0)
+            remarks.append(tr("Another environment could not be loaded. %1").arg(sibling.text));
+    }
+    if (m_secret.siblings.size() > maxSiblings)
+        remarks.append(
+            tr("Other environments have %1 secrets with this name. These are the first %2.")
+                .arg(m_secret.siblings.size())
+                .arg(maxSiblings));
+    Section section = sectionOfKeys(compared, [this](const QString &key) {
+        const auto toggle = [this, key] {
+            if (!m_ticked.removeOne(key))
+                m_ticked.append(key);
+            render();
+        };
+        return m_secret.mayRequest ? Tick{m_ticked.contains(key), toggle} : Tick();
+    });
+    section.action = {.name = u"lookUpKeys"_s,
+                      .text = tr("Look up keys"),
+                      .run = [this] { lookUpKeys(); },
+                      .what = tr("Asks an agent for the names of the keys (Enter in the list)")};
+    remarks.removeDuplicates();
+    section.text = remarks.join(u' ');
+    return section;
+}
+
+Section SecretDetail::history()
+{
+    using Entries = client::Page<api::SecretHistoryEntry>;
+    const auto entries = m_requests.load<Entries>(
+        u"history"_s, [&](QObject *context, const client::PeopleCallback<Entries> &done) {
+            m_context.session.apis().inventory.history(m_id, {}, {.limit = entriesOfHistory},
+                                                       context, done);
+        });
+    Section section{.name = u"history"_s,
+                    .title = tr("History"),
+                    .aside = oneLine(api::withLocalTimes(m_secret.historyNote)),
+                    .text = entries.text};
+    if (!entries)
+        return section;
+    if (entries->items.empty()) {
+        section.text = tr("No executed request that you may see, and no change outside.");
+        return section;
+    }
+    for (const api::SecretHistoryEntry &entry : entries->items) {
+        const QUuid id = entry.requestId.value_or(QUuid());
+        section.steps.push_back(stepOfHistory(entry, m_page.linkTo(u"inbox"_s, core::toText(id)),
+                                              [this, id] { undo(id); }));
+    }
+    section.action = {
+        .name = u"wholeHistory"_s,
+        .text = entries->nextCursor.isEmpty() ? tr("Search and export…") : tr("Show all…"),
+        .run = [this] { showSecretHistory(m_context.session, m_secret, m_page)->open(); },
+        .what = tr("Opens the whole history, with a filter and an export")};
+    return section;
+}
+
+api::AccessRequest SecretDetail::preset(RequestType type) const
+{
+    api::AccessRequest wanted = requestAbout(m_secret, type);
+    wanted.targetKeys = keyNamesOf(m_secret);
+    wanted.targetKeys.removeIf([this](const QString &key) { return !m_ticked.contains(key); });
+    return wanted;
+}
+
+void SecretDetail::request(const api::AccessRequest &wanted)
+{
+    auto *dialog = new SubmitRequestDialog(m_context.session, m_context.store, m_page.window());
+    dialog->startWith(wanted);
+    inboxBeside(m_page).openSubmit(dialog);
+}
+
+void SecretDetail::requestNew()
+{
+    auto *dialog = new SubmitRequestDialog(m_context.session, m_context.store, m_page.window());
+    dialog->startEmpty();
+    inboxBeside(m_page).openSubmit(dialog);
+}
+
+void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
+{
+    std::vector<SecretToChange> secrets;
+    std::ranges::transform(rows, std::back_inserter(secrets), toChange);
+    auto *dialog =
+        new ChangeSeveralDialog(m_context.session, std::move(secrets), {}, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &ChangeSeveralDialog::told, &m_page, &Page::tell);
+    connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
+    dialog->open();
+}
+
+void SecretDetail::rotate()
+{
+    const api::AccessRequest patch = preset(RequestType::Patch);
+    const auto open = [this, patch](const QStringList &chosen) {
+        api::AccessRequest wanted = patch;
+        wanted.targetKeys = chosen;
+        for (const QString &key : chosen)
+            wanted.generatedValues.insert(key, QJsonObject());
+        request(wanted);
+    };
+    // The user names the key in the form.
+    if (m_secret.keys.empty())
+        return open({QString()});
+    auto *choice = new KeyChoiceDialog(
+        tr("Rotate keys of “%1”").arg(oneLine(m_secret.shownName())),
+        tr("An agent writes random values after approval. That does not change the password in "
+           "the database or service that checks it."),
+        keyNamesOf(m_secret), m_page.window());
+    choice->tick(patch.targetKeys);
+    connect(choice, &KeyChoiceDialog::chosen, this, open);
+    choice->open();
+}
+
+void SecretDetail::undo(const QUuid &requestId)
+{
+    QObject *context = m_undoCall.start();
+    m_context.session.requests().get(
+        requestId, context,
+        m_undoCall.ending<api::AccessRequest>(
+            [this](const client::ApiResult<api::AccessRequest> &change) {
+                if (!change)
+                    return m_page.tell({.text = problemText(change.error()), .tone = Tone::Bad});
+                inboxBeside(m_page).openUndo(new UndoDialog(
+                    m_context.session, *change, UndoDialog::Start::FromChange, m_page.window()));
+            }));
+}
+
+void SecretDetail::acknowledge()
+{
+    if (!m_secret.changedOutsideAt || m_acknowledgement.isRunning())
+        return;
+    QObject *context = m_acknowledgement.start();
+    m_context.session.apis().inventory.acknowledge(
+        m_id, *m_secret.changedOutsideAt, context,
+        m_acknowledgement.ending<void>([this](const client::ApiResult<void> &answer) {
+            if (answer)
+                m_page.tell({.text = tr("The audit trail now says that the change was in order.")});
+            else
+                m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+            m_page.refresh();
+        }));
+}
+
+void SecretDetail::editWatch()
+{
+    QDialog *dialog = editSecretWatch(m_context.session, m_secret, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this,
+            [this] { m_page.tell({.text = tr("Watch saved.")}); });
+    // One of its two calls may have succeeded before the user cancels.
+    connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
+    dialog->open();
+}
+
+} // namespace sb::console

@@ -1,0 +1,15 @@
+// The whole history of a secret, as a table that can be searched and exported.
+#pragma once
+
+#include "console/pages/page.h"
+#include "shared/api/secret_details.h"
+
+#include <QDialog>
+
+namespace sb::console {
+
+/// Returns a dialog that deletes itself. `page` leads to the request of an entry.
+[[nodiscard]] QDialog *showSecretHistory(Session &session, const api::SecretDetails &secret,
+                                         Page &page);
+
+} // namespace sb::console

@@ -1,0 +1,37 @@
+// What the detail of a secret tells, as data.
+#pragma once
+
+#include "console/parts/story.h"
+#include "console/tables/table_model.h"
+#include "shared/api/discovered_secret.h"
+#include "shared/api/secret_details.h"
+
+namespace sb::console {
+
+/// A secret in the card of keys.
+struct ComparedSecret
+{
+    api::SecretDetails details = {};
+    /// Only siblings have it.
+    Callback open = {};
+};
+
+/// Returns what a row of the list tells of the details.
+[[nodiscard]] api::SecretDetails detailsOfRow(const api::DiscoveredSecret &row);
+/// Returns a request for the secret, without keys.
+[[nodiscard]] api::AccessRequest requestAbout(const api::SecretDetails &secret,
+                                              api::RequestType type);
+[[nodiscard]] QStringList keyNamesOf(const api::SecretDetails &secret);
+
+/// Returns the story without its sections. `acknowledge` ends the mark of a change outside.
+[[nodiscard]] Story storyOfSecret(const api::SecretDetails &secret, const Callback &acknowledge);
+[[nodiscard]] Note noteOfOpenRequest(const api::AccessRequest &request, const Callback &open);
+/// Compares the keys of the first secret with those of the others. `tickOf` gets each of its keys.
+[[nodiscard]] Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
+                                    const std::function<Tick(const QString &key)> &tickOf);
+/// `open` shows the request of the entry.
+[[nodiscard]] TimelineEntry stepOfHistory(const api::SecretHistoryEntry &entry,
+                                          const Callback &open, const Callback &undo);
+[[nodiscard]] std::vector<Column<api::SecretHistoryEntry>> historyColumns();
+
+} // namespace sb::console
