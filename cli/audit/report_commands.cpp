@@ -62,6 +62,12 @@ template <typename Row> QStringList reportCells(const Row &row)
 {
     QStringList cells;
     api::forEachField<Row>([&](const auto &field) { cells.append(reportCell(row.*field.member)); });
+    // Tables and CSV have no column for these two, which would look like changes.
+    if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
+        if (row.deletesSecret || row.restoresSecret)
+            cells[reportMembers<Row>().indexOf("keys"_L1)] =
+                row.deletesSecret ? u"(delete)"_s : u"(restore)"_s;
+    }
     return cells;
 }
 

@@ -256,6 +256,8 @@ private Q_SLOTS:
                      u"^2 .*deletes no secret"_s);
         carryOutNewest();
         QCOMPARE(stored(u"shop/old"_s), m_values);
+        const QByteArray report = m_fixture->runLine(m_admin, u"report requests -o csv"_s).out;
+        QVERIFY2(report.contains("(delete)") && report.contains("(restore)"), report.constData());
     }
 
     void peopleAreAskedAboutADelete()
