@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                        QWidget *parent)
-    : FormDialog(tr("Undo this change?"), tr("&Request undo"), Enter::DoesNothing, parent),
+    : FormDialog(request.deletesSecret ? tr("Undo this delete?") : tr("Undo this change?"),
+                 tr("&Request undo"), Enter::DoesNothing, parent),
       m_session(session),
       m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
       m_warnings(new Banner(this)), m_justification(new QPlainTextEdit(this)),
@@ -40,7 +41,9 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     column().insertWidget(1, m_order);
     addEffect(Tone::Info,
               tr("%1 It needs the same approvals as any change of this secret.")
-                  .arg(isAgain ? api::undoText(request) : api::undoEffect(request.versionBefore)));
+                  .arg(isAgain                 ? api::undoText(request)
+                       : request.deletesSecret ? api::undoText({.restoresSecret = true})
+                                               : api::undoEffect(request.versionBefore)));
     addBelowForm(m_order->summary());
     if (isAgain)
         m_order->showChangeOf(request);
@@ -52,6 +55,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     addField(u"/justification"_s, tr("Re&ason"), m_justification,
              tr("Approvers and the audit trail see it. Do not put a value here."));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
+    setFieldVisible(*m_later, !request.deletesSecret);
     m_justification->moveCursor(QTextCursor::End);
     m_justification->setFocus();
     fetchWarnings();
@@ -75,8 +79,11 @@ void UndoDialog::fetchWarnings()
                                              m_shown = *answer;
                                              clearProblem();
                                              QStringList texts;
-                                             for (const QString &code : answer->warnings)
-                                                 texts.append(model::warningText(code));
+                                             for (const QString &code : answer->warnings) {
+                                                 // The note of the effect says that.
+                                                 if (code != "restores_secret"_L1)
+                                                     texts.append(model::warningText(code));
+                                             }
                                              if (!texts.isEmpty())
                                                  m_warnings->show(Tone::Bad, texts.join(u'\n'));
                                              fit();
