@@ -527,7 +527,8 @@ void FormDialog::setVisible(bool isVisible)
         setMinimumWidth(usualWidth());
     // The window manager places a window by its first size, so the size is final before that.
     if (isVisible && !this->isVisible() && isWindow()) {
-        if (!testAttribute(Qt::WA_Resized))
+        // A dialog that returns after a lock keeps the width that the user has given it.
+        if (!windowHandle())
             resize(minimumWidth(), height());
         m_contentHeight = heightNeeded();
         setHeight(m_contentHeight);

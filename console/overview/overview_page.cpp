@@ -64,17 +64,11 @@ public:
     OverviewPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : Page(info, parent), m_session(context.session), m_store(context.store)
     {
-        auto *ground = new QFrame(this);
-        ground->setProperty("role", u"ground"_s);
-        auto *content = new QWidget(ground);
-        auto *filling = new QVBoxLayout(ground);
-        filling->setContentsMargins(0, 0, 0, 0);
-        filling->addWidget(new ReadingArea(info.title, content, ground));
-        layout()->removeWidget(&notices());
-        filling->addWidget(&notices());
-        filling->setSpacing(0);
+        setProperty("role", u"ground"_s);
+        setAttribute(Qt::WA_StyledBackground);
+        auto *content = new QWidget(this);
         column().setContentsMargins(0, 0, 0, 0);
-        column().addWidget(ground, 1);
+        column().addWidget(new ReadingArea(info.title, content, this), 1);
         auto *whole = new QVBoxLayout(content);
         whole->setContentsMargins(spacing::four, spacing::three, spacing::four, spacing::three);
         whole->setSpacing(spacing::two);

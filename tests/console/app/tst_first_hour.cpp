@@ -126,7 +126,6 @@ private Q_SLOTS:
         typeInto(invite, u"email"_s, u"ben@example.org"_s);
         auto *role = ConsoleFixture::child<QComboBox>(invite, u"role_id"_s);
         QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
-        QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
         role->setCurrentIndex(role->findText(u"developer"_s));
         fields += visibleFieldsIn(invite);
         keepPicture(invite, u"3-invite"_s);
@@ -153,6 +152,13 @@ private Q_SLOTS:
         test::waitUntilClosed(protect);
         QVERIFY(comesToSay(start, u"1 own rule"_s, u"coverage"_s));
         keepPicture(&fixture.window(), u"5-done"_s);
+        // The role of a folder is not offered, because an invitation has no scope.
+        clickOn(fixture.page<console::Page>(u"users"_s), u"invitePeople"_s);
+        invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
+        role = ConsoleFixture::child<QComboBox>(invite, u"role_id"_s);
+        QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
+        QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
+        invite->reject();
         // The goal is at most 12.
         QCOMPARE(fields, 11);
 

@@ -4,6 +4,7 @@
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
@@ -169,9 +170,8 @@ private Q_SLOTS:
         window.showPage(u"secret"_s, data.secret);
         QCOMPARE(sidebar->currentItem()->text(), u"Secrets"_s);
         QTRY_VERIFY(std::ranges::any_of(
-            window.currentPage()->findChildren<console::TextBlock *>(), [](const auto *block) {
-                return block->isVisible() && block->text().contains(u"shop/payment"_s);
-            }));
+            test::textsPaintedBy(*window.currentPage()),
+            [](const test::PaintedText &each) { return each.text.contains(u"shop/payment"_s); }));
     }
 
     void aPageIsMadeWhenItIsOpened()
