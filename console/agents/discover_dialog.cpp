@@ -23,7 +23,6 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
              tr("An agent that serves this provider lists its secrets."));
     addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster,
              tr("Optional. Only an agent of this store searches, for example eu-1."));
-    setMinimumWidth(520);
     m_provider->setFocus();
     connect(m_provider, &QComboBox::activated, &m_agents, &CallSlot::cancel);
     if (m_session.may(model::permissions::agentList))

@@ -29,7 +29,6 @@ RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent, 
     sendButton().setEnabled(false);
     connect(m_name, &QLineEdit::textChanged, this,
             [this](const QString &typed) { sendButton().setEnabled(typed == m_agent.name); });
-    setMinimumWidth(520);
     m_name->setFocus();
 }
 

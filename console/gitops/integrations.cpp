@@ -137,7 +137,6 @@ public:
              {.hint = tr("Optional. The name in the server's certificate, if it differs from the "
                          "address."),
               .placeholder = tr("The host in the address")});
-        setMinimumWidth(600);
     }
 
     void forget() override

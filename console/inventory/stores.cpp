@@ -295,7 +295,6 @@ public:
                 [preview, id = store.id](const QString &name) {
                     preview->follow(TrialCalls{client::trial::renamingStore(id, name.trimmed())});
                 });
-        setMinimumWidth(520);
         m_name->setFocus();
     }
 

@@ -115,7 +115,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     made->cluster = addText(u"cluster"_s, tr("Store"), tr("Any store"),
                             tr("Optional. Only secrets in this store."),
                             target.clusterName.value_or(QString()), 2);
-    made->mount = addText(u"mount"_s, tr("KV mount"), tr("Any KV mount"),
+    made->mount = addText(u"mount"_s, tr("KV mount"), tr("Any mount"),
                           tr("Optional. Only secrets in this mount of Vault."),
                           target.kvMount.value_or(QString()), 2);
     const auto followProvider = [made] {
