@@ -122,8 +122,9 @@ private Q_SLOTS:
         fixture.broker.sql(test::listedSecret("prod", "file", "shop/db"));
         fixture.broker.sql(test::listedSecret("", "file", "shop/db"));
         SubmitRequestDialog *dialog = openDialog(fixture);
-        dialog->startWith(
-            api::DiscoveredSecret{.providerType = u"file"_s, .secretRef = u"shop/db"_s});
+        dialog->startWith({.type = api::RequestType::Read,
+                           .targetProviderType = u"file"_s,
+                           .targetSecretRef = u"shop/db"_s});
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"look"_s);
         QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s)->placeholderText(),
                  u"Without a name"_s);
