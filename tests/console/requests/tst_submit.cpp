@@ -124,7 +124,8 @@ private Q_SLOTS:
         SubmitRequestDialog *dialog = openDialog(fixture);
         dialog->startWith({.type = api::RequestType::Read,
                            .targetProviderType = u"file"_s,
-                           .targetSecretRef = u"shop/db"_s});
+                           .targetSecretRef = u"shop/db"_s,
+                           .unnamedStore = true});
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"look"_s);
         QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s)->placeholderText(),
                  u"Without a name"_s);
