@@ -10,6 +10,7 @@
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 
@@ -45,6 +46,42 @@ const ObjectRoutes grantRoutes{.all = routes::userRoles,
 QString findRole(Session &session, const Invocation &given)
 {
     return lookUpId(session, roleRoutes, given.argument(roleName));
+}
+
+QStringList permissionKeysOf(const QJsonObject &role)
+{
+    return role[u"permissions"].toVariant().toStringList();
+}
+
+QJsonObject withAbilities(QJsonObject role)
+{
+    role.insert(u"permissions"_s, model::abilitiesOf(permissionKeysOf(role)).join(u", "_s));
+    return role;
+}
+
+std::vector<Column> roleListColumns()
+{
+    auto columns = listColumnsOf<api::Role>({u"id", u"name", u"is_system", u"permissions"});
+    columns.insert(columns.end() - 1, {u"HOLDERS"_s, u"holder_count"_s, Shown::AtTerminal});
+    return columns;
+}
+
+/// People also get a line for each subject, which says in words what the role allows.
+int showRole(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    QJsonObject role = lookUp(session, roleRoutes, findRole(session, given)).object;
+    std::vector<Column> columns = columnsOf<api::Role>();
+    std::ranges::find(columns, u"holder_count"_s, &Column::member)->shown = Shown::AtTerminal;
+    if (session.form() == OutputForm::Json)
+        return session.showObject(role, columns);
+    for (const model::PermissionSubject &subject : model::permissionSubjects()) {
+        QStringList keys = permissionKeysOf(role);
+        keys.removeIf([&](const QString &key) { return !subject.keys.contains(key); });
+        role.insert(subject.name, model::abilitiesOf(keys).join(u", "_s));
+        columns.push_back({subject.name.toLower(), subject.name, Shown::AtTerminal});
+    }
+    return session.showObject(role, columns);
 }
 
 int setPermissions(Session &session, const Invocation &given)
@@ -171,9 +208,13 @@ std::vector<Command> roleCommands()
         {u"id", u"user_id", u"role_id", u"granted_at", u"granted_by", u"scope"});
     grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
     return {
-        listing(role, u"List roles, oldest first"_s,
-                listColumnsOf<api::Role>({u"id", u"name", u"is_system", u"permissions"})),
-        showing(role, u"Show a role"_s, columnsOf<api::Role>()),
+        listing(role, u"List roles, oldest first"_s, roleListColumns(),
+                {.forPeople = withAbilities}),
+        {.words = {u"role"_s, u"show"_s},
+         .positionals = {roleName},
+         .help = u"Show a role"_s,
+         .examples = {u"sbctl role show approver"_s},
+         .run = showRole},
         creating(
             role,
             formOf({{u"--description"_s, u"TEXT"_s, u"Purpose of the role"_s, u"description"_s},
@@ -202,12 +243,16 @@ std::vector<Command> roleCommands()
                            .method = "DELETE",
                            .route = routes::role,
                            .result = u"deleted"_s}),
-        listing({.word = u"grant"_s, .routes = grantRoutes},
-                u"List who holds which role, oldest first"_s, grantColumns,
-                {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
-                              .route = routes::userRolesOf,
-                              .find = lookUpUser}},
-                 .examples = {QString(), u"--user ada@example.org"_s}}),
+        listing(
+            {.word = u"grant"_s, .routes = grantRoutes},
+            u"List who holds which role, oldest first"_s, grantColumns,
+            {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
+                          .route = routes::userRolesOf,
+                          .find = lookUpUser},
+                         {.option = {u"--role"_s, u"ROLE"_s, u"Only the holders of this role"_s},
+                          .parameter = contract::query_names::roleId,
+                          .find = role.find}},
+             .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}}),
         {.words = {u"grant"_s, u"add"_s},
          .positionals = {holderName, roleName},
          .options = withEffectOption(

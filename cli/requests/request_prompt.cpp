@@ -39,8 +39,9 @@ public:
         const auto me = m_session.get(contract::pathOf(contract::routes::me));
         m_userId = me.value[u"id"].toString();
         if (!me.value[u"permissions"].toArray().contains(model::permissions::secretRequest))
-            stop(u"None of your roles has the permission %1. An administrator can give you such "
-                 u"a role."_s.arg(model::permissions::secretRequest),
+            stop(u"None of your roles lets you %1. An administrator can give you a role with the "
+                 u"permission %2."_s.arg(model::abilityOf(model::permissions::secretRequest),
+                                         model::permissions::secretRequest),
                  exit_codes::forbidden);
     }
 

@@ -1,8 +1,8 @@
 #include "console/session/error_text.h"
 
-#include "console/style/permission_text.h"
 #include "console/style/tr.h"
 #include "shared/api/provider_types.h"
+#include "shared/model/permission.h"
 
 #include <QRegularExpression>
 
@@ -101,7 +101,7 @@ QString missingPermissionText(const ApiError &error)
         return error.error.message.contains("permission"_L1)
                    ? said(error)
                    : tr("You do not have the permission for this. %1").arg(said(error));
-    const QString ability = abilityOf(parts.captured(1));
+    const QString ability = model::abilityOf(parts.captured(1));
     // `For this secret` or `To read all keys of …`
     const QString purpose = sentenceOf(parts.captured(2));
     const QString need =

@@ -1,6 +1,5 @@
 #include "console/texts/rule_effect.h"
 
-#include "console/style/permission_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/workflow_text.h"
@@ -228,7 +227,7 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
         const bool isVoid =
             key == model::permissions::projectEdit && scope.contains(u"environment_type"_s);
         (scope.empty() || (known && known->scopable && !isVoid) ? able : unable)
-            .append(abilityOf(key));
+            .append(model::abilityOf(key));
     }
     // Such a role can still be the approver role of a workflow.
     if (able.isEmpty())

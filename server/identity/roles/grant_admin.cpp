@@ -157,6 +157,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
 
 Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &call,
                                                      const std::optional<QUuid> &userId,
+                                                     const std::optional<QUuid> &roleId,
                                                      const domain::PageRequest &page) const
 {
     const bool isOwn = !userId || *userId == call.actor.id;
@@ -164,7 +165,8 @@ Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &
         return domain::Page<api::UserRole>{};
     const auto whose = domain::maySeeGrants(call.actor) ? userId : std::optional(call.actor.id);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::UserRole>> {
-        return storage::user_roles::list(tx, whose, page);
+        return roleId ? storage::user_roles::listHolders(tx, *roleId, whose, page)
+                      : storage::user_roles::list(tx, whose, page);
     });
 }
 

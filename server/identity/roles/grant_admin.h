@@ -20,11 +20,11 @@ public:
     /// LastAdmin, or WrongState if a group gives the role.
     [[nodiscard]] core::Result<api::WrittenUserRole> add(const domain::CallContext &call,
                                                          const api::UserRole &grant) const;
-    /// Lists assignments, oldest first, optionally of one user. Without `user_role.edit`,
-    /// `user.edit` or `audit.read`, callers only see their own.
+    /// Lists assignments, oldest first, optionally of one user or one role. Without
+    /// `user_role.edit`, `user.edit` or `audit.read`, callers only see their own.
     [[nodiscard]] core::Result<domain::Page<api::UserRole>>
     list(const domain::CallContext &call, const std::optional<QUuid> &userId,
-         const domain::PageRequest &page) const;
+         const std::optional<QUuid> &roleId, const domain::PageRequest &page) const;
     /// Returns NotFound, or LastAdmin when no administrator would be left.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
     /// Deletes and audits up to `limit` grants whose end has passed. Returns their number.

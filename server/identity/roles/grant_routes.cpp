@@ -21,13 +21,16 @@ Response grantPage(const services::GrantAdmin &grants, const Request &request,
                    const std::optional<QUuid> &userId)
 {
     const auto page = orRefuse(pageRequestOf(request));
-    return respondWithPage(request, orRefuse(grants.list(request.call, userId, page)));
+    const auto roleId = orRefuse(uuidQuery(request, names::roleId));
+    return respondWithPage(request, orRefuse(grants.list(request.call, userId, roleId, page)));
 }
 
 } // namespace
 
 void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
 {
+    const Route byRole{.query = {names::roleId, names::limit, names::cursor}};
+
     // API tokens may revoke assignments but not create them.
     routes.post(paths::userRoles,
                 {.auth = AuthClass::Session,
@@ -37,7 +40,7 @@ void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
                     return respondWith(orRefuse(grants.add(request.call, grantFrom(request))), 201);
                 });
 
-    routes.get(paths::userRoles, paged,
+    routes.get(paths::userRoles, byRole,
                [&](const Request &request) { return grantPage(grants, request, std::nullopt); });
 
     routes.remove(paths::userRole, {.permission = permissions::userRoleEdit},
@@ -46,7 +49,7 @@ void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
                       return Response::noContent();
                   });
 
-    routes.get(paths::userRolesOf, paged,
+    routes.get(paths::userRolesOf, byRole,
                [&](const Request &request) { return grantPage(grants, request, idOf(request)); });
 }
 

@@ -101,20 +101,28 @@ Result<api::Role> RoleAdmin::add(const domain::CallContext &call, const api::Rol
     });
 }
 
-Result<api::Role> RoleAdmin::get(const QUuid &id) const
+Result<api::Role> RoleAdmin::get(const domain::CallContext &call, const QUuid &id) const
 {
+    const bool seesHolders = domain::maySeeGrants(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Role> {
         auto role = storage::roles::find(tx, id);
         if (!role)
             return notFound(u"role");
+        if (seesHolders)
+            storage::roles::countHolders(tx, {&*role, 1});
         return std::move(*role);
     });
 }
 
-Result<domain::Page<api::Role>> RoleAdmin::list(const domain::PageRequest &page) const
+Result<domain::Page<api::Role>> RoleAdmin::list(const domain::CallContext &call,
+                                                const domain::PageRequest &page) const
 {
+    const bool seesHolders = domain::maySeeGrants(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::Role>> {
-        return storage::roles::list(tx, page);
+        auto roles = storage::roles::list(tx, page);
+        if (seesHolders)
+            storage::roles::countHolders(tx, roles.items);
+        return roles;
     });
 }
 

@@ -25,8 +25,11 @@ public:
     /// permission that the caller does not hold globally, and Conflict for a name that is taken.
     [[nodiscard]] core::Result<api::Role> add(const domain::CallContext &call,
                                               const api::Role &role) const;
-    [[nodiscard]] core::Result<api::Role> get(const QUuid &id) const;
-    [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::PageRequest &page) const;
+    /// These two count the holders for a caller who may see all grants.
+    [[nodiscard]] core::Result<api::Role> get(const domain::CallContext &call,
+                                              const QUuid &id) const;
+    [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::CallContext &call,
+                                                             const domain::PageRequest &page) const;
     /// Returns Escalation if the caller does not hold globally what the
     /// role gets, or may not take from its users what they lose. Returns LastAdmin if nobody could
     /// grant a removed one again or assign roles any more, and PreconditionFailed if the role has

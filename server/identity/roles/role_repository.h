@@ -6,6 +6,7 @@
 #include "shared/api/role.h"
 
 #include <optional>
+#include <span>
 
 #include <QString>
 #include <QStringList>
@@ -40,6 +41,8 @@ namespace roles {
 [[nodiscard]] bool lockForUse(Transaction &tx, const QUuid &id);
 /// Oldest first.
 [[nodiscard]] domain::Page<api::Role> list(Transaction &tx, const domain::PageRequest &page);
+/// Sets `holderCount` of each role.
+void countHolders(Transaction &tx, std::span<api::Role> roles);
 /// Returns the permissions that no role has.
 [[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions);
 /// Increments the revision.

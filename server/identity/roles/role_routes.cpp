@@ -17,6 +17,8 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
                 .field(u"key", permission.key)
                 .field(u"group", permission.group)
                 .field(u"description", permission.description)
+                .field(u"ability", permission.ability)
+                .field(u"subject", model::subjectOf(permission.key))
                 .endObject();
         }
         json.endArray();
@@ -33,11 +35,12 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
                 });
 
     routes.get(paths::roles, paged, [&](const Request &request) {
-        return respondWithPage(request, orRefuse(roles.list(orRefuse(pageRequestOf(request)))));
+        const auto page = orRefuse(pageRequestOf(request));
+        return respondWithPage(request, orRefuse(roles.list(request.call, page)));
     });
 
     routes.get(paths::role, [&](const Request &request) {
-        return respondWith(orRefuse(roles.get(idOf(request))));
+        return respondWith(orRefuse(roles.get(request.call, idOf(request))));
     });
 
     routes.put(paths::role, roleEdit, [&](const Request &request) {

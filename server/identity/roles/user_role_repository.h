@@ -44,6 +44,10 @@ struct Same
 /// Oldest first. Of one user if `userId` is given.
 [[nodiscard]] domain::Page<api::UserRole> list(Transaction &tx, const std::optional<QUuid> &userId,
                                                const domain::PageRequest &page);
+/// The same for the grants of one role, each with the name and the state of its user.
+[[nodiscard]] domain::Page<api::UserRole> listHolders(Transaction &tx, const QUuid &roleId,
+                                                      const std::optional<QUuid> &userId,
+                                                      const domain::PageRequest &page);
 /// Returns false if the grant did not exist.
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &id);
 /// Returns all permissions of the user's roles, whatever their scope.

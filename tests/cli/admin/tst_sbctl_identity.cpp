@@ -166,6 +166,15 @@ void TestSbctlIdentity::grants()
             .size();
     };
     QCOMPARE(own(), 2);
+    const QStringList approvers{u"grant"_s,    u"list"_s, u"--role"_s,
+                                u"approver"_s, u"-o"_s,   u"json"_s};
+    QCOMPARE(admin(approvers).json().toArray().size(), 2);
+    const QJsonArray ofOne =
+        admin(approvers + QStringList{u"--user"_s, u"developer@secret-broker.dev"_s})
+            .json()
+            .toArray();
+    QCOMPARE(ofOne.size(), 1);
+    QCOMPARE(ofOne.first()[u"id"].toString(), id);
     QVERIFY(admin({u"grant"_s, u"list"_s}).out.contains(id.toLatin1()));
     QCOMPARE(
         admin({u"grant"_s, u"remove"_s, u"developer@secret-broker.dev"_s, u"approver"_s}).exitCode,

@@ -292,6 +292,13 @@ void TestSbctlTables::namesReplaceIds()
                                           u"admin@secret-broker.dev"_s, u"environment=prod"_s}));
     QVERIFY(hasLine({u"policy"_s, u"list"_s}, {u"unused"_s, u"two"_s, u"environment=prud"_s}));
     QVERIFY(hasLine({u"environment"_s, u"list"_s}, {u"商店"_s, u"secret_ref_prefix=prod/"_s}));
+    // Permissions are words, and `show` keeps the keys that people type.
+    QVERIFY(hasLine({u"role"_s, u"list"_s}, {u"HOLDERS"_s}));
+    QVERIFY(hasLine({u"role"_s, u"list"_s},
+                    {u"approver"_s, u" 2 "_s, u"approve requests, see the names of secrets"_s}));
+    QVERIFY(hasLine({u"role"_s, u"show"_s, u"approver"_s}, {u"stores:"_s, u"see agents"_s}));
+    QVERIFY(hasLine({u"role"_s, u"show"_s, u"approver"_s}, {u"secret.approve"_s}));
+    QVERIFY(!admin({u"role"_s, u"show"_s, u"approver"_s}).out.contains("holders"));
     QVERIFY(hasLine({u"mapping"_s, u"list"_s}, {u"shop"_s, u"main"_s}));
     QVERIFY(hasLine({u"workflow"_s, u"show"_s, u"two"_s}, {u"approver-role"_s, u" approver"_s}));
     // A user who may not list users sees the start of their ids.

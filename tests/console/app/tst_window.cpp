@@ -330,7 +330,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return texts.size() == 2; }));
         QCOMPARE(texts.back(),
                  u"To read all keys of the file secret “payroll/db”, you need a role that lets you "
-                 "request access. Ask an administrator."_s);
+                 "request changes and reads. Ask an administrator."_s);
     }
 };
 

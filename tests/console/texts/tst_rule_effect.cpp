@@ -1,5 +1,4 @@
 // Sentences that tell what a policy, a workflow or an environment's secrets cause.
-#include "console/style/permission_text.h"
 #include "console/texts/rule_effect.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -171,11 +170,11 @@ private Q_SLOTS:
         const QStringList developer{u"secret.request"_s, u"secret.list"_s, u"agent.list"_s};
         QTest::newRow("everywhere")
             << developer << api::Scope()
-            << u"Nina can request access, see the names of secrets and see agents, everywhere."_s;
+            << u"Nina can request changes and reads, see the names of secrets and see agents, everywhere."_s;
         QTest::newRow("one project")
             << developer << project
-            << u"Nina can request access and see the names of secrets, only for secrets of the "
-               "project “shop”. The permission to see agents has no effect in this scope."_s;
+            << u"Nina can request changes and reads and see the names of secrets, only for secrets "
+               "of the project “shop”. The permission to see agents has no effect in this scope."_s;
         QTest::newRow("no folder")
             << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
             << u"Nina can approve requests, only for secrets that start with “shop”. “shop” also "
@@ -202,12 +201,6 @@ private Q_SLOTS:
         QFETCH(QString, text);
         const api::Role role{.name = u"r"_s, .permissions = permissions};
         QCOMPARE(grantEffect(u"Nina"_s, role, scope, nameOf).text, text);
-    }
-
-    void everyPermissionHasWords()
-    {
-        for (const QString &key : model::allPermissions())
-            QVERIFY2(!abilityOf(key).contains(key), qPrintable(key));
     }
 
     void anEnvironmentWithoutSecretsIsAWarning()

@@ -48,6 +48,28 @@ private Q_SLOTS:
                                         u"project.edit"_s}));
     }
 
+    void eachHasWordsAndOneSubject()
+    {
+        QStringList listed;
+        for (const PermissionSubject &subject : permissionSubjects())
+            listed += subject.keys;
+        QStringList all = allPermissions();
+        listed.sort();
+        all.sort();
+        QCOMPARE(listed, all);
+        for (const QString &key : all)
+            QVERIFY2(abilityOf(key).contains(u' ') && !abilityOf(key).contains(key),
+                     qPrintable(key));
+        QCOMPARE(subjectOf(u"job.create"_s), u"Stores"_s);
+    }
+
+    void abilitiesFollowTheSubjects()
+    {
+        QCOMPARE(
+            abilitiesOf({u"secret.eat"_s, u"audit.read"_s, u"secret.approve"_s}),
+            (QStringList{u"approve requests"_s, u"read the audit trail"_s, u"use “secret.eat”"_s}));
+    }
+
     void findsByKey()
     {
         QVERIFY(findPermission(u"audit.read"));
