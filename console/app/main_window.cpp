@@ -362,9 +362,12 @@ void MainWindow::buildPages()
 
 bool MainWindow::mayOpen(const PageInfo &info) const
 {
+    const auto leadsHere = [&](const FormerPage &former) {
+        return former.successor == info.id && m_session.may(former.permission);
+    };
     return !m_session.user().id.isNull() &&
            (info.permission.isEmpty() || m_session.may(info.permission) ||
-            m_session.may(info.otherPermission));
+            m_session.may(info.otherPermission) || std::ranges::any_of(formerPages(), leadsHere));
 }
 
 void MainWindow::addSection(const PageSection &section)

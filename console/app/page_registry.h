@@ -27,6 +27,8 @@ struct FormerPage
     /// Empty: the search has no entry for it.
     QString title = {};
     QString successor = {};
+    /// Opens the successor, too.
+    QString permission = {};
 };
 
 [[nodiscard]] const std::vector<PageSection> &allSections();

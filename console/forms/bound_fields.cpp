@@ -3,6 +3,7 @@
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "console/texts/permission_text.h"
 #include "console/texts/workflow_text.h"
 #include "shared/model/permission.h"
 
@@ -241,11 +242,10 @@ ScopeEditor *BoundFields::bounds(const QString &key, const QString &label,
 
 PermissionPicker *BoundFields::permissions(const QString &key, const QString &label,
                                            const AnyPart<QStringList> &part,
-                                           const QStringList &held, int otherHeight,
-                                           const FieldText &text)
+                                           const QStringList &held, const FieldText &text)
 {
-    auto *picker = new PermissionPicker(held, otherHeight, &m_dialog);
-    add(key, label, picker, &QTreeWidget::itemChanged, text,
+    auto *picker = new PermissionPicker(held, &m_dialog);
+    add(key, label, picker, &PermissionPicker::changed, text,
         {.fill = [=](const std::any &object) { picker->setPicked(part.get(object)); },
          .read = [=](std::any &object) { part.set(object, picker->picked()); }});
     // One text for each permission, so that a list of changes has only the changed ones.
@@ -253,7 +253,7 @@ PermissionPicker *BoundFields::permissions(const QString &key, const QString &la
         const auto tell = [=, permission = each.key](const std::any &object) {
             return part.get(object).contains(permission) ? tr("allowed") : tr("not allowed");
         };
-        m_fields.push_back({.binding = {.tell = tell}, .name = each.key});
+        m_fields.push_back({.binding = {.tell = tell}, .name = permissionLabel(each.key)});
     }
     return picker;
 }

@@ -97,7 +97,7 @@ public:
                         const QStringList &keys, NameDirectory &names, const FieldText &text);
     PermissionPicker *permissions(const QString &key, const QString &label,
                                   const AnyPart<QStringList> &part, const QStringList &held,
-                                  int otherHeight, const FieldText &text);
+                                  const FieldText &text);
     void tellEffect(std::function<RuleEffect(const std::any &)> effect,
                     const std::function<QDialog *(const std::any &, QWidget *)> &remedy);
     /// Calls the function with the content of the form, now and after each change.

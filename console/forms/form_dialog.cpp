@@ -18,7 +18,6 @@
 #include <QScreen>
 #include <QSpinBox>
 #include <QTimer>
-#include <QTreeWidget>
 #include <QWindow>
 
 namespace sb::console {
@@ -139,8 +138,6 @@ void FormDialog::followInput(QWidget *part, const QWidget *field)
         connect(number, &QSpinBox::valueChanged, this, forget);
     else if (auto *box = qobject_cast<QCheckBox *>(part))
         connect(box, &QCheckBox::clicked, this, forget);
-    else if (auto *tree = qobject_cast<QTreeWidget *>(part))
-        connect(tree, &QTreeWidget::itemChanged, this, forget);
 }
 
 void FormDialog::forgetFault(const QWidget &field)

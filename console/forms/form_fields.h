@@ -157,13 +157,12 @@ public:
         return m_fields.bounds(key, label, part, keys, names, text);
     }
 
-    /// `held` contains the user's own permissions. `otherHeight` is that of the dialog around the
-    /// list.
+    /// `held` contains the user's own permissions.
     PermissionPicker *permissions(const QString &key, const QString &label,
                                   const Part<T, QStringList> &part, const QStringList &held,
-                                  int otherHeight, const FieldText &text)
+                                  const FieldText &text)
     {
-        return m_fields.permissions(key, label, part, held, otherHeight, text);
+        return m_fields.permissions(key, label, part, held, text);
     }
 
     /// Says below the form what it causes, while the user edits it. `remedy` returns the dialog for

@@ -1,138 +1,91 @@
 #include "console/forms/permission_picker.h"
 
 #include "console/style/text_style.h"
-#include "console/style/tr.h"
+#include "console/texts/permission_text.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
 
-#include <QHeaderView>
-#include <QItemSelectionModel>
-#include <QScreen>
+#include <QGridLayout>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// Returns the heading under which the console lists a permission. The names of the API's groups
-/// stay as they are, because programs may use them.
-QString headingOf(const model::Permission &permission)
-{
-    if (permission.key == model::permissions::secretList)
-        return tr("Secrets");
-    if (permission.group == "RBAC"_L1)
-        return tr("Users and roles");
-    if (permission.group == "Workflows"_L1)
-        return tr("Workflows and policies");
-    if (permission.group == "Observability"_L1)
-        return tr("Oversight");
-    if (permission.group == "Tenancy"_L1)
-        return tr("Projects");
-    return permission.group;
-}
-
-} // namespace
-
-PermissionPicker::PermissionPicker(const QStringList &held, int otherHeight, QWidget *parent)
-    : QTreeWidget(parent), m_held(held)
+PermissionPicker::PermissionPicker(const QStringList &held, QWidget *parent)
+    : QFrame(parent), m_held(held)
 {
     setObjectName(u"permissions"_s);
-    setHeaderLabels({tr("Permission"), tr("Description")});
+    setProperty("role", u"card"_s);
     setAccessibleName(tr("Permissions"));
-    setAccessibleDescription(tr("The space bar selects a permission. You can only select "
-                                "permissions that you have yourself."));
-    setRootIsDecorated(false);
-    setIndentation(spacing::two);
-    setUniformRowHeights(true);
-    header()->setStretchLastSection(true);
-    for (const model::Permission &permission : model::permissionCatalogue())
-        addPermission(headingOf(permission), permission.key, permission.description);
-    expandAll();
-    const int rows = static_cast<int>(model::permissionCatalogue().size()) + topLevelItemCount();
-    // With the header and the frame.
-    const int whole = (rows + 1) * (fontMetrics().height() + spacing::one) + spacing::two;
-    constexpr int minHeight = 160;
-    setMinimumHeight(
-        std::clamp(screen()->availableGeometry().height() - otherHeight, minHeight, whole));
-    header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    // A heading, so that a stray Space selects no permission and none looks selected.
-    setCurrentItem(topLevelItem(0), 0, QItemSelectionModel::NoUpdate);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (const model::PermissionSubject &subject : model::permissionSubjects())
+        addSubject(subject.name, subject.keys);
+    if (const auto first = std::ranges::find_if(m_boxes, &QWidget::isEnabled);
+        first != m_boxes.end())
+        setFocusProxy(*first);
 }
 
-int PermissionPicker::sizeHintForColumn(int column) const
+void PermissionPicker::addSubject(const QString &name, const QStringList &keys)
 {
-    // Qt reserves room for the check box of its own style. The one of the theme is 2 pixels wider.
-    return QTreeWidget::sizeHintForColumn(column) + spacing::half;
-}
-
-QTreeWidgetItem *PermissionPicker::groupOf(const QString &name)
-{
-    for (int at = 0; at < topLevelItemCount(); ++at) {
-        if (topLevelItem(at)->data(0, Qt::UserRole).toString() == name)
-            return topLevelItem(at);
+    // A dialog has no room for a third column.
+    constexpr int columns = 2;
+    auto *line = new QFrame(this);
+    line->setProperty("role", u"line"_s);
+    setTone(*line, m_boxes.empty() ? u"first"_s : QString());
+    auto *grid = new QGridLayout(line);
+    grid->setContentsMargins(spacing::two, spacing::one, spacing::two, spacing::one);
+    grid->setVerticalSpacing(spacing::half);
+    QLabel *subject = makeLabel(TextRole::Strong, name, line);
+    subject->setFixedWidth(scaled(64));
+    grid->addWidget(subject, 0, 0);
+    for (int at = 0; at < keys.size(); ++at) {
+        const QString &key = keys[at];
+        auto *box = new QCheckBox(permissionLabel(key).replace(u'&', u"&&"_s), line);
+        box->setObjectName(key);
+        box->setEnabled(m_held.contains(key));
+        const QString refusal = tr("You do not have this permission, so you cannot grant it.");
+        box->setToolTip(box->isEnabled() ? permissionTip(key)
+                                         : QString(permissionTip(key) + u'\n' + refusal));
+        // All lines then have equal columns.
+        box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        connect(box, &QCheckBox::toggled, this, &PermissionPicker::changed);
+        const int span = at == keys.size() - 1 ? columns - at % columns : 1;
+        grid->addWidget(box, at / columns, 1 + at % columns, 1, span);
+        grid->setColumnMinimumWidth(1 + at % columns, scaled(188));
+        grid->setColumnStretch(1 + at % columns, 1);
+        m_boxes.push_back(box);
     }
-    auto *group = new QTreeWidgetItem(this, {name});
-    group->setData(0, Qt::UserRole, name);
-    group->setFirstColumnSpanned(true);
-    group->setSizeHint(0, QSize(0, fontMetrics().height() + spacing::one));
-    group->setFlags(Qt::ItemIsEnabled);
-    group->setFont(0, fontOf(TextRole::Section));
-    group->setExpanded(true);
-    return group;
+    layout()->addWidget(line);
 }
 
-QTreeWidgetItem *PermissionPicker::addPermission(const QString &group, const QString &key,
-                                                 const QString &description)
+QCheckBox *PermissionPicker::boxOf(const QString &permission) const
 {
-    auto *item = new QTreeWidgetItem(groupOf(group), {key, description});
-    item->setData(0, Qt::UserRole, key);
-    item->setCheckState(0, Qt::Unchecked);
-    item->setToolTip(1, description.toHtmlEscaped());
-    if (!m_held.contains(key)) {
-        item->setFlags(item->flags() & ~Qt::ItemIsEnabled);
-        item->setToolTip(0, tr("You do not have this permission, so you cannot grant it."));
-    }
-    return item;
-}
-
-QTreeWidgetItem *PermissionPicker::itemOf(const QString &permission) const
-{
-    for (int group = 0; group < topLevelItemCount(); ++group) {
-        for (int at = 0; at < topLevelItem(group)->childCount(); ++at) {
-            QTreeWidgetItem *item = topLevelItem(group)->child(at);
-            if (item->data(0, Qt::UserRole).toString() == permission)
-                return item;
-        }
-    }
-    return nullptr;
+    const auto found = std::ranges::find(m_boxes, permission, &QObject::objectName);
+    return found == m_boxes.end() ? nullptr : *found;
 }
 
 void PermissionPicker::setPicked(const QStringList &permissions)
 {
-    for (const QString &permission : permissions) {
-        if (!itemOf(permission))
-            addPermission(tr("Unknown to this version"), permission, {});
-    }
-    for (int group = 0; group < topLevelItemCount(); ++group) {
-        for (int at = 0; at < topLevelItem(group)->childCount(); ++at) {
-            QTreeWidgetItem *item = topLevelItem(group)->child(at);
-            const bool isPicked = permissions.contains(item->data(0, Qt::UserRole).toString());
-            item->setCheckState(0, isPicked ? Qt::Checked : Qt::Unchecked);
-        }
-    }
+    m_given = permissions;
+    QStringList unknown = permissions;
+    unknown.removeIf([this](const QString &key) { return boxOf(key) != nullptr; });
+    if (!unknown.isEmpty())
+        addSubject(tr("Newer"), unknown);
+    for (QCheckBox *box : m_boxes)
+        box->setChecked(permissions.contains(box->objectName()));
 }
 
 QStringList PermissionPicker::picked() const
 {
-    QStringList permissions;
-    for (int group = 0; group < topLevelItemCount(); ++group) {
-        for (int at = 0; at < topLevelItem(group)->childCount(); ++at) {
-            const QTreeWidgetItem *item = topLevelItem(group)->child(at);
-            if (item->checkState(0) == Qt::Checked)
-                permissions.append(item->data(0, Qt::UserRole).toString());
-        }
+    QStringList permissions = m_given;
+    for (const QCheckBox *box : m_boxes) {
+        if (!box->isChecked())
+            permissions.removeAll(box->objectName());
+        else if (!permissions.contains(box->objectName()))
+            permissions.append(box->objectName());
     }
     return permissions;
 }

@@ -1,37 +1,41 @@
-// Permission catalogue with check boxes, in groups.
+// A check box for each permission, in a card with one line for each subject.
 #pragma once
 
+#include <vector>
+
+#include <QCheckBox>
+#include <QFrame>
 #include <QStringList>
-#include <QTreeWidget>
 
 namespace sb::console {
 
-class PermissionPicker : public QTreeWidget
+class PermissionPicker : public QFrame
 {
     Q_OBJECT
 
 public:
     /// `held` contains the user's own permissions. Other permissions are disabled, because a user
-    /// cannot grant them. The list shows all rows if the screen has room for them, and for the
-    /// `otherHeight` pixels of the dialog around it.
-    PermissionPicker(const QStringList &held, int otherHeight, QWidget *parent = nullptr);
+    /// cannot grant them.
+    explicit PermissionPicker(const QStringList &held, QWidget *parent = nullptr);
 
     /// Accepts keys that are not in the catalogue.
     void setPicked(const QStringList &permissions);
-    /// Returns the selected keys in the order of the catalogue.
+    /// Returns the selected keys. Those of `setPicked` keep their order, so that an unchanged list
+    /// is equal.
     [[nodiscard]] QStringList picked() const;
     /// Returns nullptr when there is no such permission.
-    [[nodiscard]] QTreeWidgetItem *itemOf(const QString &permission) const;
+    [[nodiscard]] QCheckBox *boxOf(const QString &permission) const;
 
-protected:
-    [[nodiscard]] int sizeHintForColumn(int column) const override;
+Q_SIGNALS:
+    void changed();
 
 private:
-    QTreeWidgetItem *addPermission(const QString &group, const QString &key,
-                                   const QString &description);
-    QTreeWidgetItem *groupOf(const QString &name);
+    void addSubject(const QString &name, const QStringList &keys);
 
     QStringList m_held;
+    QStringList m_given;
+    /// The object name of each is its key.
+    std::vector<QCheckBox *> m_boxes;
 };
 
 } // namespace sb::console

@@ -1,7 +1,11 @@
 // Invites colleagues. Without a mail server, it shows their links once.
 #include "console/forms/form_fields.h"
 #include "console/forms/once_dialog.h"
-#include "console/pages/records.h"
+#include "console/identity/people.h"
+#include "shared/contract/routes.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
 
 namespace sb::console {
 
@@ -14,6 +18,13 @@ struct InviteInput
     QStringList addresses = {};
     std::optional<QUuid> roleId = {};
 };
+
+bool mayGrantEverywhere(const Session &session, const api::Role &role)
+{
+    return holdsEverywhere(session, model::permissions::userRoleEdit) &&
+           std::ranges::all_of(role.permissions,
+                               std::bind_front(holdsEverywhere, std::cref(session)));
+}
 
 class InviteDialog final : public FormFields<InviteInput, OnceDialog>
 {
@@ -37,17 +48,19 @@ public:
                     input.roleId = role->currentData().toUuid();
             }});
         using Roles = client::Page<api::Role>;
-        session().apis().roles.list({.limit = 1000}, this,
-                                    [this, role](const client::ApiResult<Roles> &answer) {
-                                        if (!answer)
-                                            return showProblem(problemText(answer.error()));
-                                        // Other roles may be meant for one folder, and this grant
-                                        // has no scope.
-                                        for (const api::Role &each : answer->items) {
-                                            if (each.isSystem)
-                                                role->addItem(each.name, each.id);
-                                        }
-                                    });
+        session().apis().roles.list(
+            {.limit = 1000}, this, [this, role](const client::ApiResult<Roles> &answer) {
+                if (!answer)
+                    return showProblem(problemText(answer.error()));
+                // Other roles may be meant for one folder, and this grant has no scope.
+                for (const api::Role &each : answer->items) {
+                    if (!each.isSystem)
+                        continue;
+                    role->addItem(each.name, each.id);
+                    if (each.name == "developer"_L1 && mayGrantEverywhere(session(), each))
+                        presetRole(*role, role->count() - 1);
+                }
+            });
     }
 
 protected:
@@ -55,6 +68,7 @@ protected:
     {
         if (!isValid())
             return;
+        m_hasSent = true;
         m_left = typed();
         m_left.addresses.removeDuplicates();
         m_failed.clear();
@@ -63,6 +77,19 @@ protected:
     }
 
 private:
+    /// With an identity provider, the server refuses an invitation with a role.
+    void presetRole(QComboBox &role, int index)
+    {
+        session().people().get(
+            contract::pathOf(contract::routes::authMethods), {}, this,
+            [this, &role, index](const client::ApiResult<client::JsonResponse> &methods) {
+                // The field must not change once the invitations are on their way.
+                if (methods && methods->value[u"identity_provider"].isUndefined() &&
+                    role.currentIndex() == 0 && !m_hasSent)
+                    role.setCurrentIndex(index);
+            });
+    }
+
     void inviteNext()
     {
         if (m_left.addresses.isEmpty())
@@ -115,6 +142,7 @@ private:
     }
 
     QLineEdit *m_addresses = nullptr;
+    bool m_hasSent = false;
     /// Those who are not invited yet.
     InviteInput m_left;
     QStringList m_failed;

@@ -1,9 +1,13 @@
 // Roles of users, and of groups of the identity provider.
+#include "console/forms/list_dialog.h"
 #include "console/forms/name_field.h"
 #include "console/forms/record_form.h"
-#include "console/pages/records.h"
+#include "console/identity/people.h"
 #include "console/tables/columns.h"
+#include "console/texts/permission_text.h"
 #include "shared/api/grant_end.h"
+#include "shared/api/rule_text.h"
+#include "shared/client/server_features.h"
 #include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
 
@@ -14,6 +18,7 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 using api::GroupRole;
 using api::UserRole;
+using GrantPage = client::Page<UserRole>;
 using Kind = NameDirectory::Kind;
 
 namespace {
@@ -27,87 +32,50 @@ QString granterText(const QString &granter, const NameOf &nameOf)
     return id ? nameOf(*id) : text;
 }
 
-/// Adds the columns that both kinds of grants have.
-template <typename T>
-std::vector<Column<T>> withGrantColumns(const Column<T> &first, QString T::*granter,
-                                        core::Timestamp T::*time, const NameOf &nameOf)
+std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
 {
-    return {first,
-            {.id = u"role"_s,
-             .title = tr("Role"),
-             .text = [=](const T &row) { return nameOf(row.roleId); },
-             .width = 160},
-            {.id = u"scope"_s,
-             .title = tr("Scope"),
-             .text = [=](const T &row) { return scopeText(row.scope, nameOf); },
-             .width = 320,
-             .tone = [](const T &row) { return row.scope.empty() ? Tone::Neutral : Tone::Info; },
-             .icon = [](const T &row) { return row.scope.empty() ? QString() : u"filter"_s; }},
-            {.id = u"granted_by"_s,
-             .title = tr("Granted by"),
-             .text = [=](const T &row) { return granterText(row.*granter, nameOf); },
-             .width = 200},
-            timeColumn(u"granted"_s, tr("Granted"), 136, time)};
+    return {
+        {.id = u"user"_s,
+         .title = tr("User"),
+         .text = [&names](const UserRole &row) { return holderAddress(row, names); },
+         .width = 240,
+         .isName = true},
+        textColumn(u"name"_s, tr("Name"), 160, &UserRole::userDisplayName),
+        {.id = u"scope"_s,
+         .title = tr("Scope"),
+         .text = [&names](const UserRole &row) { return scopeText(row.scope, std::cref(names)); },
+         .width = 240},
+        timeColumn(u"ends"_s, tr("Ends"), 104, &UserRole::endsAt),
+        {.id = u"granted_by"_s,
+         .title = tr("Granted by"),
+         .text =
+             [&names](const UserRole &row) {
+                 return row.fromGroup ? tr("a group")
+                                      : granterText(row.grantedBy, std::cref(names));
+             },
+         .width = 200},
+        timeColumn(u"granted"_s, tr("Granted"), 136, &UserRole::grantedAt)};
 }
 
-std::vector<Column<UserRole>> userRoleColumns(const NameOf &nameOf)
-{
-    const Column<UserRole> user{.id = u"user"_s,
-                                .title = tr("User"),
-                                .text = [=](const UserRole &row) { return nameOf(row.userId); },
-                                .width = 240,
-                                .isName = true};
-    auto columns = withGrantColumns(user, &UserRole::grantedBy, &UserRole::grantedAt, nameOf);
-    columns.insert(columns.begin() + 3, timeColumn(u"ends"_s, tr("Ends"), 104, &UserRole::endsAt));
-    return columns;
-}
-
-std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
-{
-    return withGrantColumns(nameColumn(u"group"_s, tr("Group"), 240, &GroupRole::group),
-                            &GroupRole::createdBy, &GroupRole::createdAt, nameOf);
-}
-
-std::vector<Fact> userRoleFacts(const UserRole &grant, const NameOf &nameOf)
-{
-    QStringList bounds;
-    for (const auto &[key, value] : grant.scope)
-        bounds.append(boundsText({{key, value}}, nameOf));
-    return {{tr("User"), nameOf(grant.userId)},
-            {tr("Role"), nameOf(grant.roleId)},
-            {tr("Scope"), bounds.isEmpty() ? tr("everywhere") : bounds.join(u'\n')},
-            {tr("Until"), grant.endsAt ? api::grantEndText(*grant.endsAt) : QString()},
-            {tr("Granted by"), granterText(grant.grantedBy, nameOf)},
-            {tr("Granted"), exactText(grant.grantedAt)}};
-}
-
-std::vector<Fact> groupRoleFacts(const GroupRole &role, const NameOf &nameOf)
-{
-    return {{tr("Group"), role.group},
-            {tr("Role"), nameOf(role.roleId)},
-            {tr("Scope"), scopeText(role.scope, nameOf)},
-            {tr("Takes effect"), tr("at the latest at the next sign-in of each member")},
-            {tr("Granted by"), granterText(role.createdBy, nameOf)},
-            {tr("Granted"), exactText(role.createdAt)}};
-}
-
-Confirmation revocation(const UserRole &grant, const NameOf &nameOf)
+Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
             .what = tr("%1 loses the role “%2” (%3) at once.")
-                        .arg(oneLine(nameOf(grant.userId)), oneLine(nameOf(grant.roleId)),
-                             scopeText(grant.scope, nameOf)),
+                        .arg(oneLine(holderAddress(grant, names)),
+                             oneLine(names.nameOf(grant.roleId)), grantPlace(grant.scope, names)),
             .action = tr("&Revoke role")};
 }
 
-Confirmation revocation(const GroupRole &role, const NameOf &nameOf)
+Confirmation revocation(const GroupRole &role, const NameDirectory &names)
 {
-    return {.title = tr("Revoke this role?"),
-            .what =
-                tr("The members of “%1” lose the role “%2” at once. Roles that they have from a "
-                   "user or from another group stay.")
-                    .arg(oneLine(role.group), oneLine(nameOf(role.roleId))),
-            .action = tr("&Revoke role")};
+    return {
+        .title = tr("Revoke this role?"),
+        .what =
+            tr("The members of “%1” lose the role “%2” (%3) at once. Roles that they have from a "
+               "user or from another group stay.")
+                .arg(oneLine(role.group), oneLine(names.nameOf(role.roleId)),
+                     grantPlace(role.scope, names)),
+        .action = tr("&Revoke role")};
 }
 
 void addGrantEnd(RecordForm<UserRole> &form, const FieldText &text)
@@ -154,14 +122,14 @@ bool endsLastingGrant(const UserRole &typed, const NameDirectory &names)
            });
 }
 
-QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameOf &nameOf,
+QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirectory &names,
                         QWidget *parent)
 {
     // Granting again moves the end.
     auto *form = new RecordForm<UserRole>(
         u"grantEndDialog"_s,
         tr("Set the end of “%1” for %2")
-            .arg(oneLine(nameOf(grant.roleId)), oneLine(nameOf(grant.userId))),
+            .arg(oneLine(names.nameOf(grant.roleId)), oneLine(holderAddress(grant, names))),
         tr("&Set end"), {.userId = grant.userId, .roleId = grant.roleId, .scope = grant.scope},
         parent);
     addGrantEnd(*form, {.tip = tr("The last day, a time or a duration, by your clock"),
@@ -172,6 +140,30 @@ QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameOf &n
                        {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
 }
 
+std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDirectory &names)
+{
+    if (!session.may(model::permissions::userRoleEdit))
+        return {};
+    // The next sign-in would restore what a group gives.
+    const auto isByHand = [](const UserRole &grant) { return !grant.fromGroup; };
+    return {
+        {.name = u"setGrantEnd"_s,
+         .text = tr("Set &end…"),
+         .what = tr("Moves or removes the end of this role"),
+         .dialog = [&](const UserRole &grant,
+                       QWidget *parent) { return changeGrantEnd(session, grant, names, parent); },
+         .notice = always(tr("The end was set.")),
+         .isPossible = isByHand},
+        {.name = u"revokeGrant"_s,
+         .text = tr("&Revoke…"),
+         .what = tr("The user loses the permissions at once"),
+         .question = [&](const UserRole &grant) { return revocation(grant, names); },
+         .call = callById(session, &BrokerApis::roles, &client::RoleApi::revoke),
+         .notice = always(tr("The role was revoked.")),
+         .isPossible = isByHand,
+         .isDangerous = true}};
+}
+
 } // namespace
 
 QString scopeText(const api::Scope &scope, const NameOf &nameOf)
@@ -179,104 +171,125 @@ QString scopeText(const api::Scope &scope, const NameOf &nameOf)
     return scope.empty() ? tr("everywhere") : boundsText(scope, nameOf);
 }
 
-PageEntry assignmentsPage()
+bool holdsEverywhere(const Session &session, const QString &permission)
 {
-    return pageOf({.id = u"assignments"_s,
-                   .title = tr("Grants"),
-                   .icon = u"assignment"_s,
-                   .permission = model::permissions::userRoleEdit},
-                  userRoles);
+    return std::ranges::any_of(session.user().grants, [&](const api::Grant &grant) {
+        return grant.scope.empty() && grant.permissions.contains(permission);
+    });
 }
 
-PageEntry groupRolesPage()
+QString scopeWords(const api::Scope &scope, const NameDirectory &names)
 {
-    return pageOf({.id = u"group-roles"_s,
-                   .title = tr("Group roles"),
-                   .icon = u"group"_s,
-                   .permission = model::permissions::userEdit},
-                  groupRoles);
+    const auto bound = scope.find(u"project_id"_s);
+    const QString project = bound == scope.end() ? QString() : names.nameOf(QUuid(bound->second));
+    // The directory returns the ID of a project whose name is not known.
+    return api::whereText(scope, core::uuidFromText(project) ? QString() : project);
 }
 
-Record<UserRole> userRoles(Session &session, NameDirectory &names)
+QString grantPlace(const api::Scope &scope, const NameDirectory &names)
 {
-    const NameOf nameOf = std::cref(names);
-    return {
-        .one = tr("grant"),
-        .many = tr("grants"),
-        .empty = {.title = tr("No grants"),
-                  .detail = tr("Users without a role can sign in, but do nothing else.")},
-        .columns = userRoleColumns(nameOf),
-        .title =
-            [=](const UserRole &grant) {
-                return tr("%1: %2").arg(nameOf(grant.userId), nameOf(grant.roleId));
-            },
-        .facts = [=](const UserRole &grant) { return userRoleFacts(grant, nameOf); },
-        .names = {Kind::Users, Kind::Roles, Kind::Projects},
-        .list = callOf(session, &BrokerApis::roles, &client::RoleApi::grants),
-        .creation = {.name = u"grantRole"_s,
-                     .text = tr("Gr&ant role…"),
-                     .what = tr("Everywhere, or within a scope"),
-                     .dialog =
-                         [&](const UserRole &, QWidget *parent) {
-                             return grantRole(session, names, {}, {}, parent);
-                         },
-                     .notice = always(tr("The role was granted."))},
-        .actions = {{.name = u"setGrantEnd"_s,
-                     .text = tr("Set &end…"),
-                     .what = tr("Moves or removes the end of this role"),
-                     .icon = u"clock"_s,
-                     .dialog =
-                         [=, &session](const UserRole &grant, QWidget *parent) {
-                             return changeGrantEnd(session, grant, nameOf, parent);
-                         },
-                     .notice = always(tr("The end was set.")),
-                     .isPossible = [](const UserRole &grant) { return !grant.fromGroup; }},
-                    {.name = u"revokeGrant"_s,
-                     .text = tr("&Revoke role…"),
-                     .what = tr("The user loses the permissions at once"),
-                     .question = [=](const UserRole &grant) { return revocation(grant, nameOf); },
-                     .call = callById(session, &BrokerApis::roles, &client::RoleApi::revoke),
-                     .notice = always(tr("The role was revoked.")),
-                     .isDangerous = true}}};
+    return scope.empty() ? tr("everywhere")
+                         : tr("in %1").arg(oneLine(withSmallStart(scopeWords(scope, names))));
 }
 
-Record<GroupRole> groupRoles(Session &session, NameDirectory &names)
+QString grantTerm(const UserRole &grant)
 {
-    const NameOf nameOf = std::cref(names);
-    Record<GroupRole> record{
-        .one = tr("group role"),
-        .many = tr("group roles"),
-        .empty = {.title = tr("No group has a role"),
-                  .detail = tr("Everybody in a group of your identity provider can have a role. "
-                               "They get it at the latest at their next sign-in.")},
-        .columns = groupRoleColumns(nameOf),
-        .title =
-            [=](const GroupRole &role) {
-                return tr("%1: %2").arg(role.group, nameOf(role.roleId));
-            },
-        .facts = [=](const GroupRole &role) { return groupRoleFacts(role, nameOf); },
-        .names = {Kind::Users, Kind::Roles, Kind::Projects},
-        .list = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::list)};
+    return grant.endsAt      ? tr("until %1").arg(api::grantEndText(*grant.endsAt))
+           : grant.fromGroup ? tr("from a group")
+                             : tr("no end");
+}
+
+QString holderAddress(const UserRole &grant, const NameDirectory &names)
+{
+    return grant.userEmail.isEmpty() ? names.nameOf(grant.userId) : grant.userEmail;
+}
+
+std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const UserRole &grant)
+{
+    std::vector<Action> links;
+    for (const RecordAction<UserRole> &action : grantActions(session, page.names())) {
+        if (action.isPossible(grant))
+            links.push_back(page.actionFor(grant, action));
+    }
+    return links;
+}
+
+std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const GroupRole &grant)
+{
     if (!session.may(model::permissions::userRoleEdit))
-        return record;
-    record.creation = {
-        .name = u"grantGroupRole"_s,
-        .text = tr("Gr&ant role to a group…"),
-        .what = tr("Its members get the role at the latest at their next sign-in"),
-        .dialog = [&](const GroupRole &,
-                      QWidget *parent) { return grantGroupRole(session, names, parent); },
-        .notice =
-            always(tr("The group has the role. Its members get it at the latest at their next "
-                      "sign-in."))};
-    record.actions = {
+        return {};
+    return {page.actionFor<GroupRole>(
+        grant,
         {.name = u"revokeGroupRole"_s,
-         .text = tr("&Revoke role…"),
+         .text = tr("Revoke…"),
          .what = tr("The members of the group lose the permissions at once"),
-         .question = [=](const GroupRole &role) { return revocation(role, nameOf); },
+         .question = [&page](const GroupRole &role) { return revocation(role, page.names()); },
          .call = callById(session, &BrokerApis::groupRoles, &client::GroupRoleApi::remove),
-         .notice = always(tr("The role was revoked.")),
-         .isDangerous = true}};
-    return record;
+         .notice = always(tr("The role was revoked."))})};
+}
+
+void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
+                  std::optional<int> limit, QObject *context,
+                  const client::PeopleCallback<GrantPage> &done)
+{
+    using client::RoleApi;
+    const auto takeOfAll = [=](client::ApiResult<GrantPage> all) {
+        if (all)
+            std::erase_if(all->items, [&](const UserRole &each) { return each.roleId != roleId; });
+        done(std::move(all));
+    };
+    const auto take = [=, &session, &names](client::ApiResult<GrantPage> page) {
+        if (page || !client::isMissingFeature(page.error()))
+            return done(std::move(page));
+        names.refresh(Kind::Users);
+        fetchWhole<UserRole>(callOf(session, &BrokerApis::roles, &RoleApi::grants), context,
+                             takeOfAll);
+    };
+    const auto ofRole = callOf(session, &BrokerApis::roles, &RoleApi::grantsOfRole, roleId);
+    if (limit)
+        ofRole(client::PageRequest{.limit = *limit}, context, take);
+    else
+        fetchWhole<UserRole>(ofRole, context, take);
+}
+
+Record<UserRole> holders(Session &session, NameDirectory &names, const QUuid &roleId)
+{
+    return {.one = tr("grant"),
+            .many = tr("grants"),
+            .empty = {.icon = u"assignment"_s,
+                      .title = tr("No grants"),
+                      .detail = tr("No user has this role.")},
+            .columns = holderColumns(names),
+            .list =
+                [&session, &names, roleId](const client::PageRequest &, QObject *context,
+                                           const client::PeopleCallback<GrantPage> &done) {
+                    fetchHolders(session, names, roleId, std::nullopt, context, done);
+                },
+            .actions = grantActions(session, names)};
+}
+
+QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &role, QWidget *parent)
+{
+    auto *dialog = new PlainDialog(parent);
+    dialog->setObjectName(u"holdersDialog"_s);
+    auto *panel = new RecordPanel<UserRole>(u"grants"_s, tr("Grants"),
+                                            holders(session, names, role.id), dialog);
+    fillListDialog(*dialog, *panel, panel->buttons(),
+                   panel->buttons().empty() ? nullptr : panel->buttons().back(),
+                   {.title = tr("Who has the role “%1”").arg(oneLine(role.name)),
+                    .close = tr("Returns to the role (Esc)")},
+                   {1120, 520});
+    QObject::connect(&names, &NameDirectory::changed, panel,
+                     [panel] { panel->rows().refreshTexts(); });
+    names.refresh(Kind::Users);
+    panel->reload();
+    return dialog;
+}
+
+QDialog *refreshingAfter(QDialog *dialog, Page &page)
+{
+    QObject::connect(dialog, &QDialog::finished, &page, &Page::refresh);
+    return dialog;
 }
 
 QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::Entry &user,
@@ -360,10 +373,11 @@ QDialog *grantApproverRole(Session &session, NameDirectory &names, api::Scope se
     return grantRole(session, names, {}, {role, names.nameOf(role)}, parent, selector);
 }
 
-QDialog *grantGroupRole(Session &session, NameDirectory &names, QWidget *parent)
+QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &roleId,
+                        QWidget *parent)
 {
     auto *form = new RecordForm<GroupRole>(u"grantGroupRoleDialog"_s, tr("Grant role to a group"),
-                                           tr("Gr&ant role"), {}, parent);
+                                           tr("Gr&ant role"), {.roleId = roleId}, parent);
     // The server compares the name byte by byte, and nobody types a blank at its end on purpose.
     form->line(u"group_name"_s, tr("&Group"), &GroupRole::group,
                {.hint = tr("As the identity provider writes it. Upper and lower case differ."),

@@ -1,33 +1,16 @@
 #include "console/forms/record_form.h"
-#include "console/pages/records.h"
+#include "console/identity/people.h"
 #include "console/tables/columns.h"
+#include "console/texts/permission_text.h"
 #include "shared/model/permission.h"
-
-#include <iterator>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::Role;
+using Kind = NameDirectory::Kind;
 
 namespace {
-
-QString rolePermissionsText(const Role &role)
-{
-    if (role.permissions.size() == std::ssize(model::permissionCatalogue()))
-        return tr("all permissions");
-    return role.permissions.isEmpty() ? tr("none") : role.permissions.join(u", "_s);
-}
-
-QString explainedPermissions(const Role &role)
-{
-    QStringList allowed;
-    for (const QString &key : role.permissions) {
-        const model::Permission *known = model::findPermission(key);
-        allowed.append(known ? u"%1 — %2"_s.arg(key, known->description) : key);
-    }
-    return allowed.isEmpty() ? tr("none") : allowed.join(u'\n');
-}
 
 QString originText(const Role &role)
 {
@@ -36,28 +19,52 @@ QString originText(const Role &role)
 
 std::vector<Column<Role>> roleColumns()
 {
-    return {nameColumn(u"name"_s, tr("Name"), 176, &Role::name),
-            {.id = u"permissions"_s,
-             .title = tr("Permissions"),
-             .text = rolePermissionsText,
-             .width = 400,
-             .less =
-                 [](const Role &left, const Role &right) {
-                     return left.permissions.size() < right.permissions.size();
-                 },
-             .toolTip = [](const Role &role) { return role.permissions.join(u'\n'); },
-             .exact = [](const Role &role) { return role.permissions.join(u' '); }},
-            textColumn(u"description"_s, tr("Description"), 240, &Role::description),
-            textColumn(u"origin"_s, tr("Type"), 88, originText),
-            timeColumn(u"updated"_s, tr("Last changed"), 136, &Role::updatedAt)};
+    Column<Role> name = nameColumn(u"name"_s, tr("Name"), 176, &Role::name);
+    name.isFirstOrder = true;
+    name.less = [](const Role &left, const Role &right) {
+        return left.isSystem != right.isSystem
+                   ? right.isSystem
+                   : QString::localeAwareCompare(left.name, right.name) < 0;
+    };
+    return {
+        name,
+        {.id = u"permissions"_s,
+         .title = tr("Permissions"),
+         .text =
+             [](const Role &role) { return model::abilitiesOf(role.permissions).join(u", "_s); },
+         .exact = [](const Role &role) { return role.permissions.join(u' '); }},
+        textColumn(u"description"_s, tr("Description"), 240, &Role::description),
+        textColumn(u"origin"_s, tr("Type"), 88, originText),
+        timeColumn(u"updated"_s, tr("Last changed"), 136, &Role::updatedAt)};
 }
 
-std::vector<Fact> roleFacts(const Role &role)
+/// A role without permissions is there for its rules, so they are counted.
+QString rolePurpose(const Role &role, const NameDirectory &names)
 {
-    return {{tr("Description"), role.description},
-            {tr("Permissions"), explainedPermissions(role)},
-            {tr("Type"), role.isSystem ? tr("built-in, cannot be removed") : tr("custom")},
-            {tr("Last changed"), exactText(role.updatedAt)}};
+    if (!role.description.isEmpty())
+        return withoutFullStop(role.description);
+    const QString allowed = oneLine(permissionsText(role.permissions));
+    if (!role.permissions.isEmpty())
+        return allowed;
+    int rules = 0;
+    for (const auto &[id, name] : names.entries(Kind::Workflows)) {
+        if (namesRole(names.workflow(id).value(), role.id))
+            rules += static_cast<int>(names.policiesOf(id).size());
+    }
+    return rules == 0 ? allowed
+                      : tr("%1. Named in %2").arg(allowed, counted(rules, tr("rule"), tr("rules")));
+}
+
+ListRow roleRow(const Role &role, const NameDirectory &names)
+{
+    return {.kind = RowKind::TwoLines,
+            .group = role.isSystem ? tr("Built in") : tr("Your roles"),
+            .title = oneLine(role.name),
+            .aside = !role.holderCount ? QString()
+                     : *role.holderCount == 0
+                         ? tr("nobody")
+                         : counted(*role.holderCount, tr("person"), tr("people")),
+            .note = rolePurpose(role, names)};
 }
 
 Confirmation roleRemoval(const Role &role)
@@ -66,6 +73,47 @@ Confirmation roleRemoval(const Role &role)
             .what = tr("All users with this role lose its permissions at once."),
             .action = tr("&Remove role"),
             .name = role.name};
+}
+
+std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &names)
+{
+    const auto mayEdit = always(session.may(model::permissions::roleEdit));
+    const auto mayGrant = always(session.may(model::permissions::userRoleEdit));
+    return {
+        {.name = u"deleteRole"_s,
+         .text = tr("Re&move…"),
+         .what = tr("Also removes it from all users"),
+         .question = roleRemoval,
+         .call = callById(session, &BrokerApis::roles, &client::RoleApi::remove),
+         .notice = [](const Role &role) { return tr("The role “%1” was removed.").arg(role.name); },
+         .isShown = [=](const Role &role) { return mayEdit(role) && !role.isSystem; },
+         .isDangerous = true},
+        {.name = u"grantGroupRole"_s,
+         .text = tr("Add gro&up…"),
+         .what = tr("Grants the role to everybody in a group of your identity provider"),
+         .dialog = [&](const Role &role,
+                       QWidget *parent) { return grantGroupRole(session, names, role.id, parent); },
+         .notice = always(
+             tr("The group has the role. Its members get it at the latest at their next sign-in.")),
+         .isShown = mayGrant},
+        {.name = u"editRole"_s,
+         .text = tr("&Edit role…"),
+         .what = tr("Changes apply at once to all users with this role"),
+         .dialog = std::bind_front(editRole, std::ref(session)),
+         .notice = [](const Role &role) { return tr("The role “%1” was changed.").arg(role.name); },
+         .isShown = mayEdit,
+         .isUsual = true,
+         .place = ActionPlace::Button},
+        {.name = u"grantRole"_s,
+         .text = tr("&Add person…"),
+         .what = tr("Grants the role everywhere, or within a scope"),
+         .dialog =
+             [&](const Role &role, QWidget *parent) {
+                 return grantRole(session, names, {}, {role.id, role.name}, parent);
+             },
+         .notice = always(tr("The role was granted.")),
+         .isShown = mayGrant,
+         .place = ActionPlace::Main}};
 }
 
 } // namespace
@@ -79,43 +127,34 @@ PageEntry rolesPage()
                   roles);
 }
 
-Record<Role> roles(Session &session, NameDirectory & /*names*/)
+Record<Role> roles(Session &session, NameDirectory &names)
 {
-    const auto form = [&](const Role &role, QWidget *parent) {
-        return editRole(session, role, parent);
-    };
-    return {
-        .one = tr("role"),
-        .many = tr("roles"),
-        .empty = {.title = tr("No roles"),
-                  .detail = tr("A role is a set of permissions for users.")},
-        .columns = roleColumns(),
-        .title = &Role::name,
-        .facts = roleFacts,
-        .list = callOf(session, &BrokerApis::roles, &client::RoleApi::list),
-        .creation = {.name = u"newRole"_s,
-                     .text = tr("Create &role…"),
-                     .what = tr("A set of permissions for users"),
-                     .dialog = form,
-                     .notice = always(tr("The role was created."))},
-        .actions = {
-            {.name = u"editRole"_s,
-             .text = tr("&Edit role…"),
-             .what = tr("Changes apply at once to all users with this role"),
-             .icon = u"settings"_s,
-             .dialog = form,
-             .notice =
-                 [](const Role &role) { return tr("The role “%1” was changed.").arg(role.name); },
-             .isUsual = true},
-            {.name = u"deleteRole"_s,
-             .text = tr("Re&move role…"),
-             .what = tr("Also removes it from all users"),
-             .question = roleRemoval,
-             .call = callById(session, &BrokerApis::roles, &client::RoleApi::remove),
-             .notice =
-                 [](const Role &role) { return tr("The role “%1” was removed.").arg(role.name); },
-             .isShown = [](const Role &role) { return !role.isSystem; },
-             .isDangerous = true}}};
+    Record<Role> record{.one = tr("role"),
+                        .many = tr("roles"),
+                        .empty = {.title = tr("No roles"),
+                                  .detail = tr("A role is a set of permissions for users.")},
+                        .columns = roleColumns(),
+                        .searchHint = tr("Role or permission"),
+                        .row = [&names](const Role &role) { return roleRow(role, names); },
+                        .sections = std::bind_front(roleStory, std::ref(session)),
+                        .names = {Kind::Projects, Kind::Workflows, Kind::Policies},
+                        // The two groups need all roles at once.
+                        .list =
+                            [&session](client::PageRequest page, QObject *context,
+                                       client::PeopleCallback<client::Page<Role>> done) {
+                                page.limit = 1000;
+                                session.apis().roles.list(page, context, std::move(done));
+                            },
+                        .actions = roleActions(session, names)};
+    if (session.may(model::permissions::roleEdit))
+        record.creation = {.name = u"newRole"_s,
+                           .text = tr("New &role…"),
+                           .what = tr("A set of permissions for users"),
+                           .dialog = std::bind_front(editRole, std::ref(session)),
+                           .notice = always(tr("The role was created."))};
+    if (session.may(model::permissions::userEdit))
+        record.actions.push_back(invitation<Role>(session));
+    return record;
 }
 
 FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
@@ -133,12 +172,10 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
                {.tip = tr("Optional. Tells administrators what the role is for")});
     form->permissions(
         u"permissions"_s, tr("&Permissions"), &Role::permissions, session.user().permissions,
-        // With the frame of the window.
-        isNew ? 270 : 240,
         {.hint = isNew ? tr("You can only select permissions that you have yourself.")
                        : tr("Changes apply at once to all users with this role. You can only "
                             "select permissions that you have yourself.")});
-    return form->start(780,
+    return form->start(560,
                        {.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
                         .create = callOf(session, &BrokerApis::roles, &client::RoleApi::create),
                         .replace = callOf(session, &BrokerApis::roles, &client::RoleApi::replace)});

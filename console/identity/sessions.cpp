@@ -1,6 +1,6 @@
 #include "console/forms/list_dialog.h"
+#include "console/identity/people.h"
 #include "console/pages/record_panel.h"
-#include "console/pages/records.h"
 #include "console/tables/columns.h"
 
 #include <algorithm>
@@ -13,15 +13,6 @@ using api::UserSession;
 using client::PeopleCallback;
 
 namespace {
-
-/// Returns the program and its machine: `sbctl on laptop-7`.
-QString programText(const UserSession &session)
-{
-    if (session.program.isEmpty())
-        return tr("unknown program");
-    return session.host.isEmpty() ? session.program
-                                  : tr("%1 on %2").arg(session.program, session.host);
-}
 
 QString methodText(const UserSession &session)
 {
@@ -78,6 +69,14 @@ Confirmation endOfOthers(bool isOwn, const QString &email)
 
 } // namespace
 
+QString programText(const UserSession &session)
+{
+    if (session.program.isEmpty())
+        return tr("unknown program");
+    return session.host.isEmpty() ? session.program
+                                  : tr("%1 on %2").arg(session.program, session.host);
+}
+
 Record<UserSession> sessions(Session &session, const QUuid &userId, const QString &email)
 {
     const bool isOwn = userId == session.user().id;
@@ -100,7 +99,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
             .list = list,
             .actions = {{.name = u"endSession"_s,
                          .text = tr("&End session…"),
-                         .what = tr("The program must sign in again (Delete)"),
+                         .what = tr("The program must sign in again"),
                          .question = [](const UserSession &chosen) -> Confirmation {
                              return {.title = tr("End this session?"),
                                      .what = tr("%1 must sign in again. API tokens stay valid.")

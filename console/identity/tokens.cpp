@@ -59,8 +59,7 @@ public:
         PermissionPicker *only =
             permissions(u"permissions"_s, tr("&Only these"), &NewApiToken::permissions,
                         session.user().permissions,
-                        // With the frame of the window.
-                        340, {.hint = tr("The token never has more permissions than its user.")});
+                        {.hint = tr("The token never has more permissions than its user.")});
         setFieldVisible(*only, false);
         connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
             setFieldVisible(*only, !isAll);
@@ -68,8 +67,6 @@ public:
         });
         constexpr std::int64_t month = 30 * 86'400;
         fillFields({.lifetimeSeconds = month});
-        // The descriptions of the permissions need this width.
-        setMinimumWidth(780);
         name->setFocus();
     }
 
@@ -127,8 +124,8 @@ Record<ApiToken> tokens(Session &session, const api::User &user)
         .columns = tokenColumns(),
         .list = callOf(session, &BrokerApis::users, &client::UserApi::tokens, user.id),
         .actions = {{.name = u"revokeToken"_s,
-                     .text = tr("&Revoke token…"),
-                     .what = tr("Programs can no longer use it (Delete)"),
+                     .text = tr("&Revoke…"),
+                     .what = tr("Programs can no longer use it"),
                      .question = [](const ApiToken &token) -> Confirmation {
                          return {.title = tr("Revoke token “%1”?").arg(oneLine(token.name)),
                                  .what = tr("Programs that use this token can no longer call the "

@@ -127,8 +127,8 @@ Record<Trust> trusts(Session &session, const api::User &account)
                          }},
         .actions = {
             {.name = u"removeTrust"_s,
-             .text = tr("&Remove trust…"),
-             .what = tr("The pipeline can no longer sign in (Delete)"),
+             .text = tr("&Remove…"),
+             .what = tr("The pipeline can no longer sign in"),
              .question = [](const Trust &trust) -> Confirmation {
                  return {.title = tr("Remove trust “%1”?").arg(oneLine(trust.name)),
                          .what = tr("Its pipelines are signed out at once, and cannot "

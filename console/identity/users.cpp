@@ -1,9 +1,9 @@
 #include "console/forms/form_fields.h"
 #include "console/forms/once_dialog.h"
 #include "console/identity/known_values.h"
+#include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
-#include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
 #include "shared/model/permission.h"
@@ -52,43 +52,39 @@ QStringList rolesOf(const User &user, const NameDirectory &names)
     return roles.isEmpty() ? QStringList{tr("none")} : roles;
 }
 
-std::vector<Fact> userFacts(const User &user, const NameDirectory &names)
+std::vector<Column<User>> userColumns(const NameDirectory &names)
 {
-    return {{tr("E-mail"), user.email},
-            {tr("Roles"), rolesOf(user, names).join(u'\n')},
-            {tr("Type"), userKindText(user)},
-            {tr("Status"), userStateText(user)},
-            {tr("Second factor"), user.hasSecondFactor ? tr("enabled") : QString()},
-            {tr("Last sign-in"), user.lastLoginAt ? exactText(*user.lastLoginAt) : tr("never")},
-            {tr("Created"), exactText(user.createdAt)}};
-}
-
-std::vector<Column<User>> userColumns(const NameDirectory &names, bool seesRoles)
-{
-    Column<User> created = timeColumn(u"created"_s, tr("Created"), 136, &User::createdAt);
-    created.rank = 2;
     Column<User> kind = textColumn(u"kind"_s, tr("Type"), 128, userKindText);
     kind.exact = [](const User &row) { return row.kind.text(); };
-    kind.rank = 1;
-    Column<User> state = textColumn(u"state"_s, tr("Status"), 168, userStateText);
-    state.tone = [](const User &row) {
-        return !row.enabled ? Tone::Muted : row.lockedUntil ? Tone::Warning : Tone::Good;
-    };
-    state.icon = [](const User &row) {
-        return !row.enabled ? u"cancel"_s : row.lockedUntil ? u"lock"_s : u"done"_s;
-    };
     return {nameColumn(u"email"_s, tr("E-mail"), 240, &User::email),
             textColumn(u"name"_s, tr("Name"), 176, &User::displayName),
             {.id = u"roles"_s,
              .title = tr("Roles"),
-             .text = [&names](const User &row) { return rolesOf(row, names).join(u", "_s); },
-             .width = 240,
-             .isHidden = !seesRoles},
+             .text = [&names](const User &row) { return rolesOf(row, names).join(u", "_s); }},
             kind,
-            state,
+            textColumn(u"state"_s, tr("Status"), 168, userStateText),
             timeColumn(u"last_login"_s, tr("Last sign-in"), 136, &User::lastLoginAt, tr("never")),
-            created,
+            timeColumn(u"created"_s, tr("Created"), 136, &User::createdAt),
             idColumn<User>()};
+}
+
+ListRow userRow(const User &user, const NameDirectory &names)
+{
+    QStringList roles;
+    const auto grants = names.grantsOf(user.id);
+    for (const api::UserRole &grant : grants.value_or(std::vector<api::UserRole>())) {
+        if (const auto role = names.role(grant.roleId))
+            roles.append(oneLine(role->name));
+    }
+    roles.sort();
+    roles.removeDuplicates();
+    Sentence note(user.displayName.isEmpty() ? QString() : oneLine(user.email));
+    note.addItem(grants && grants->empty() ? tr("no role") : roles.join(u", "_s));
+    return {.kind = RowKind::TwoLines,
+            .badge = {.person = user.name()},
+            .title = oneLine(user.name()),
+            .chips = userChips(user),
+            .note = note.text};
 }
 
 /// A new user with the first role.
@@ -264,6 +260,33 @@ private:
     User m_user;
 };
 
+/// The detail has these lists, too. Only their tables can be searched and exported.
+std::vector<RecordAction<User>> tableActions(Session &session)
+{
+    return {{.name = u"sessions"_s,
+             .text = tr("Sess&ions as table…"),
+             .what = tr("Shows where the user is signed in"),
+             .dialog =
+                 [&](const User &user, QWidget *parent) {
+                     return showSessions(session, user.id, user.email, parent);
+                 },
+             .isShown = std::not_fn(&User::isService),
+             .place = ActionPlace::Menu},
+            {.name = u"tokens"_s,
+             .text = tr("API &tokens as table…"),
+             .what = tr("Programs use them to call the API as this user"),
+             .dialog = std::bind_front(showTokens, std::ref(session)),
+             .isShown =
+                 [&](const User &user) { return user.isService() || user.id == session.user().id; },
+             .place = ActionPlace::Menu},
+            {.name = u"trusts"_s,
+             .text = tr("T&rusts as table…"),
+             .what = tr("Pipelines use them to sign in without a stored token"),
+             .dialog = std::bind_front(showTrusts, std::ref(session)),
+             .isShown = &User::isService,
+             .place = ActionPlace::Menu}};
+}
+
 class UsersPage final : public RecordPage<User>
 {
 public:
@@ -272,13 +295,13 @@ public:
     {
         Record<User> record = users(context, names());
         record.creation.run = [this](const User &) { create(); };
+        for (RecordAction<User> &table : tableActions(session())) {
+            table.dialog = [this, show = table.dialog](const User &user, QWidget *owner) {
+                return refreshingAfter(show(user, owner), *this);
+            };
+            record.actions.push_back(table);
+        }
         start(std::move(record));
-        auto *invite = new QPushButton(tr("In&vite people…"), this);
-        invite->setObjectName(u"invitePeople"_s);
-        invite->setToolTip(tr("Each colleague gets a link with which to sign in"));
-        connect(invite, &QPushButton::clicked, this,
-                [this] { openDialog(invitePeople(session(), window())); });
-        headingBar().insertWidget(0, invite);
     }
 
 private:
@@ -358,46 +381,22 @@ std::vector<RecordAction<User>> signInActions(Session &session)
     const auto isSelf = [&](const User &user) { return user.id == session.user().id; };
     return {
         {.name = u"unlockUser"_s,
-         .text = tr("Un&lock…"),
+         .text = tr("Unloc&k…"),
          .what = tr("Allows the user to sign in again after wrong passwords"),
-         .icon = u"lock"_s,
          .question = userUnlocking,
          .call = callById(session, &BrokerApis::users, &UserApi::unlock),
          .notice = about(tr("%1 was unlocked.")),
          .isShown = [](const User &user) { return user.lockedUntil.has_value(); }},
-        {.name = u"tokens"_s,
-         .text = tr("API &tokens…"),
-         .what = tr("Programs use them to call the API as this user"),
-         .icon = u"secret"_s,
-         .dialog = std::bind_front(showTokens, std::ref(session)),
-         .isShown = [=](const User &user) { return user.isService() || isSelf(user); }},
-        {.name = u"trusts"_s,
-         .text = tr("T&rusts…"),
-         .what = tr("Pipelines use them to sign in without a stored token"),
-         .icon = u"integration"_s,
-         .dialog = std::bind_front(showTrusts, std::ref(session)),
-         .isShown = [](const User &user) { return user.isService(); }},
         {.name = u"setPassword"_s,
          .text = tr("Set &password…"),
          .what = tr("For a user who has forgotten the password"),
-         .icon = u"settings"_s,
          .dialog = [&](const User &user,
                        QWidget *parent) { return new SetPasswordDialog(session, user, parent); },
          .notice = about(tr("The password of %1 was set.")),
          .isShown = [=](const User &user) { return !user.isService() && !isSelf(user); }},
-        {.name = u"sessions"_s,
-         .text = tr("Sess&ions…"),
-         .what = tr("Shows where the user is signed in"),
-         .icon = u"user"_s,
-         .dialog =
-             [&](const User &user, QWidget *parent) {
-                 return showSessions(session, user.id, user.email, parent);
-             },
-         .isShown = [](const User &user) { return !user.isService(); }},
         {.name = u"resetSecondFactor"_s,
          .text = tr("Remove second &factor…"),
          .what = tr("For a user who has lost the phone and the recovery codes"),
-         .icon = u"secret"_s,
          .question = factorRemoval,
          .call = callById(session, &BrokerApis::secondFactor, &client::SecondFactorApi::reset),
          .notice = about(tr("The second factor of %1 was removed.")),
@@ -435,61 +434,51 @@ Record<User> users(const PageContext &context, NameDirectory &names)
         .many = tr("users"),
         .empty = {.title = tr("No users"),
                   .detail = tr("Everyone who requests or approves needs a user account.")},
-        .columns = userColumns(names, mayGrant),
-        .title = &User::name,
-        .facts = [&names](const User &user) { return userFacts(user, names); },
+        .columns = userColumns(names),
+        .searchHint = tr("Name, address or role"),
+        .row = [&names](const User &user) { return userRow(user, names); },
+        .sections = std::bind_front(userStory, context),
         .names = {Kind::Roles, Kind::Projects, Kind::Grants},
         .list = callOf(session, &BrokerApis::users, &UserApi::list),
         .creation = {.name = u"newUser"_s,
-                     .text = tr("Create &user…"),
+                     .text = tr("New &user…"),
                      .what = tr("For a person or a program")},
-        .actions = {
-            {.name = u"grantRole"_s,
-             .text = tr("Gr&ant role…"),
-             .what = tr("Everywhere, or within a scope"),
-             .icon = u"assignment"_s,
-             .dialog =
-                 [&session, &names](const User &user, QWidget *parent) {
-                     return grantRole(session, names, {user.id, user.email}, {}, parent);
-                 },
-             .notice = about(tr("The role was granted to %1.")),
-             .isShown = [=](const User &user) { return mayGrant && user.enabled; }},
-            {.name = u"knownValues"_s,
-             .text = tr("&Known values…"),
-             .what = tr("Lists the values that the user knows, and whether they are in use"),
-             .icon = u"reveal"_s,
-             .dialog = std::bind_front(showKnownValues, context),
-             .isShown =
-                 [&session](const User &user) {
-                     return !user.enabled && seesKnownValues(session);
-                 }},
-            {.name = u"editUser"_s,
-             .text = tr("&Edit…"),
-             .what = tr("Changes the name or the e-mail address"),
-             .icon = u"settings"_s,
-             .dialog = std::bind_front(editUser, std::ref(session)),
-             .notice = userChange},
-            {.name = u"enableUser"_s,
-             .text = tr("E&nable…"),
-             .what = tr("Allows the user to sign in again"),
-             .icon = u"done"_s,
-             .question = userEnabling,
-             .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
-             .notice = about(tr("%1 was enabled.")),
-             .isShown = [](const User &user) { return !user.enabled; }},
-            {.name = u"disableUser"_s,
-             .text = tr("&Disable…"),
-             .what = tr("Signs the user out and revokes all API tokens"),
-             .dialog = std::bind_front(userDisabling, context),
-             .notice = about(tr("%1 was disabled.")),
-             .isShown =
-                 [&session](const User &user) {
-                     return user.enabled && user.id != session.user().id;
-                 },
-             .isDangerous = true}}};
-    // Enabling and disabling stay the last ones.
+        .actions = {invitation<User>(session),
+                    {.name = u"editUser"_s,
+                     .text = tr("&Edit…"),
+                     .what = tr("Changes the name or the e-mail address"),
+                     .dialog = std::bind_front(editUser, std::ref(session)),
+                     .notice = userChange,
+                     .place = ActionPlace::Button},
+                    {.name = u"grantRole"_s,
+                     .text = tr("Gr&ant role…"),
+                     .what = tr("Everywhere, or within a scope"),
+                     .dialog =
+                         [&session, &names](const User &user, QWidget *parent) {
+                             return grantRole(session, names, {user.id, user.email}, {}, parent);
+                         },
+                     .notice = about(tr("The role was granted to %1.")),
+                     .isShown = [=](const User &user) { return mayGrant && user.enabled; },
+                     .place = ActionPlace::Main},
+                    {.name = u"enableUser"_s,
+                     .text = tr("E&nable…"),
+                     .what = tr("Allows the user to sign in again"),
+                     .question = userEnabling,
+                     .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
+                     .notice = about(tr("%1 was enabled.")),
+                     .isShown = [](const User &user) { return !user.enabled; }},
+                    {.name = u"disableUser"_s,
+                     .text = tr("&Disable…"),
+                     .what = tr("Signs the user out and revokes all API tokens"),
+                     .dialog = std::bind_front(userDisabling, context),
+                     .notice = about(tr("%1 was disabled.")),
+                     .isShown =
+                         [&session](const User &user) {
+                             return user.enabled && user.id != session.user().id;
+                         },
+                     .isDangerous = true}}};
     const auto more = signInActions(session);
-    record.actions.insert(record.actions.end() - 2, more.begin(), more.end());
+    record.actions.insert(record.actions.end(), more.begin(), more.end());
     return record;
 }
 

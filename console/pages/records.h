@@ -21,10 +21,8 @@
 
 namespace sb::console {
 
-[[nodiscard]] PageEntry assignmentsPage();
 [[nodiscard]] PageEntry auditPage();
 [[nodiscard]] PageEntry coveragePage();
-[[nodiscard]] PageEntry groupRolesPage();
 [[nodiscard]] PageEntry integrationsPage();
 [[nodiscard]] PageEntry jobsPage();
 [[nodiscard]] PageEntry overviewPage();
@@ -52,11 +50,9 @@ struct PolicyRow : api::Policy
 [[nodiscard]] Record<api::ApiToken> tokens(Session &session, const api::User &user);
 [[nodiscard]] Record<api::ArgocdEndpoint> endpoints(Session &session);
 [[nodiscard]] Record<api::Environment> environments(Session &session, const api::Project &project);
-[[nodiscard]] Record<api::GroupRole> groupRoles(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::Project> projects(Session &session);
 [[nodiscard]] Record<api::Role> roles(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::User> users(const PageContext &context, NameDirectory &names);
-[[nodiscard]] Record<api::UserRole> userRoles(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::UserSession> sessions(Session &session, const QUuid &userId,
                                                 const QString &email);
 [[nodiscard]] Record<api::Workflow> workflows(Session &session, NameDirectory &names);
@@ -85,7 +81,7 @@ struct PolicyRow : api::Policy
                                        const api::Workflow &workflow, QWidget *parent = nullptr,
                                        const api::Scope &selector = {});
 [[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
-                                      QWidget *parent = nullptr);
+                                      const QUuid &roleId = {}, QWidget *parent = nullptr);
 /// `user` and `role` are chosen at first, and need not be in `names` yet.
 [[nodiscard]] QDialog *grantRole(Session &session, NameDirectory &names,
                                  const NameDirectory::Entry &user = {},

@@ -2,6 +2,7 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "console/texts/permission_text.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/name_prefix.h"
@@ -221,14 +222,8 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
         return {tr("%1 can do everything, everywhere.").arg(who), Tone::Warning};
     QStringList able;
     QStringList unable;
-    for (const QString &key : role->permissions) {
-        const model::Permission *known = model::findPermission(key);
-        // The server ignores this permission in a scope with a stage.
-        const bool isVoid =
-            key == model::permissions::projectEdit && scope.contains(u"environment_type"_s);
-        (scope.empty() || (known && known->scopable && !isVoid) ? able : unable)
-            .append(model::abilityOf(key));
-    }
+    for (const QString &key : role->permissions)
+        (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
     // Such a role can still be the approver role of a workflow.
     if (able.isEmpty())
         return {unable.isEmpty() ? tr("The role “%1” has no permissions.").arg(oneLine(role->name))

@@ -1,6 +1,7 @@
 #include "server/identity/roles/grant_admin.h"
 #include "server/identity/routes.h"
 #include "server/platform/rest/claimed_identity.h"
+#include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 
 namespace sb::handlers {

@@ -8,6 +8,7 @@
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QMessageBox>
@@ -244,7 +245,8 @@ private Q_SLOTS:
                 [&] { return test::factIn(fixture.window().page(page), fact).contains(text); });
         };
         openResult(fixture, u"zoe"_s, u"User: zoe@example.org"_s);
-        QVERIFY(comesToShow(u"users"_s, u"E-mail"_s, u"zoe@example.org"_s));
+        QTRY_VERIFY(
+            test::storyIn(fixture.window().page(u"users"_s)).contains(u"zoe@example.org"_s));
         openResult(fixture, u"relay eu-1"_s, u"Secret: eu-1:mail/relay"_s);
         QVERIFY(comesToShow(u"secrets"_s, u"About"_s, u"app:mail"_s));
         openResult(fixture, u"vault/eu-1:shop/search"_s, u"Secret: eu-1:shop/search"_s);

@@ -10,6 +10,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QCompleter>
 #include <QJsonArray>
@@ -260,10 +261,11 @@ private Q_SLOTS:
         fixture.broker.addUser(u"joann"_s);
         fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
+        test::press(fixture.page<console::ObjectPage>(u"roles"_s), u"grantRole"_s);
         const QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
         auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
         auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
+        role->clearEditText();
         typePart(role, u"developer"_s, u"dev"_s);
         QCOMPARE(role->currentText(), u"developer"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
@@ -314,7 +316,7 @@ private Q_SLOTS:
         // The list has the roles, and the new user is selected.
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return selectedRow(page).contains(u"developer (project: shop)"_s); }));
-        QCOMPARE(factIn(page, u"E-mail"_s), u"nina@example.org"_s);
+        QVERIFY(test::storyIn(page).startsWith(u"nina@example.org"_s));
         QVERIFY(!dialog->secret().lines().value().isEmpty());
         QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->isVisible());
     }
@@ -337,7 +339,7 @@ private Q_SLOTS:
         ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
         QVERIFY2(page->notice().contains(u"has failed"_s), qPrintable(page->notice()));
-        QVERIFY(ConsoleFixture::waitFor([&] { return factIn(page, u"Roles"_s) == u"none"_s; }));
+        QTRY_VERIFY(test::sectionIn(page, u"userRoles"_s).contains(u"Without a role"_s));
     }
 
     void theSupplierKnowsAValueAndTheRequesterDoesNot()
@@ -357,7 +359,7 @@ private Q_SLOTS:
              {std::pair(u"approver@"_s, u"knows 1 value that is in use."_s),
               std::pair(u"developer@"_s, u"knows no value that is in use."_s)}) {
             test::chooseRow(page, who);
-            clickOn(page, u"disableUser"_s);
+            test::press(page, u"disableUser"_s);
             const QPointer<console::ConfirmDialog> confirm =
                 fixture.dialog<console::ConfirmDialog>();
             const auto *note = ConsoleFixture::child<console::Banner>(confirm, u"knownValues"_s);
@@ -392,7 +394,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(page, u"developer@"_s);
-        clickOn(page, u"disableUser"_s);
+        test::press(page, u"disableUser"_s);
         const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         const auto *note = ConsoleFixture::child<console::Banner>(confirm, u"knownValues"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !note->text().contains(u"looks for"_s); }));
@@ -401,9 +403,7 @@ private Q_SLOTS:
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm.data());
 
-        const auto *button = ConsoleFixture::child<QPushButton>(page, u"knownValues"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return button->isVisible(); }));
-        clickOn(page, u"knownValues"_s);
+        test::press(page, u"knownValues"_s);
         auto *list = fixture.dialog<console::PlainDialog>(u"knownValuesDialog"_s);
         console::TablePanel &secrets = test::listIn(list, u"knownRows"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return secrets.filter().rowCount() == 3; }));

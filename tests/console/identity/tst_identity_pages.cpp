@@ -5,6 +5,7 @@
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QTest>
 
@@ -88,7 +89,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer"_s);
-        clickOn(users, u"sessions"_s);
+        test::press(users, u"sessions"_s);
         auto *dialog = fixture.dialog<console::PlainDialog>(u"sessionsDialog"_s);
         QCOMPARE(dialog->windowTitle(), u"Sessions of developer@example.org"_s);
         auto *endAll = ConsoleFixture::child<QPushButton>(dialog, u"endOtherSessions"_s);
@@ -108,14 +109,14 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"group-roles"_s);
-        clickOn(page, u"grantGroupRole"_s);
+        test::chooseRow(page, u"decides requests"_s);
+        test::press(page, u"grantGroupRole"_s);
         const QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
         auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return role->findText(u"approver"_s) >= 0; }));
-        test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);
+        QTRY_COMPARE(role->currentText(), u"approver"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-role_id"_s)->isVisible());
-        role->setCurrentIndex(role->findText(u"approver"_s));
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-group_name"_s)->isVisible());
+        test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);
         const QString effect = test::effectIn(dialog);
         QVERIFY2(effect.startsWith(u"Everybody in the group can "_s) &&
                      effect.contains(u"approve requests"_s) && effect.contains(u"everywhere"_s),
@@ -123,11 +124,8 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         test::waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.count("group_roles WHERE group_name = 'Shop-Leads'"), 1);
-        test::chooseRow(page, u"shop-leads"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return page->panel().view().table()->table().searchText(0).contains(u"approver"_s);
-        }));
-        clickOn(page, u"revokeGroupRole"_s);
+        QTRY_VERIFY(test::sectionIn(page, u"groups"_s).contains(u"Shop-Leads"_s));
+        test::press(page, u"revokeGroupRole"_s, u"Shop-Leads"_s);
         confirmIt(fixture);
         QCOMPARE(fixture.broker.count("group_roles"), 0);
     }

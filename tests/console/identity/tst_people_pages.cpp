@@ -10,8 +10,7 @@
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
 #include "tests/console/support/admin_clicks.h"
-
-#include <algorithm>
+#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -67,11 +66,10 @@ private Q_SLOTS:
         typeInto(dialog, u"name"_s, u"release"_s);
         auto *permissions =
             ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
-        QCOMPARE(permissions->itemOf(u"role.edit"_s)->parent()->text(0), u"Users and roles"_s);
-        // A stray Space selects nothing.
-        QTest::keyClick(permissions, Qt::Key_Space);
-        QVERIFY(permissions->picked().isEmpty() && permissions->selectedItems().isEmpty());
-        permissions->itemOf(u"secret.request"_s)->setCheckState(0, Qt::Checked);
+        QCOMPARE(permissions->boxOf(u"user_role.edit"_s)->text(), u"Grant roles"_s);
+        QVERIFY(permissions->boxOf(u"user_role.edit"_s)->toolTip().startsWith(u"user_role.edit"));
+        QVERIFY(permissions->picked().isEmpty());
+        permissions->boxOf(u"secret.request"_s)->setChecked(true);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QByteArray where = " FROM roles WHERE name = 'release'";
@@ -83,7 +81,7 @@ private Q_SLOTS:
         permissions = ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return permissions->isEnabled(); }));
         QCOMPARE(permissions->picked(), QStringList{u"secret.request"_s});
-        permissions->itemOf(u"secret.list"_s)->setCheckState(0, Qt::Checked);
+        permissions->boxOf(u"secret.list"_s)->setChecked(true);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QString id = fixture.broker.value("SELECT id" + where);
@@ -122,7 +120,7 @@ private Q_SLOTS:
         auto *permissions =
             ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return permissions->isEnabled(); }));
-        permissions->itemOf(u"audit.read"_s)->setCheckState(0, Qt::Checked);
+        permissions->boxOf(u"audit.read"_s)->setChecked(true);
         ConsoleFixture::child<QLineEdit>(dialog, u"description"_s)->setText(u"Reads the trail."_s);
         QCOMPARE(fixture.broker
                      .call("PUT", path + u"/permissions"_s, u"admin"_s,
@@ -133,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->conflict().isEmpty(); }));
         // The dialog names the other user's change and keeps this user's selection. The server
         // still has the other user's version.
-        QVERIFY(dialog->conflict().contains(u"secret.request: not allowed → allowed"_s));
+        QVERIFY(dialog->conflict().contains(u"Request changes and reads: not allowed → allowed"_s));
         QVERIFY(permissions->picked().contains(u"audit.read"_s));
         QVERIFY(!permissions->picked().contains(u"secret.request"_s));
         QCOMPARE(
@@ -158,7 +156,8 @@ private Q_SLOTS:
                            "INSERT INTO environments (project_id, name, type) "
                            "SELECT id, 'prod', 'dev' FROM p");
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"assignments"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"roles"_s);
+        chooseRow(page, hebrew);
         clickOn(page, u"grantRole"_s);
         QPointer<console::EditDialogBase> dialog =
             fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
@@ -200,8 +199,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.value("SELECT (SELECT name FROM roles WHERE id = role_id)" + where),
                  hebrew);
 
-        chooseRow(page, u"environment: prod"_s);
-        clickOn(page, u"revokeGrant"_s);
+        test::press(page, u"revokeGrant"_s, u"environment prod"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
@@ -215,7 +213,7 @@ private Q_SLOTS:
         fixture.addRole(u"Auditor"_s, R"(["secret.list"])");
         fixture.signIn(u"admin"_s);
         for (const QString &name : {u"Auditor"_s, u"auditor"_s}) {
-            clickOn(fixture.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
+            test::press(fixture.page<console::ObjectPage>(u"roles"_s), u"grantRole"_s);
             QPointer<console::EditDialogBase> dialog =
                 fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
             auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
@@ -266,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 200);
 
         chooseRow(page, u"nora@example.org"_s);
-        clickOn(page, u"setPassword"_s);
+        test::press(page, u"setPassword"_s);
         QPointer<console::SetPasswordDialog> other = fixture.dialog<console::SetPasswordDialog>();
         typeInto(other, u"password"_s, u"too short"_s);
         clickOn(other, u"send"_s);
@@ -283,13 +281,12 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 401);
 
         chooseRow(page, u"nora@example.org"_s);
-        clickOn(page, u"disableUser"_s);
+        test::press(page, u"disableUser"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.count("users WHERE email = 'nora@example.org' AND NOT enabled"), 1);
-        auto *enable = ConsoleFixture::child<QPushButton>(page, u"enableUser"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return enable->isVisible(); }));
+        QTRY_VERIFY(test::offers(page, u"enableUser"_s));
     }
 
     void nameAndAddressChange()
@@ -343,13 +340,8 @@ private Q_SLOTS:
 
         page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot@example.org"_s);
-        QVERIFY(ConsoleFixture::waitFor([page] {
-            const auto texts = page->findChildren<console::TextBlock *>();
-            return std::any_of(texts.begin(), texts.end(), [](const console::TextBlock *text) {
-                return text->isVisible() && text->accessibleName() == u"Roles"_s &&
-                       text->toPlainText() == u"developer"_s;
-            });
-        }));
+        QTRY_VERIFY(test::sectionIn(page, u"userRoles"_s)
+                        .contains(u"Requests changes and reads everywhere"_s));
     }
 
     void whoMayNotGrantRolesIsToldWhoCan()
@@ -393,7 +385,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot"_s);
-        clickOn(page, u"tokens"_s);
+        test::press(page, u"tokens"_s);
         auto *tokens = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         // Without tokens, there is nothing to filter.
         const auto *create = ConsoleFixture::child<QPushButton>(tokens, u"newToken"_s);
@@ -440,7 +432,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot"_s);
-        clickOn(page, u"trusts"_s);
+        test::press(page, u"trusts"_s);
         auto *trusts = fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
         clickOn(trusts, u"newTrust"_s);
         const QPointer<QDialog> form = fixture.dialog<QDialog>(u"newTrustDialog"_s);

@@ -6,6 +6,7 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/own_factor.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QCheckBox>
 #include <QDesktopServices>
@@ -331,7 +332,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer"_s);
-        clickOn(users, u"resetSecondFactor"_s);
+        test::press(users, u"resetSecondFactor"_s);
         const QPointer<QDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         test::waitUntilClosed(confirm);

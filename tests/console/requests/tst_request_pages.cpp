@@ -13,6 +13,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QClipboard>
@@ -326,9 +327,9 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
                  u"needed"_s);
 
-        auto *grants = fixture.page<ObjectPage>(u"assignments"_s);
-        test::chooseRow(grants, u"auditor"_s);
-        clickOn(grants, u"setGrantEnd"_s);
+        auto *grants = fixture.page<ObjectPage>(u"roles"_s);
+        test::chooseRow(grants, u"decides requests"_s);
+        test::press(grants, u"setGrantEnd"_s);
         const QPointer<EditDialogBase> form = fixture.dialog<EditDialogBase>();
         test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
         QVERIFY(test::effectIn(form).contains(u"until the end of Thu 2097-01-10"_s));

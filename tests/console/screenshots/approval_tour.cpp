@@ -6,6 +6,7 @@
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QJsonDocument>
@@ -144,15 +145,15 @@ public:
         advanced->setFocus();
         ConsoleFixture::click(advanced);
         shootAndClose(form->objectName(), u"edit-workflow-absence"_s);
-        auto *grants = m_fixture.page<console::ObjectPage>(u"assignments"_s);
+        auto *grants = m_fixture.page<console::ObjectPage>(u"roles"_s);
         chooseRow(grants, u"on-call"_s);
-        clickOn(grants, u"setGrantEnd"_s);
+        press(grants, u"setGrantEnd"_s);
         form = m_fixture.dialog<console::FormDialog>();
         typeInto(form, u"ends_at"_s, u"14d"_s);
         m_photographer.shoot(*form, u"grant-end"_s);
         clickOn(form, u"send"_s);
         waitUntilClosed(form);
-        m_photographer.shoot(u"assignments-end"_s);
+        m_photographer.shoot(u"role-with-end"_s);
         m_fixture.session().signOut();
     }
 

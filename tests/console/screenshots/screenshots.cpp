@@ -313,7 +313,7 @@ public:
         open<console::FormDialog>(users, u"editUser"_s, u"edit-user"_s);
         leaving(*users);
         test::chooseRow(users, u"robot"_s);
-        test::clickOn(users, u"tokens"_s);
+        test::press(users, u"tokens"_s);
         auto *tokens = m_fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         shoot(*tokens, u"tokens-empty"_s);
         test::clickOn(tokens, u"newToken"_s);
@@ -328,24 +328,21 @@ public:
         token->close();
         shoot(*tokens, u"tokens"_s);
         tokens->close();
+        shoot(u"service-account"_s);
         trusts(*users);
         auto *roles = m_fixture.page<console::ObjectPage>(u"roles"_s);
-        test::chooseRow(roles, u"approver"_s);
+        test::chooseRow(roles, u"decides requests"_s);
         shoot(u"roles"_s);
         open<console::EditDialogBase>(roles, u"editRole"_s, u"edit-role"_s);
-        auto *grants = m_fixture.page<console::ObjectPage>(u"assignments"_s);
-        test::chooseRow(grants, u"staging"_s);
-        shoot(u"assignments"_s);
-        test::clickOn(grants, u"grantRole"_s);
+        test::press(roles, u"allHolders"_s);
+        shootAndClose<console::PlainDialog>(u"role-holders"_s);
+        test::clickOn(roles, u"grantRole"_s);
         auto *grant = m_fixture.dialog<console::EditDialogBase>();
         ConsoleFixture::child<QComboBox>(grant, u"user_id"_s)->setEditText(u"li@example.org"_s);
         ConsoleFixture::child<QComboBox>(grant, u"role_id"_s)->setEditText(u"developer"_s);
         test::boundIn(grant, u"project_id"_s)->setCurrentIndex(0);
         shootAndClose<console::EditDialogBase>(u"grant-role"_s);
-        auto *groups = m_fixture.page<console::ObjectPage>(u"group-roles"_s);
-        test::chooseRow(groups, u"shop-leads"_s);
-        shoot(u"group-roles"_s);
-        open<console::EditDialogBase>(groups, u"grantGroupRole"_s, u"grant-group-role"_s);
+        open<console::EditDialogBase>(roles, u"grantGroupRole"_s, u"grant-group-role"_s);
         m_fixture.session().signOut();
     }
 
@@ -438,7 +435,7 @@ private:
     /// Takes the question before a user is disabled, and the values that the user knows.
     void trusts(console::ObjectPage &users)
     {
-        test::clickOn(&users, u"trusts"_s);
+        test::press(&users, u"trusts"_s);
         auto *list = m_fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
         test::clickOn(list, u"newTrust"_s);
         auto *form = m_fixture.dialog<console::FormDialog>(u"newTrustDialog"_s);
@@ -456,7 +453,7 @@ private:
     void leaving(console::ObjectPage &users)
     {
         test::chooseRow(&users, u"dora@"_s);
-        test::clickOn(&users, u"disableUser"_s);
+        test::press(&users, u"disableUser"_s);
         auto *question = m_fixture.dialog<console::ConfirmDialog>();
         shoot(*question, u"disable-user"_s);
         ConsoleFixture::child<QFrame>(question, u"knownValues"_s)
@@ -507,7 +504,7 @@ private:
     /// Opens the dialog with that button, takes its picture and closes it.
     template <typename Dialog> void open(QWidget *page, const QString &button, const QString &name)
     {
-        test::clickOn(page, button);
+        test::press(page, button);
         shootAndClose<Dialog>(name);
     }
 

@@ -89,9 +89,7 @@ private Q_SLOTS:
         // Both dialogs refer to pages that are deleted with their user.
         const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         // A keyboard shortcut could press this button behind the first dialog.
-        ConsoleFixture::child<QPushButton>(fixture.page<console::ObjectPage>(u"assignments"_s),
-                                           u"grantRole"_s)
-            ->click();
+        ConsoleFixture::child<QPushButton>(roles, u"grantRole"_s)->click();
         const QPointer<console::EditDialogBase> grant =
             fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
         fixture.session().lock();

@@ -12,6 +12,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
@@ -384,7 +385,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer@example.org"_s);
-        clickOn(users, u"setPassword"_s);
+        test::press(users, u"setPassword"_s);
         const QPointer<console::SetPasswordDialog> dialog =
             fixture.dialog<console::SetPasswordDialog>();
         for (const QString &field : {u"password"_s, u"again"_s})
@@ -422,7 +423,7 @@ private Q_SLOTS:
         QWidget *opener = list;
         if (button == u"newToken"_s) {
             test::chooseRow(list, u"admin@example.org"_s);
-            clickOn(list, u"tokens"_s);
+            test::press(list, u"tokens"_s);
             opener = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         }
         clickOn(opener, button);

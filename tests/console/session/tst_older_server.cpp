@@ -5,6 +5,7 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -74,7 +75,7 @@ private Q_SLOTS:
 
     void aGrantGetsNoEndAndNoStage()
     {
-        EditDialogBase *form = open(u"assignments"_s, u"auditor"_s, u"setGrantEnd"_s);
+        EditDialogBase *form = open(u"roles"_s, u"decides requests"_s, u"setGrantEnd"_s);
         const QByteArray call = "POST /api/v1/user-roles";
         test::typeInto(form, u"ends_at"_s, u"14d"_s);
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/ends_at"_s)),
@@ -206,7 +207,7 @@ private:
         auto *page = m_fixture->page<console::ObjectPage>(pageId);
         if (!row.isEmpty())
             test::chooseRow(page, row);
-        clickOn(page, button);
+        test::press(page, button);
         auto *form = m_fixture->dialog<EditDialogBase>();
         const auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
         ConsoleFixture::waitFor([send] { return send->isEnabled(); });

@@ -13,7 +13,6 @@
 #include <QStyleOptionFrame>
 #include <QTabBar>
 #include <QToolButton>
-#include <QTreeWidget>
 
 namespace sb::test {
 
@@ -122,20 +121,6 @@ QStringList cutFields(const QWidget &window)
     return cut;
 }
 
-QStringList cutInTrees(const QWidget &window)
-{
-    QStringList cut;
-    for (const QTreeWidget *tree : visibleIn<QTreeWidget>(window)) {
-        for (QTreeWidgetItemIterator item(const_cast<QTreeWidget *>(tree)); *item; ++item) {
-            const int room = tree->visualItemRect(*item).width();
-            const int needed = tree->fontMetrics().horizontalAdvance((*item)->text(0));
-            if (!(*item)->isFirstColumnSpanned() && needed > room)
-                cut.append(complaint((*item)->text(0), {room, 0}, {needed, 0}));
-        }
-    }
-    return cut;
-}
-
 /// A table shows a text whole if any column has more width than its own texts need.
 QStringList cutInTable(const console::TableView &table)
 {
@@ -164,8 +149,8 @@ QStringList cutInTable(const console::TableView &table)
 
 QStringList cutTextsIn(const QWidget &window)
 {
-    QStringList cut = cutInCharts(window) + cutLabels(window) + cutButtons(window) +
-                      cutFields(window) + cutInTrees(window);
+    QStringList cut =
+        cutInCharts(window) + cutLabels(window) + cutButtons(window) + cutFields(window);
     for (const console::TableView *table : visibleIn<console::TableView>(window))
         cut += cutInTable(*table);
     return cut;

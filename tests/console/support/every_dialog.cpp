@@ -7,6 +7,7 @@
 #include "console/app/settings_dialog.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/identity/known_values.h"
+#include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
 #include "console/locks/locks_dialog.h"
@@ -111,6 +112,7 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
           console::newEndpoint(session), console::newMapping(session, names, {})})
         dialogs.emplace_back(dialog);
     dialogs.emplace_back(console::editRole(session, {}));
+    dialogs.emplace_back(console::showHolders(session, names, {.id = QUuid::createUuid()}));
     dialogs.emplace_back(console::editWorkflow(
         session, names, {.notificationChannels = {u"email:a@example.org"_s}}));
     dialogs.emplace_back(console::showKnownValues({session, fixture.store()},

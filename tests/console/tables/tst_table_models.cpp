@@ -4,6 +4,7 @@
 #include "console/audit/audit_event_text.h"
 #include "console/audit/reports.h"
 #include "console/identity/known_values.h"
+#include "console/identity/people.h"
 #include "console/identity/trusts.h"
 #include "console/inventory/secret_story.h"
 #include "console/inventory/stores.h"
@@ -150,13 +151,9 @@ void liveOfAdministrators()
     live<api::Role>(roles(session, names).columns,
                     {{.id = one, .name = u"admin"_s, .permissions = {u"a.b"_s}, .isSystem = true},
                      {.id = two, .name = u"own"_s}});
-    live<api::UserRole>(userRoles(session, names).columns,
+    live<api::UserRole>(holders(session, names, two).columns,
                         {{.id = one, .userId = one, .roleId = two},
                          {.id = two, .userId = one, .scope = {{u"environment"_s, u"prod"_s}}}});
-    live<api::GroupRole>(
-        groupRoles(session, names).columns,
-        {{.id = one, .group = u"shop-leads"_s, .roleId = two},
-         {.id = two, .group = u"ops"_s, .scope = {{u"environment"_s, u"prod"_s}}}});
     live<api::UserSession>(
         sessions(session, {}, {}).columns,
         {{.id = one, .program = u"sbctl"_s, .host = u"laptop-7"_s, .isCurrent = true},

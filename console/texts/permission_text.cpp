@@ -1,0 +1,100 @@
+#include "console/texts/permission_text.h"
+
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool areAllPermissions(const QStringList &keys)
+{
+    return std::ranges::all_of(model::allPermissions(),
+                               [&](const QString &key) { return keys.contains(key); });
+}
+
+QStringList firstAbilities(const QStringList &keys)
+{
+    constexpr qsizetype most = 3;
+    const QStringList all = model::abilitiesOf(keys);
+    if (all.size() <= most)
+        return all;
+    return all.first(most - 1) << tr("do %1 more things").arg(all.size() - most + 1);
+}
+
+} // namespace
+
+QString withCapitalStart(QString text)
+{
+    return text.replace(0, 1, text.left(1).toUpper());
+}
+
+QString withSmallStart(QString text)
+{
+    return text.replace(0, 1, text.left(1).toLower());
+}
+
+QString withoutFullStop(const QString &text)
+{
+    return oneLine(text.endsWith(u'.') ? text.chopped(1) : text);
+}
+
+QString permissionLabel(const QString &key)
+{
+    return withCapitalStart(oneLine(model::abilityOf(key)));
+}
+
+QString permissionTip(const QString &key)
+{
+    const model::Permission *known = model::findPermission(key);
+    return known ? u"%1: %2"_s.arg(key, known->description)
+                 : tr("Only a newer console knows this permission.");
+}
+
+QString permissionsText(const QStringList &keys)
+{
+    if (keys.isEmpty())
+        return tr("No permissions");
+    return areAllPermissions(keys) ? tr("Everything")
+                                   : withCapitalStart(model::abilitiesOf(keys).join(u", "_s));
+}
+
+QString abilitiesText(const QStringList &keys)
+{
+    return areAllPermissions(keys) ? tr("do everything") : core::enumeration(firstAbilities(keys));
+}
+
+bool hasEffectIn(const api::Scope &scope, const QString &key)
+{
+    const model::Permission *known = model::findPermission(key);
+    const bool isVoid =
+        key == model::permissions::projectEdit && scope.contains(u"environment_type"_s);
+    return scope.empty() || (known && known->scopable && !isVoid);
+}
+
+QString grantSentence(const api::Role &role, const api::Scope &scope, const QString &place)
+{
+    QStringList keys = role.permissions;
+    keys.removeIf([&](const QString &key) { return !hasEffectIn(scope, key); });
+    if (areAllPermissions(keys))
+        return tr("Does everything, everywhere");
+    // A rule can still ask for the role.
+    if (keys.isEmpty())
+        return tr("Counts as “%1” %2").arg(oneLine(role.name), place);
+    // Most roles have these two, which would hide what tells the roles apart.
+    QStringList telling = keys;
+    telling.removeAll(model::permissions::secretList);
+    telling.removeAll(model::permissions::agentList);
+    QStringList deeds = firstAbilities(telling.isEmpty() ? keys : telling);
+    for (QString &deed : deeds)
+        deed.insert(deed.indexOf(u' '), deed.startsWith("do "_L1) ? u"es"_s : u"s"_s);
+    return withCapitalStart(core::enumeration(deeds)) + u' ' + place;
+}
+
+} // namespace sb::console

@@ -1,0 +1,29 @@
+// Permissions, roles and grants in words. shared/model/permission.h has the words themselves.
+#pragma once
+
+#include "shared/api/role.h"
+
+namespace sb::console {
+
+[[nodiscard]] QString withCapitalStart(QString text);
+[[nodiscard]] QString withSmallStart(QString text);
+/// Returns a description as a label, in one line.
+[[nodiscard]] QString withoutFullStop(const QString &text);
+
+/// Returns `Approve requests`.
+[[nodiscard]] QString permissionLabel(const QString &key);
+/// Returns the key and the description, for a tool tip.
+[[nodiscard]] QString permissionTip(const QString &key);
+/// Returns `Approve requests, see agents`, `Everything` or `No permissions`.
+[[nodiscard]] QString permissionsText(const QStringList &keys);
+/// Returns what follows “can”: `approve requests and see agents`, or `do everything`. A long list
+/// ends with a number. Empty without permissions.
+[[nodiscard]] QString abilitiesText(const QStringList &keys);
+
+/// False for a permission that the server ignores in a grant with this scope.
+[[nodiscard]] bool hasEffectIn(const api::Scope &scope, const QString &key);
+/// Returns `Approves requests in folder crm/prod/`. `place` is the scope in words.
+[[nodiscard]] QString grantSentence(const api::Role &role, const api::Scope &scope,
+                                    const QString &place);
+
+} // namespace sb::console

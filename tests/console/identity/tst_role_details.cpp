@@ -1,0 +1,317 @@
+// What the pages of People tell about a role and about a user, and to whom.
+#include "console/forms/confirm_dialog.h"
+#include "console/forms/edit_dialog.h"
+#include "console/forms/once_dialog.h"
+#include "console/forms/permission_picker.h"
+#include "console/texts/permission_text.h"
+#include "shared/model/permission.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/sample_company.h"
+#include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::TablePage;
+using test::ConsoleFixture;
+using test::press;
+using test::sectionIn;
+
+namespace {
+
+/// Selects the row, and waits for its detail.
+TablePage *openRow(ConsoleFixture &fixture, const QString &pageId, const QString &text)
+{
+    auto *page = fixture.page<TablePage>(pageId);
+    test::chooseRow(page, text);
+    test::settle(fixture.session());
+    return page;
+}
+
+void sendDialog(QDialog *dialog)
+{
+    const QPointer<QDialog> sent = dialog;
+    test::clickOn(dialog, u"send"_s);
+    test::waitUntilClosed(sent);
+}
+
+void addLeads(ConsoleFixture &fixture)
+{
+    fixture.addRole(u"leads"_s, R"(["secret.approve"])");
+    fixture.broker.addUser(u"lea"_s, {u"leads"_s});
+}
+
+} // namespace
+
+#define VERIFY_HAS(text, part) QVERIFY2((text).contains(part), qPrintable(text))
+
+class TestRoleDetails : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void aRoleIsToldInWords()
+    {
+        ConsoleFixture fixture;
+        const test::SampleCompany company(fixture.broker);
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"security"_s);
+        const QString rows = test::rowsIn(page).join(u'\n');
+        VERIFY_HAS(rows, u"No permissions. Named in 1 rule"_s);
+        QVERIFY(rows.indexOf(u"team-leads") < rows.indexOf(u"Built in"));
+        VERIFY_HAS(test::selectedRowIn(page), u"2 people"_s);
+        const QString story = test::storyIn(page);
+        VERIFY_HAS(story, u"2 people can approve requests and see the names of secrets."_s);
+        VERIFY_HAS(sectionIn(page, u"holders"_s), u"samira@example.org"_s);
+        VERIFY_HAS(story, u"everywhere, no end"_s);
+        VERIFY_HAS(
+            sectionIn(page, u"rules"_s),
+            u"A request in every production environment needs 1 of team-leads and 1 of security."_s);
+        static const QRegularExpression code(
+            uR"([0-9a-f]{8}-[0-9a-f]{4}|\b[a-z]+\.(approve|list|edit)\b|_id\b)"_s);
+        QVERIFY2(!QString(story + rows).contains(code), qPrintable(story + rows));
+        VERIFY_HAS(test::detailIn(page, u"Permissions"_s), u"secret.approve"_s);
+
+        openRow(fixture, u"roles"_s, u"on-call"_s);
+        VERIFY_HAS(sectionIn(page, u"rules"_s), u"In an emergency, 1 of on-call is enough."_s);
+        test::followLink(page, u"every production environment"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"policies"_s);
+
+        page = openRow(fixture, u"users"_s, u"ben@"_s);
+        VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"Approves requests everywhere"_s);
+        VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"crm/prod"_s);
+        QVERIFY2(!test::storyIn(page).contains(code), qPrintable(test::storyIn(page)));
+        // The server audits each look at the known values.
+        QCOMPARE(fixture.broker.count("audit_events WHERE action = 'report.known_values'"), 0);
+    }
+
+    void aGrantIsASentence_data()
+    {
+        QTest::addColumn<QStringList>("keys");
+        QTest::addColumn<bool>("isScoped");
+        QTest::addColumn<QString>("sentence");
+        QTest::newRow("all") << model::allPermissions() << false
+                             << u"Does everything, everywhere"_s;
+        QTest::newRow("all, scoped")
+            << model::allPermissions() << true
+            << u"Approves requests, requests changes and reads and manages projects in X"_s;
+        QTest::newRow("void") << QStringList{u"audit.read"_s} << true << u"Counts as “r” in X"_s;
+        QTest::newRow("only names")
+            << QStringList{u"secret.list"_s} << true << u"Sees the names of secrets in X"_s;
+        QTest::newRow("many") << u"user.edit role.edit audit.read agent.mint"_s.split(u' ') << false
+                              << u"Manages users, edits roles and does 2 more things in X"_s;
+    }
+
+    void aGrantIsASentence()
+    {
+        QFETCH(const QStringList, keys);
+        QFETCH(const bool, isScoped);
+        const api::Scope scope = isScoped ? api::Scope{{u"environment"_s, u"x"_s}} : api::Scope();
+        QTEST(console::grantSentence({.name = u"r"_s, .permissions = keys}, scope, u"in X"_s),
+              "sentence");
+    }
+
+    void eachPermissionAloneShowsItsPart()
+    {
+        ConsoleFixture fixture;
+        addLeads(fixture);
+        for (const QString &key : model::allPermissions()) {
+            fixture.addRole(key, "[\"" + key.toUtf8() + "\"]");
+            fixture.broker.addUser(key, {key});
+            fixture.signIn(key);
+            const bool edits = key == "role.edit"_L1;
+            const bool grants = key == "user_role.edit"_L1;
+            const bool manages = key == "user.edit"_L1;
+            QCOMPARE(fixture.window().pageInfo(u"users"_s) != nullptr, manages);
+            QCOMPARE(fixture.window().pageInfo(u"roles"_s) != nullptr, edits || grants || manages);
+            if (edits || grants || manages) {
+                TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+                VERIFY_HAS(sectionIn(page, u"holders"_s),
+                           edits ? u"You may not see"_s : u"lea@example.org"_s);
+                QCOMPARE(test::selectedRowIn(page).contains(u"1 person"), !edits);
+                QCOMPARE(sectionIn(page, u"groups"_s).contains(u"You may not see"), !manages);
+                for (const QString &name : {u"newRole"_s, u"editRole"_s, u"deleteRole"_s})
+                    QCOMPARE(test::offers(page, name), edits);
+                for (const QString &name :
+                     {u"grantRole"_s, u"grantGroupRole"_s, u"setGrantEnd"_s, u"revokeGrant"_s})
+                    QCOMPARE(test::offers(page, name), grants);
+                QCOMPARE(test::offers(page, u"invitePeople"_s), manages);
+            }
+            if (manages) {
+                TablePage *page = openRow(fixture, u"users"_s, u"lea@"_s);
+                VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"Approves requests everywhere"_s);
+                VERIFY_HAS(sectionIn(page, u"known"_s), u"You may not see"_s);
+                QVERIFY(!test::offers(page, u"revokeGrant"_s));
+            }
+            fixture.session().signOut();
+        }
+        QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
+    }
+
+    void whoMayOnlyGrantSetsAnEndAndRevokes()
+    {
+        ConsoleFixture fixture;
+        fixture.addRole(u"granter"_s, R"(["user_role.edit"])");
+        fixture.addRole(u"<b>x</b>"_s, "[]");
+        fixture.broker.addUser(u"gina"_s, {u"granter"_s});
+        fixture.broker.addUser(u"lea"_s, {u"<b>x</b>"_s});
+        fixture.broker.sql("UPDATE users SET display_name = '<i>y</i>' WHERE email LIKE 'lea@%'");
+        fixture.signIn(u"gina"_s);
+        TablePage *page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
+        VERIFY_HAS(test::selectedRowIn(page), u"<b>x</b>"_s);
+        VERIFY_HAS(test::storyIn(page), u"<b>x</b>"_s);
+        press(page, u"setGrantEnd"_s, u"<i>y</i>"_s);
+        auto *form = fixture.dialog<console::EditDialogBase>();
+        QCOMPARE(form->windowTitle(), u"Set the end of “<b>x</b>” for lea@example.org"_s);
+        test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
+        sendDialog(form);
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"until the end of Thu 2097-01-10"));
+        press(page, u"revokeGrant"_s);
+        sendDialog(fixture.dialog<console::ConfirmDialog>());
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"No user has this role."));
+        QTRY_VERIFY(test::selectedRowIn(page).contains(u"nobody"));
+    }
+
+    void thousandsOfHoldersLoadOnePage()
+    {
+        test::ProxiedFixture fixture;
+        addLeads(fixture);
+        fixture.broker.sql(R"(
+            INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM generate_series(1, 2100) n;
+            INSERT INTO user_roles (user_id, role_id)
+            SELECT u.id, r.id FROM users u, roles r WHERE u.email LIKE 'staff%' AND r.name = 'leads')");
+        fixture.signIn(u"admin"_s);
+        test::settle(fixture.session());
+        const auto before = std::ssize(fixture.proxy.requests("GET /api/v1/user-roles"));
+        const auto usersBefore = fixture.proxy.requests("GET /api/v1/users?").size();
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        QCOMPARE(sectionIn(page, u"holders"_s).count(u"@example.org"), 8);
+        const auto calls = fixture.proxy.requests("GET /api/v1/user-roles");
+        for (auto call = calls.begin() + before; call != calls.end(); ++call)
+            QVERIFY2(call->target.endsWith("&limit=8"), call->target.constData());
+        QCOMPARE(fixture.proxy.requests("GET /api/v1/users?").size(), usersBefore);
+        test::followLink(page, u"Show all holders…"_s);
+        console::TablePanel &list =
+            test::listIn(fixture.dialog<QDialog>(u"holdersDialog"_s), u"grants"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return list.filter().rowCount() == 2101; }));
+    }
+
+    void anOlderServerStillShowsHolders()
+    {
+        test::ProxiedFixture fixture;
+        addLeads(fixture);
+        fixture.proxy.spoil("GET /api/v1/openapi.json",
+                            {.body = R"({"info":{"version":"0.5.0"}})"});
+        fixture.proxy.spoil(
+            "GET /api/v1/user-roles?role_id",
+            {.status = 400,
+             .body =
+                 R"({"error":"invalid_query","message":"Unknown.","errors":[{"pointer":"role_id","detail":"Unknown."}]})"});
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"lea@example.org"));
+        QCOMPARE(sectionIn(page, u"holders"_s).count(u"@example.org"), 1);
+    }
+
+    void aFailedListIsNotAnEmptyOne()
+    {
+        test::ProxiedFixture fixture;
+        addLeads(fixture);
+        for (const char *call : {"GET /api/v1/user-roles", "GET /api/v1/policies"})
+            fixture.proxy.spoil(
+                call, {.status = 500, .body = R"({"error":"internal","message":"Broken."})"});
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        for (const QString &name : {u"holders"_s, u"rules"_s})
+            VERIFY_HAS(sectionIn(page, name), u"server"_s);
+        QVERIFY(!test::storyIn(page).contains(u"No user") &&
+                !test::storyIn(page).contains(u"No rule"));
+    }
+
+    void aRoleIsEditedByKeyboard()
+    {
+        ConsoleFixture fixture;
+        addLeads(fixture);
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        QTest::keyClick(&page->panel().view(), Qt::Key_Return);
+        const QPointer<QDialog> form = fixture.dialog<console::EditDialogBase>();
+        QVERIFY(QTest::qWaitForWindowActive(form));
+        test::settle(fixture.session());
+        QCOMPARE(form->focusWidget()->objectName(), u"description"_s);
+        QTest::keyClicks(form->focusWidget(), u"Leads the shop."_s);
+        for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Space, Qt::Key_Return})
+            QTest::keyClick(form->focusWidget(), key);
+        test::waitUntilClosed(form);
+        QCOMPARE(fixture.broker.value(
+                     "SELECT description || permissions::text FROM roles WHERE name = 'leads'"),
+                 uR"(Leads the shop.["secret.approve", "secret.list"])"_s);
+    }
+
+    void thePickerKeepsWhatItDoesNotKnow()
+    {
+        console::PermissionPicker picker({u"audit.read"_s});
+        const QStringList given{u"secret.eat"_s, u"audit.read"_s, u"secret.list"_s};
+        picker.setPicked(given);
+        QCOMPARE(picker.picked(), given);
+        QVERIFY(picker.boxOf(u"audit.read"_s)->isEnabled());
+        QVERIFY(!picker.boxOf(u"secret.list"_s)->isEnabled());
+    }
+
+    void sessionsAndTokensEndInTheDetail()
+    {
+        ConsoleFixture fixture;
+        (void)fixture.broker.login(u"developer"_s);
+        fixture.broker.addServiceAccount(u"robot"_s, {u"developer"_s});
+        (void)fixture.broker.makeToken(u"robot"_s, {}, u"admin"_s);
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"users"_s, u"developer@"_s);
+        VERIFY_HAS(sectionIn(page, u"userTokens"_s), u"Only this person"_s);
+        press(page, u"endSession"_s);
+        sendDialog(fixture.dialog<console::ConfirmDialog>());
+        QTRY_VERIFY(sectionIn(page, u"userSessions"_s).contains(u"not signed in anywhere"));
+        openRow(fixture, u"users"_s, u"robot"_s);
+        QVERIFY(test::offers(page, u"newToken"_s) && test::offers(page, u"newTrust"_s));
+        const int before = fixture.broker.count("api_tokens WHERE revoked_at IS NULL");
+        press(page, u"revokeToken"_s);
+        sendDialog(fixture.dialog<console::ConfirmDialog>());
+        QCOMPARE(fixture.broker.count("api_tokens WHERE revoked_at IS NULL"), before - 1);
+    }
+
+    void anInvitationHasTheRoleThatItCanGive_data()
+    {
+        QTest::addColumn<QString>("inviter");
+        QTest::addColumn<bool>("hasProvider");
+        QTest::addColumn<QString>("role");
+        QTest::newRow("administrator") << u"admin"_s << false << u"developer"_s;
+        QTest::newRow("may not grant") << u"hal"_s << false << u"No role"_s;
+        QTest::newRow("identity provider") << u"admin"_s << true << u"No role"_s;
+    }
+
+    void anInvitationHasTheRoleThatItCanGive()
+    {
+        QFETCH(const QString, inviter);
+        QFETCH(const bool, hasProvider);
+        test::ProxiedFixture fixture;
+        fixture.addRole(u"helpdesk"_s, R"(["user.edit"])");
+        fixture.broker.addUser(u"hal"_s, {u"helpdesk"_s, u"developer"_s});
+        fixture.signIn(inviter);
+        if (hasProvider)
+            fixture.proxy.spoil("GET /api/v1/auth/methods",
+                                {.body = R"({"password":true,"identity_provider":"Corp"})"});
+        press(fixture.page<TablePage>(u"roles"_s), u"invitePeople"_s);
+        const auto *role =
+            ConsoleFixture::child<QComboBox>(fixture.dialog<console::OnceDialog>(), u"role_id"_s);
+        QTRY_VERIFY(role->count() > 1);
+        test::settle(fixture.session());
+        QTEST(role->currentText(), "role");
+    }
+};
+
+QTEST_MAIN(TestRoleDetails)
+#include "tst_role_details.moc"
