@@ -287,7 +287,7 @@ Section SecretDetail::keys()
         return m_secret.mayRequest ? Tick{m_ticked.contains(key), toggle} : Tick();
     });
     section.action = {.name = u"lookUpKeys"_s,
-                      .text = tr("Look up keys"),
+                      .text = tr("Look up"),
                       .run = [this] { lookUpKeys(); },
                       .what = tr("Asks an agent for the names of the keys (Enter in the list)")};
     remarks.removeDuplicates();
