@@ -202,13 +202,18 @@ std::vector<Command> policyCommands()
             stop(u"A policy needs a workflow: --workflow WORKFLOW"_s);
         return run(session, given);
     };
+    std::vector<Column> listed =
+        listColumnsOf<api::Policy>({u"id", u"priority", u"name", u"enabled", u"workflow_id"});
+    listed.insert(listed.end(), {{u"SELECTOR"_s, u"selector"_s, Shown::InPipes},
+                                 {u"WHERE"_s, u"where_text|selector"_s, Shown::AtTerminal},
+                                 {u"NEEDS"_s, u"needs_text"_s, Shown::AtTerminal}});
     return {
-        listingAll(policy, u"List policies in the order in which they are tried"_s,
-                   listColumnsOf<api::Policy>(
-                       {u"id", u"priority", u"name", u"enabled", u"workflow_id", u"selector"})),
+        listingAll(policy, u"List policies in the order in which they are tried"_s, listed),
         showing(policy, u"Show a policy"_s,
                 {{u"id"_s, u"id"_s},
                  {u"name"_s, u"name"_s},
+                 {u"where"_s, u"where_text"_s, Shown::AtTerminal},
+                 {u"needs"_s, u"needs_text"_s, Shown::AtTerminal},
                  {u"priority"_s, u"priority"_s},
                  {u"enabled"_s, u"enabled"_s},
                  {u"workflow"_s, u"workflow_id"_s},

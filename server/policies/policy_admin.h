@@ -40,12 +40,14 @@ public:
     lintNotes(const domain::CallContext &call) const;
     /// Returns who can approve requests of the policy, at most maxApproversNamed people. Returns
     /// NotFound for an unknown ID.
-    [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id) const;
+    [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id,
+                                                                           bool inEmergency) const;
 
 private:
     [[nodiscard]] core::Result<void> checkReferences(storage::Transaction &tx,
                                                      const api::Policy &policy) const;
-    [[nodiscard]] api::WrittenPolicy written(storage::Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] api::WrittenPolicy written(storage::Transaction &tx, const QUuid &id,
+                                             const domain::Caller &reader) const;
 
     const UnitOfWork &m_unitOfWork;
     PolicyFindings m_findings;

@@ -130,14 +130,15 @@ private:
         return found == m_input.workflows.end() ? nullptr : &*found;
     }
 
-    void report(LintCode code, const LiveRule &rule, const QString &detail,
-                const Policy *other = nullptr)
+    LintFinding &report(LintCode code, const LiveRule &rule, const QString &detail,
+                        const Policy *other = nullptr)
     {
         m_findings.push_back({.code = code,
                               .policyId = rule.policy->id,
                               .policyName = rule.policy->name,
                               .otherPolicyId = other ? std::optional(other->id) : std::nullopt,
                               .detail = detail});
+        return m_findings.back();
     }
 
     void lookAtPrefix(const LiveRule &rule)
@@ -186,7 +187,8 @@ private:
         report(LintCode::Shadowed, m_rules[at],
                u"Policies that rank higher, such as %1, already match all requests of this policy. "
                "Raise its priority or delete it."_s.arg(core::quoted(shadow->name)),
-               shadow);
+               shadow)
+            .summary = u"It never decides."_s;
         return true;
     }
 
@@ -231,11 +233,14 @@ private:
             });
             if (listed.isEmpty())
                 continue;
-            report(LintCode::Shadowed, m_rules[at],
-                   u"In %1, the less strict policy %2 comes first and decides instead. Raise the "
-                   "priority of this policy above %3."_s.arg(listed, core::quoted(lax.policy->name),
-                                                             QString::number(lax.policy->priority)),
-                   lax.policy);
+            LintFinding &finding = report(
+                LintCode::Shadowed, m_rules[at],
+                u"In %1, the less strict policy %2 comes first and decides instead. Raise the "
+                "priority of this policy above %3."_s.arg(listed, core::quoted(lax.policy->name),
+                                                          QString::number(lax.policy->priority)),
+                lax.policy);
+            finding.summary = u"It does not decide in %1."_s.arg(listed);
+            finding.isOtherWeaker = true;
         }
     }
 
@@ -321,7 +326,10 @@ private:
                 u"Requesters choose project and environment themselves, so they can use this "
                 "policy instead of the stricter %1. Add secret_ref_prefix to its selector, or "
                 "let environments claim their locations."_s.arg(core::quoted(other.policy->name)),
-                other.policy);
+                other.policy)
+                .summary =
+                u"Requesters can choose it instead of the stricter rule %1. Limit it to a folder, or give each environment its paths."_s
+                    .arg(core::quoted(other.policy->name));
             return;
         }
     }
@@ -381,7 +389,9 @@ private:
                    u"Requests that leave out kv_mount get the less strict %1. Let an environment "
                    "claim these locations, or add a policy without kv_mount."_s.arg(core::quoted(
                        softer->policy ? softer->policy->name : softer->workflow->name)),
-                   softer->policy);
+                   softer->policy)
+                .summary =
+                u"Requests that leave out the mount get a less strict rule. Give these paths to an environment, or add a rule for any mount."_s;
     }
 
     /// Whether the rule only passes all requests on to the default workflow, as that of a new
@@ -451,7 +461,10 @@ private:
             .code = LintCode::LaxByEnvironment,
             .detail =
                 u"No policy is for production in %1, so only the default workflow applies. Add a "
-                "policy with environment_type=prod."_s.arg(listed)};
+                "policy with environment_type=prod."_s.arg(listed),
+            .summary =
+                u"No rule is for production in %1. Add a rule for the environment type Production."_s
+                    .arg(listed)};
         if (fallback != m_rules.cend()) {
             finding.policyId = fallback->policy->id;
             finding.policyName = fallback->policy->name;

@@ -12,6 +12,7 @@ namespace {
 const std::vector<domain::KeyKind> policySortKeys{domain::KeyKind::Integer,
                                                   domain::KeyKind::Integer, domain::KeyKind::Uuid};
 const QString notesQuery = QStringLiteral("notes");
+const QString emergencyQuery = QStringLiteral("emergency");
 
 } // namespace
 
@@ -52,9 +53,12 @@ void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
                                                           : policies.lint(request.call)));
                });
 
-    routes.get(paths::policyApprovers, policyEdit, [&](const Request &request) {
-        return respondWith(orRefuse(policies.approvers(idOf(request))));
-    });
+    routes.get(paths::policyApprovers,
+               {.permission = permissions::policyEdit, .query = {emergencyQuery}},
+               [&](const Request &request) {
+                   const bool inEmergency = orRefuse(flagQuery(request, emergencyQuery));
+                   return respondWith(orRefuse(policies.approvers(idOf(request), inEmergency)));
+               });
 }
 
 } // namespace sb::handlers

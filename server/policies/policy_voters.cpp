@@ -62,6 +62,16 @@ std::optional<QUuid> roleOf(const api::ApproverGroup &group)
     return group.roleId.isNull() ? std::nullopt : std::optional(group.roleId);
 }
 
+std::vector<api::PolicyApprover> sortedByName(std::vector<api::PolicyApprover> approvers)
+{
+    std::sort(approvers.begin(), approvers.end(),
+              [](const api::PolicyApprover &left, const api::PolicyApprover &right) {
+                  return std::tie(left.displayName, left.userId) <
+                         std::tie(right.displayName, right.userId);
+              });
+    return approvers;
+}
+
 } // namespace
 
 VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
@@ -146,12 +156,28 @@ std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
                                  .approvesAll = widest == VoterReach::All,
                                  .groupRoles = roles});
     }
-    std::sort(approvers.begin(), approvers.end(),
-              [](const api::PolicyApprover &left, const api::PolicyApprover &right) {
-                  return std::tie(left.displayName, left.userId) <
-                         std::tie(right.displayName, right.userId);
-              });
-    return approvers;
+    return sortedByName(std::move(approvers));
+}
+
+std::vector<api::PolicyApprover>
+emergencyApproversOf(const api::Selector &selector, const api::Workflow &workflow,
+                     const std::vector<PossibleVoter> &voters,
+                     const std::vector<api::Environment> &environments)
+{
+    std::vector<api::PolicyApprover> approvers;
+    for (const PossibleVoter &voter : voters) {
+        VoterReach widest = VoterReach::None;
+        for (const Grant &grant : voter.grants) {
+            if (grant.roleId == workflow.emergencyRoleId)
+                widest = std::max(widest, reachOfScope(grant.scope, selector, environments));
+        }
+        if (widest != VoterReach::None)
+            approvers.push_back({.userId = voter.userId,
+                                 .displayName = voter.name,
+                                 .viaRole = workflow.emergencyRoleName,
+                                 .approvesAll = widest == VoterReach::All});
+    }
+    return sortedByName(std::move(approvers));
 }
 
 } // namespace sb::domain

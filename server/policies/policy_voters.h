@@ -55,5 +55,10 @@ std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
                                              const api::Workflow &workflow,
                                              const std::vector<PossibleVoter> &voters,
                                              const std::vector<api::Environment> &environments);
+/// The same for those who have the emergency role of the workflow.
+std::vector<api::PolicyApprover>
+emergencyApproversOf(const api::Selector &selector, const api::Workflow &workflow,
+                     const std::vector<PossibleVoter> &voters,
+                     const std::vector<api::Environment> &environments);
 
 } // namespace sb::domain

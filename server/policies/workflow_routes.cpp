@@ -2,6 +2,7 @@
 #include "server/platform/rest/routes.h"
 #include "server/policies/routes.h"
 #include "server/policies/workflow_admin.h"
+#include "shared/api/rule_text.h"
 
 namespace sb::handlers {
 
@@ -16,6 +17,7 @@ const std::vector<domain::KeyKind> workflowSortKeys{domain::KeyKind::Text, domai
 template <typename Workflow> Workflow shownTo(const domain::Caller &caller, Workflow workflow)
 {
     workflow.revealTtlSeconds = api::revealTtlOf(workflow);
+    workflow.needsText = api::needsText(workflow);
     if (caller.holdsGlobally(permissions::workflowEdit))
         return workflow;
     QStringList redacted;

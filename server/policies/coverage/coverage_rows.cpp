@@ -7,14 +7,13 @@
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/rule_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
-
-#include <QRegularExpression>
 
 namespace sb::domain {
 
@@ -23,17 +22,6 @@ using api::CoverageRow;
 using api::RequestType;
 
 namespace {
-
-/// Returns where the first word for production ends, with the separator behind it. 0: there is
-/// none.
-qsizetype endOfProduction(const QString &name)
-{
-    static const QRegularExpression word(
-        uR"((?<![a-z0-9])(?:prod|production|prd|live)(?:[^a-z0-9]|\z))"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    const QRegularExpressionMatch match = word.match(name);
-    return match.hasMatch() ? match.capturedEnd() : 0;
-}
 
 bool hasOnlyPolicyForAll(const PlaceWays &ways)
 {
@@ -99,7 +87,7 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
     // Beyond that, a folder that looks like production marks the row around it.
     constexpr std::size_t maxRowsForHints = 2000;
     const bool isProduction =
-        endOfProduction(store.name + u'/' + area.mount.value_or(QString())) > 0;
+        api::endOfProduction(store.name + u'/' + area.mount.value_or(QString())) > 0;
     const auto classes = classesOf(index.prefixesIn(barePlaceOf(store, area.mount)), area.paths);
     std::map<QString, CoverageRow> rows;
     std::vector<CoverageRow> outcomes;
@@ -113,7 +101,7 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
         rowOfClass.push_back(prefix);
         const bool isBare = hasOnlyPolicyForAll(ways);
         for (const QString &path : one.paths) {
-            const qsizetype end = isBare && !isProduction ? endOfProduction(path) : 0;
+            const qsizetype end = isBare && !isProduction ? api::endOfProduction(path) : 0;
             const bool hasOwnRow = end > prefix.size() && rows.size() < maxRowsForHints;
             CoverageRow &row =
                 rows.try_emplace(hasOwnRow ? path.first(end) : prefix, outcome).first->second;
@@ -290,7 +278,7 @@ api::FolderList foldersOf(const RuleSet &rules, const std::vector<SecretArea> &s
                 index.folderOf(barePlaceOf(*store, area.mount, count.key()), u"(everything)"_s);
             folder.secrets = count.value();
             if (folder.folder.contains(search, Qt::CaseInsensitive))
-                sorted.emplace(std::pair(endOfProduction(folder.folder) == 0, folder.folder),
+                sorted.emplace(std::pair(api::endOfProduction(folder.folder) == 0, folder.folder),
                                folder);
         }
     }

@@ -1,7 +1,7 @@
 #include "server/policies/coverage/requirement_losses.h"
 
-#include "server/platform/common/sentence_text.h"
 #include "server/policies/ticket_rules.h"
+#include "shared/api/rule_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -36,7 +36,8 @@ QStringList lostVotes(const Workflow &before, const Workflow &after, bool isRead
 {
     QStringList losses;
     if (!keepsApprovals(before, after))
-        losses.append(u"needs %1 instead of %2"_s.arg(approvalsText(after), approvalsText(before)));
+        losses.append(
+            u"needs %1 instead of %2"_s.arg(api::needsText(after), api::needsText(before)));
     // The rest makes no difference where nobody has to approve.
     if (api::approvalsNeeded(before) == 0 || api::approvalsNeeded(after) == 0)
         return losses;
@@ -53,19 +54,6 @@ QStringList lostVotes(const Workflow &before, const Workflow &after, bool isRead
 }
 
 } // namespace
-
-QString approvalsText(const Workflow &workflow)
-{
-    QStringList parts;
-    for (const api::ApproverGroup &group : api::groupsOf(workflow)) {
-        if (group.minApprovers > 0)
-            parts.append(
-                group.roleId.isNull()
-                    ? countText(group.minApprovers, u"approver"_s)
-                    : u"%1 of %2"_s.arg(QString::number(group.minApprovers), group.roleName));
-    }
-    return parts.isEmpty() ? u"no approval"_s : parts.join(u" + "_s);
-}
 
 QStringList lossesOf(const Workflow &before, const Workflow &after, api::RequestType type)
 {

@@ -7,9 +7,6 @@
 
 namespace sb::domain {
 
-/// Returns `2 of leads`, `1 of team + 1 of security`, `1 approver` or `no approval`.
-[[nodiscard]] QString approvalsText(const api::Workflow &workflow);
-
 /// Returns what a request loses, in words that can follow the name of a folder, such as `needs 1 of
 /// anybody instead of 2 of leads`. Channels, reminders and times of waiting are no requirements.
 [[nodiscard]] QStringList lossesOf(const api::Workflow &before, const api::Workflow &after,

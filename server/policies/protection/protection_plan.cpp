@@ -10,6 +10,7 @@
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/rule_text.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -526,7 +527,7 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
     const auto deciders = decidersIn(folder, rules);
     const auto needs = [&](std::size_t at) {
         const api::Workflow *workflow = deciders.at(at).choice.workflow;
-        return workflow ? approvalsText(*workflow) : u"a workflow"_s;
+        return workflow ? api::needsText(*workflow) : u"a workflow"_s;
     };
     QString text =
         needs(0) == needs(1)

@@ -412,6 +412,8 @@ private Q_SLOTS:
         const QString detail = findings.front().detail;
         QVERIFY2(detail.contains(u"“shop/prod”"_s) && detail.contains(u"above 100"_s),
                  qPrintable(detail));
+        QCOMPARE(findings.front().summary, u"It does not decide in “shop/prod”."_s);
+        QVERIFY(findings.front().isOtherWeaker);
     }
 
     void finds()

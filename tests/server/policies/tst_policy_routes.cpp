@@ -65,6 +65,8 @@ private Q_SLOTS:
     void warnsWhenWritten();
     void lints();
     void namesApprovers();
+    void namesEmergencyApprovers();
+    void wordsRules();
     void audits();
 
 private:
@@ -352,6 +354,42 @@ void TestPolicyRoutes::namesApprovers()
     m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 0");
     QCOMPARE(approversOf(prod), QStringList());
     QCOMPARE(m_fixture->get(nowhere + u"/approvers"_s, u"admin"_s).status, 404);
+}
+
+void TestPolicyRoutes::namesEmergencyApprovers()
+{
+    const QString path = all + u'/' + matchAllId + u"/approvers?emergency=true"_s;
+    QCOMPARE(m_fixture->get(path, u"admin"_s).body, "[]"_ba);
+    m_fixture->sql("INSERT INTO roles (name, permissions) VALUES ('on-call', '[]'); UPDATE "
+                   "workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE name "
+                   "= 'on-call')");
+    m_fixture->grant(m_fixture->addUser(u"emil"_s), u"on-call"_s, R"({"environment":"prod"})");
+    const QJsonArray people = m_fixture->get(path, u"admin"_s).json().toArray();
+    QCOMPARE(people.size(), 1);
+    QCOMPARE(people.at(0)[u"display_name"], u"emil"_s);
+    QCOMPARE(people.at(0)[u"approves_all"], false);
+}
+
+void TestPolicyRoutes::wordsRules()
+{
+    const QString shop =
+        m_fixture->value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
+    const QString crm = m_fixture->value("INSERT INTO projects (name) VALUES ('crm') RETURNING id");
+    m_fixture->sql(
+        "UPDATE workflow_definitions SET min_approvers = 2, approver_role_id = (SELECT id "
+        "FROM roles WHERE name = 'approver')");
+    const QJsonObject made = m_policies->create(policy(u"x"_s, {{u"project_id"_s, shop}}));
+    QCOMPARE(made[u"where_text"], u"Project shop"_s);
+    QCOMPARE(made[u"needs_text"], u"2 of approver"_s);
+    QCOMPARE(m_fixture->get(u"/api/v1/workflows/"_s + standardId, u"admin"_s)
+                 .object()
+                 .value(u"needs_text"),
+             u"2 of approver"_s);
+    m_fixture->grant(m_fixture->addUser(u"outsider"_s), u"developer"_s,
+                     R"({"project_id":")" + crm.toUtf8() + "\"}");
+    const QJsonArray listed = m_fixture->get(all, u"outsider"_s).json().toArray();
+    QCOMPARE(listed.at(0)[u"where_text"], u"Project (hidden)"_s);
+    QCOMPARE(listed.at(1)[u"where_text"], u"Everything else"_s);
 }
 
 void TestPolicyRoutes::audits()
