@@ -216,7 +216,7 @@ void MainWindow::showPalette()
     m_paletteAction->setVisible(true);
     for (const FormerPage &former : formerPages()) {
         const PageInfo *now = pageInfo(former.id);
-        if (now && now->id != former.id && !former.title.isEmpty())
+        if (now && now->title != former.title && !former.title.isEmpty())
             commands.push_back({.title = tr("Go: %1 (%2)").arg(former.title, now->title),
                                 .icon = icon(now->icon),
                                 .run = [this, id = former.id] { showPage(id); }});

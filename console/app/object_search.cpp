@@ -37,7 +37,7 @@ std::vector<NamedKind> namedKinds()
     using Kind = NameDirectory::Kind;
     return {{Kind::Users, u"users"_s, tr("User")},
             {Kind::Projects, u"projects"_s, tr("Project")},
-            {Kind::Policies, u"policies"_s, tr("Policy")},
+            {Kind::Policies, u"policies"_s, tr("Rule")},
             {Kind::Workflows, u"workflows"_s, tr("Workflow")},
             {Kind::Roles, u"roles"_s, tr("Role")},
             {Kind::Agents, u"agents"_s, tr("Agent")}};

@@ -28,24 +28,6 @@ public:
         this->setObjectName(name);
     }
 
-    /// Makes the call before saving. After a doubt, only a second press of the button saves the
-    /// object.
-    void checkBeforeSaving(const DoubtCall<T> &check)
-    {
-        const auto checkAny = [check](const std::any &object, QObject *context,
-                                      const client::PeopleCallback<Doubt<std::any>> &done) {
-            check(std::any_cast<const T &>(object), context,
-                  [done](const client::ApiResult<Doubt<T>> &doubt) {
-                      if (!doubt)
-                          return done(client::apiFailure(doubt));
-                      done(Doubt<std::any>{doubt->text, doubt->action, forAny(doubt->remedy)});
-                  });
-        };
-        this->setDoubtCall(checkAny, [](const std::any &one, const std::any &other) {
-            return std::any_cast<const T &>(one) == std::any_cast<const T &>(other);
-        });
-    }
-
     RecordForm *start(int width, FormCalls<T> calls)
     {
         m_calls = std::move(calls);

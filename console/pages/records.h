@@ -33,33 +33,19 @@ namespace sb::console {
 [[nodiscard]] PageEntry secretsPage();
 [[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
-[[nodiscard]] PageEntry workflowsPage();
-
-/// Policy with its lint findings.
-struct PolicyRow : api::Policy
-{
-    std::vector<api::LintFinding> findings = {};
-    /// What the simulator says about this policy. Absent without a test request.
-    std::optional<api::ConsideredPolicy> tested = {};
-
-    bool operator==(const PolicyRow &) const = default;
-};
 
 // `session`, `names` and `project` must outlive the results.
 
 [[nodiscard]] Record<api::ApiToken> tokens(Session &session, const api::User &user);
 [[nodiscard]] Record<api::ArgocdEndpoint> endpoints(Session &session);
-[[nodiscard]] Record<api::Environment> environments(Session &session, const api::Project &project);
-[[nodiscard]] Record<api::Project> projects(Session &session);
+[[nodiscard]] Record<api::Project> projects(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::Role> roles(Session &session, NameDirectory &names);
 [[nodiscard]] Record<api::User> users(const PageContext &context, NameDirectory &names);
 [[nodiscard]] Record<api::UserSession> sessions(Session &session, const QUuid &userId,
                                                 const QString &email);
-[[nodiscard]] Record<api::Workflow> workflows(Session &session, NameDirectory &names);
 
 [[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(const NameOf &projectName);
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
-[[nodiscard]] std::vector<Column<PolicyRow>> policyColumns(const NameOf &nameOf);
 
 // Dialogs. Where an object can be new, it has no ID then.
 
@@ -76,10 +62,8 @@ struct PolicyRow : api::Policy
 [[nodiscard]] QDialog *editUser(Session &session, const api::User &user, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *editWatch(Session &session, const api::Project &project,
                                  const api::Environment &environment, QWidget *parent = nullptr);
-/// `selector` is that of the policy for which the workflow is made.
 [[nodiscard]] FormDialog *editWorkflow(Session &session, NameDirectory &names,
-                                       const api::Workflow &workflow, QWidget *parent = nullptr,
-                                       const api::Scope &selector = {});
+                                       const api::Workflow &workflow, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
                                       const QUuid &roleId = {}, QWidget *parent = nullptr);
 /// `user` and `role` are chosen at first, and need not be in `names` yet.
@@ -114,10 +98,6 @@ struct PolicyRow : api::Policy
                                     QWidget *parent = nullptr);
 [[nodiscard]] QDialog *showTokens(Session &session, const api::User &user,
                                   QWidget *parent = nullptr);
-
-/// Adds a warning to `effect` if too few users have the approver role of the workflow.
-[[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const api::Workflow &workflow,
-                                     const NameDirectory &names);
 
 /// True when the mapping means this application of its server. `all` are those of the server.
 [[nodiscard]] bool isMapped(const api::ArgocdApplication &application,

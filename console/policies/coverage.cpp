@@ -1,10 +1,11 @@
 // What a change or a read needs in each folder, and the rules that cover nothing.
 #include "shared/api/coverage.h"
 
-#include "console/pages/records.h"
 #include "console/policies/coverage_columns.h"
+#include "console/policies/rule_list.h"
 #include "console/tables/columns.h"
 #include "console/widgets/button_box.h"
+#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 #include <QFileDialog>
@@ -28,25 +29,6 @@ QString folderEnvironment(const CoverageRow &row)
     return row.rules.environment.isEmpty() ? tr("none") : row.rules.environment;
 }
 
-QString requirementFact(const api::Requirement &needed)
-{
-    if (needed.policy.isEmpty())
-        return needed.text;
-    return tr("%1, by the policy “%2” and the workflow “%3”")
-        .arg(needed.text, oneLine(needed.policy), oneLine(needed.workflow));
-}
-
-std::vector<Fact> coverageFacts(const CoverageRow &row)
-{
-    const QString note = row.looksLikeProduction
-                             ? tr("%1 No policy of its own protects this folder.").arg(row.note)
-                             : row.note;
-    return {{.name = tr("Note"), .value = note, .isWarning = row.looksLikeProduction},
-            {tr("Change"), requirementFact(row.rules.change)},
-            {tr("Read"), requirementFact(row.rules.read)},
-            {tr("Environment"), folderEnvironment(row)}};
-}
-
 class CoveragePage final : public RecordPage<CoverageRow>
 {
 public:
@@ -55,13 +37,16 @@ public:
     {
         start(record());
         m_gaps->setObjectName(u"gaps"_s);
-        column().insertWidget(0, m_gaps);
+        addBand(*m_gaps);
+        m_gaps->parentWidget()->hide();
         connect(m_gaps, &Banner::actionTriggered, this, &CoveragePage::showAllGaps);
-        auto *save = new QPushButton(tr("E&xport CSV…"), this);
-        save->setObjectName(u"exportCoverage"_s);
-        save->setToolTip(tr("Saves all folders with their rules as a report"));
-        connect(save, &QPushButton::clicked, this, &CoveragePage::chooseFile);
-        headingBar().insertWidget(0, save);
+    }
+
+    void followChange(const HeardEvents &events) override
+    {
+        m_costly.follow(events);
+        if (m_costly.isDue())
+            RecordPage::followChange(events);
     }
 
 protected:
@@ -75,10 +60,15 @@ private:
             .many = tr("folders"),
             .empty = {.title = tr("No known secrets"),
                       .detail = tr("Folders appear when an agent has listed its store.")},
-            .columns = coverageColumns(),
-            .title = &CoverageRow::folder,
-            .facts = coverageFacts,
-            .list = std::bind_front(&CoveragePage::fetchRows, this)};
+            .columns = coverageColumns(
+                [this](const CoverageRow &row) { return coverText(coverOf(row, m_forAll)); }),
+            .sections = [this](const CoverageRow &row, RecordPageBase &) { return storyOf(row); },
+            .list = std::bind_front(&CoveragePage::fetchRows, this),
+            .actions = {{.name = u"exportCoverage"_s,
+                         .text = tr("E&xport CSV…"),
+                         .what = tr("Saves all folders with their rules as a report"),
+                         .run = [this](const CoverageRow &) { chooseFile(); },
+                         .place = ActionPlace::HeaderLink}}};
         if (!session().may(model::permissions::policyEdit))
             return folders;
         const auto form = [this](const CoverageRow &row, QWidget *parent) {
@@ -88,27 +78,72 @@ private:
                             .text = tr("&Protect folder…"),
                             .what = tr("Names who must approve requests in a folder"),
                             .dialog = form,
-                            .notice = always(tr("Rules saved. They apply to new requests."))};
+                            .notice = always(tr("Rule saved. It applies to new requests."))};
         RecordAction<CoverageRow> selected = folders.creation;
         selected.name = u"protectSelected"_s;
         selected.text = tr("Pro&tect…");
         selected.isShown = [](const CoverageRow &row) {
             return row.secretRefPrefix.endsWith(u'/');
         };
+        selected.place = ActionPlace::Main;
         folders.actions.push_back(std::move(selected));
         return folders;
+    }
+
+    CardLine lineOf(const QString &deed, const api::Requirement &needed)
+    {
+        CardLine line{.name = deed,
+                      .title = Sentence(deed + u' ').add(oneLine(needed.text), Stress::Bold)};
+        const auto rule = std::ranges::find_if(m_rules, [&](const Rule &each) {
+            return needed.policy.isEmpty() ? each.id == needed.workflowId
+                                           : each.isPolicy() && each.name == needed.policy;
+        });
+        const bool mayOpen = session().may(model::permissions::policyEdit) ||
+                             session().may(model::permissions::workflowEdit);
+        if (rule != m_rules.end())
+            line.note = Sentence(tr("By ")).addLink(
+                oneLine(rule->name),
+                mayOpen ? linkTo(u"policies"_s, core::toText(rule->id)) : Callback());
+        return line;
+    }
+
+    Story storyOf(const CoverageRow &row)
+    {
+        const auto deed = [](const api::Requirement &needed, const QString &what) {
+            return (needed.workflowId.isNull() ? tr("A %1 is") : tr("A %1 needs")).arg(what);
+        };
+        const QString note = row.looksLikeProduction
+                                 ? tr("%1 The folder has no rule of its own.").arg(row.note)
+                                 : row.note;
+        return {
+            .title = oneLine(row.folder),
+            .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
+                        .addItem(oneLine(row.rules.environment)),
+            .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
+                       withBoldStart(oneLine(note))}},
+            .sections = {{.name = u"needs"_s,
+                          .lines = {lineOf(deed(row.rules.change, tr("change")), row.rules.change),
+                                    lineOf(deed(row.rules.read, tr("read")), row.rules.read)}}}};
     }
 
     void fetchRows(const client::PageRequest & /*page*/, QObject *context,
                    const client::PeopleCallback<client::Page<CoverageRow>> &done)
     {
-        session().apis().rules.coverage(
-            context, [this, done](const client::ApiResult<api::Coverage> &answer) {
-                if (!answer)
-                    return done(client::apiFailure(answer));
-                showGaps(*answer);
-                done(client::Page<CoverageRow>{.items = answer->rows});
-            });
+        fetchRules(session().apis().rules, context,
+                   [=, this](const client::ApiResult<Rules> &rules) {
+                       if (!rules)
+                           return done(client::apiFailure(rules));
+                       session().apis().rules.coverage(
+                           context, [=, this](const client::ApiResult<api::Coverage> &answer) {
+                               if (!answer)
+                                   return done(client::apiFailure(answer));
+                               m_costly.noteLoad();
+                               m_rules = *rules;
+                               m_forAll = policiesForAll(m_rules);
+                               showGaps(*answer);
+                               done(client::Page<CoverageRow>{.items = answer->rows});
+                           });
+                   });
     }
 
     void showGaps(const api::Coverage &coverage)
@@ -120,8 +155,7 @@ private:
         for (const QString &gap : coverage.gaps)
             mistakes.append(oneLine(gap));
         const QStringList lines = mistakes + notes;
-        if (lines.isEmpty())
-            return m_gaps->hide();
+        m_gaps->parentWidget()->setVisible(!lines.isEmpty());
         m_gaps->show(mistakes.isEmpty() ? Tone::Info : Tone::Warning, lines.mid(0, 2).join(u'\n'),
                      lines.size() > 2 ? tr("Show all %1").arg(lines.size()) : QString());
         m_gapLines = lines;
@@ -176,12 +210,16 @@ private:
 
     Banner *m_gaps;
     QStringList m_gapLines;
+    Rules m_rules;
+    QSet<QString> m_forAll;
+    CostlyLoad m_costly;
     CallSlot m_export{this};
 };
 
 } // namespace
 
-std::vector<Column<CoverageRow>> coverageColumns()
+std::vector<Column<CoverageRow>>
+coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
 {
     using Row = CoverageRow;
     return {
@@ -210,10 +248,11 @@ std::vector<Column<CoverageRow>> coverageColumns()
          .text = [](const Row &row) { return row.rules.read.text; },
          .width = 160,
          .rank = 1},
-        {.id = u"note"_s,
-         .title = tr("Note"),
-         .text = &Row::note,
-         .width = 184,
+        {.id = u"note"_s, .title = tr("Note"), .text = &Row::note, .width = 184, .rank = 3},
+        {.id = u"rule"_s,
+         .title = tr("Rule"),
+         .text = ruleOf,
+         .width = 128,
          .tone =
              [](const Row &row) { return row.looksLikeProduction ? Tone::Warning : Tone::Muted; },
          .icon =
@@ -223,7 +262,7 @@ std::vector<Column<CoverageRow>> coverageColumns()
 PageEntry coveragePage()
 {
     return pageOf<CoveragePage>({.id = u"coverage"_s,
-                                 .title = tr("Coverage"),
+                                 .title = tr("By folder"),
                                  .icon = u"policy"_s,
                                  .permission = model::permissions::secretList});
 }

@@ -1,4 +1,4 @@
-// The columns of the page “Coverage”.
+// The columns of the page “By folder”.
 #pragma once
 
 #include "console/tables/table_model.h"
@@ -8,6 +8,8 @@
 
 namespace sb::console {
 
-[[nodiscard]] std::vector<Column<api::CoverageRow>> coverageColumns();
+/// `ruleOf` says what kind of rule a folder has.
+[[nodiscard]] std::vector<Column<api::CoverageRow>>
+coverageColumns(const std::function<QString(const api::CoverageRow &)> &ruleOf);
 
 } // namespace sb::console

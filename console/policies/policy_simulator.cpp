@@ -1,17 +1,15 @@
 #include "console/policies/policy_simulator.h"
 
+#include "console/forms/scope_choices.h"
 #include "console/requests/explanation_text.h"
-#include "console/style/icon.h"
-#include "console/style/text_style.h"
+#include "console/session/error_text.h"
+#include "console/style/tr.h"
 #include "console/texts/secret_text.h"
-#include "console/widgets/reading_area.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/secret_name.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
-
-#include <QTimer>
-#include <QVBoxLayout>
 
 namespace sb::console {
 
@@ -26,17 +24,32 @@ const std::pair<QLatin1StringView, QString> placePointers[] = {
     {"/project_id"_L1, u"project_id"_s},
     {"/environment"_L1, u"environment"_s}};
 
+/// Returns `Decides`, or why the rule does not.
+QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
+{
+    if (tried.outcome == api::PolicyOutcome::Matched)
+        return tr("Decides");
+    if (tried.outcome == api::PolicyOutcome::Lower)
+        return tr("Fits, but another rule comes first");
+    if (tried.outcome == api::PolicyOutcome::WorkflowDisabled)
+        return tr("Fits, but its workflow is disabled");
+    if (tried.outcome == api::PolicyOutcome::Disabled)
+        return tr("Disabled");
+    QStringList differences;
+    for (const api::SelectorMismatch &each : tried.mismatches)
+        differences.append(differenceText(each, nameOf));
+    return oneLine(differences.join(u"; "_s));
+}
+
 } // namespace
 
-PolicySimulator::PolicySimulator(QWidget *parent)
-    : QWidget(parent), m_heading(makeLabel(TextRole::Heading, tr("Test a request"), this)),
-      m_forms(new QBoxLayout(QBoxLayout::LeftToRight)), m_left(new QVBoxLayout),
-      m_outcome(new QVBoxLayout), m_secret(new SecretPicker(this)), m_action(new QComboBox(this)),
-      m_provider(new QComboBox(this)), m_request(new ScopeEditor({}, this)),
+PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget *parent)
+    : FormDialog(tr("Test a request"), tr("&Test request"), Enter::Sends, parent),
+      m_session(session), m_names(names), m_secret(new SecretPicker(this)),
+      m_action(new QComboBox(this)), m_provider(new QComboBox(this)),
       m_place(new ScopeEditor({u"kv_mount"_s, u"cluster_name"_s, u"project_id"_s, u"environment"_s},
                               this)),
-      m_ask(new QPushButton(icon(u"search"_s), tr("&Test request"), this)),
-      m_verdict(new TextBlock(tr("Result"), this)), m_facts(new FactList(this))
+      m_verdict(new Banner(this)), m_facts(new FactList(this)), m_tried(new Card(this))
 {
     setObjectName(u"simulator"_s);
     m_verdict->setObjectName(u"verdict"_s);
@@ -56,61 +69,45 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     m_place->setWhenEmpty(u"kv_mount"_s, tr("The agent's default"));
     for (const QString &key : {u"cluster_name"_s, u"project_id"_s, u"environment"_s})
         m_place->setWhenEmpty(key, tr("Automatic"));
-    m_ask->setObjectName(u"simulate"_s);
-    m_ask->setToolTip(tr("Creates no request and notifies nobody"));
-    m_ask->setAutoDefault(false);
-    m_request->insertField(0, tr("Secret"), m_secret);
-    m_request->insertField(1, tr("Action"), m_action);
-    m_request->insertField(2, tr("Provider"), m_provider);
-    m_left->setSpacing(spacing::half);
-    m_left->addWidget(m_request);
-    m_left->addStretch(1);
-    m_forms->addLayout(m_left, 1);
-    m_forms->addWidget(m_place, 1);
-    // Both halves have the same width, whatever they contain.
-    for (ScopeEditor *half : {m_request, m_place})
-        half->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto *result = new QVBoxLayout;
-    result->setSpacing(spacing::one);
-    result->addWidget(m_verdict);
-    result->addWidget(m_facts);
-    m_outcome->setSpacing(spacing::one);
-    m_outcome->addLayout(result, 1);
-    auto *content = new QWidget;
-    auto *rows = new QVBoxLayout(content);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(spacing::one);
-    rows->addWidget(m_heading);
-    rows->addLayout(m_forms);
-    rows->addLayout(m_outcome);
-    rows->addStretch(1);
-    setNarrow(false);
-    // It asks for more height when the result arrives.
-    m_area = new ReadingArea(tr("Test a request"), content, this);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, spacing::one, 0, 0);
-    column->addWidget(m_area);
-    connect(m_ask, &QPushButton::clicked, this, &PolicySimulator::ask);
-    connect(m_secret, &QLineEdit::returnPressed, this, &PolicySimulator::ask);
+    m_place->insertField(0, tr("Secret"), m_secret);
+    m_place->insertField(1, tr("Action"), m_action);
+    m_place->insertField(2, tr("Provider"), m_provider);
+    column().addWidget(m_place);
+    column().addWidget(m_facts);
+    column().addWidget(m_tried);
+    column().addStretch(1);
+    addBelowForm(*m_verdict);
+    sendButton().setToolTip(tr("Creates no request and notifies nobody"));
+    buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
+    if (!session.may(model::permissions::secretList))
+        m_secret->offerNoList();
+    connect(m_secret, &SecretPicker::searchWanted, this, &PolicySimulator::findSecrets);
     connect(m_secret, &SecretPicker::secretChosen, this, &PolicySimulator::fillFrom);
     connect(m_secret, &QLineEdit::textChanged, this, &PolicySimulator::forgetResult);
     connect(m_place, &ScopeEditor::edited, this, &PolicySimulator::forgetResult);
     for (const QComboBox *list : {m_action, m_provider})
         connect(list, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
+    const auto offer = [this] { offerPlaces(*m_place, m_names); };
+    connect(&names, &NameDirectory::changed, this, offer);
+    offer();
+    names.refresh(NameDirectory::Kind::Environments);
     m_place->setValue({});
     forgetResult();
 }
 
-void PolicySimulator::setNarrow(bool isNarrow)
+void PolicySimulator::findSecrets(const QString &words)
 {
-    const auto direction = isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
-    m_forms->setDirection(direction);
-    m_forms->setSpacing(isNarrow ? spacing::half : spacing::three);
-    m_heading->setVisible(isNarrow);
-    // Below the shorter half, or else between the form and the result.
-    QBoxLayout *place = isNarrow ? m_outcome : m_left;
-    (isNarrow ? m_left : m_outcome)->removeWidget(m_ask);
-    place->insertWidget(isNarrow ? 0 : 1, m_ask, 0, isNarrow ? Qt::AlignLeft : Qt::AlignRight);
+    if (!m_session.may(model::permissions::secretList))
+        return;
+    using Secrets = client::Page<api::DiscoveredSecret>;
+    QObject *context = m_search.start();
+    m_session.apis().inventory.secrets(
+        {.search = words}, {.limit = SecretPicker::maxSuggested}, context,
+        m_search.ending<Secrets>([this](client::ApiResult<Secrets> answer) {
+            // Without suggestions, the path can still be typed.
+            if (answer)
+                m_secret->suggest(std::move(answer->items), std::cref(m_names));
+        }));
 }
 
 void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
@@ -130,7 +127,7 @@ void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
     m_place->setValue(place);
 }
 
-void PolicySimulator::ask()
+void PolicySimulator::send()
 {
     if (m_secret->isTyped() && !api::isPlainPath(m_secret->text()) && !m_secret->chooseNamed())
         return showProblem(
@@ -156,12 +153,20 @@ void PolicySimulator::ask()
         return showProblem(problem);
     if (const QString mount = of(u"kv_mount"_s); !mount.isEmpty())
         draft.targetProviderConfig.insert(u"kvMount"_s, mount);
-    Q_EMIT simulationWanted(draft);
+    QObject *context = call().start();
+    m_session.apis().rules.simulate(
+        draft, context,
+        call().ending<api::Explanation>([this](const client::ApiResult<api::Explanation> &answer) {
+            if (!answer)
+                return showError(answer.error());
+            showResult(*answer);
+        }));
 }
 
-void PolicySimulator::show(const api::Explanation &explanation)
+void PolicySimulator::showResult(const api::Explanation &explanation)
 {
-    m_verdict->show(ruleText(explanation) + u' ' + tr("You are the requester in this test."));
+    m_verdict->show(Tone::Info, QString(ruleText(explanation) + u' ' +
+                                        tr("You are the requester in this test.")));
     const QString notInLock = u"not_in_lock"_s;
     m_facts->show(
         {{tr("Warnings"), explanation.warnings.contains(notInLock)
@@ -170,11 +175,20 @@ void PolicySimulator::show(const api::Explanation &explanation)
          {explanation.quorum ? tr("Groups") : tr("Can approve"), approversText(explanation)},
          {tr("In an emergency"), emergencyApproversText(explanation)},
          {tr("Agents"), agentsText(explanation.agents)}});
-    scrollToResult();
+    std::vector<CardLine> lines;
+    for (const api::ConsideredPolicy &tried : explanation.considered)
+        lines.push_back({.lead = oneLine(tried.name),
+                         .leadRole = TextRole::Body,
+                         .text = triedText(tried, std::cref(m_names))});
+    m_tried->show(lines, {});
+    fit();
+    if (explanation.policy)
+        Q_EMIT decided(explanation.policy->id);
 }
 
-void PolicySimulator::showRefusal(const client::ApiError &error, const QString &text)
+void PolicySimulator::showError(const client::ApiError &error)
 {
+    forgetResult();
     QStringList problems;
     for (const core::ErrorDetail &detail : error.error.details) {
         for (const auto &[pointer, key] : placePointers) {
@@ -187,27 +201,7 @@ void PolicySimulator::showRefusal(const client::ApiError &error, const QString &
             problems.append(u"%1: %2"_s.arg(wordOfBound(key), detail.detail));
         }
     }
-    showProblem(problems.isEmpty() ? text : problems.join(u'\n'));
-}
-
-void PolicySimulator::showProblem(const QString &text)
-{
-    m_verdict->show(text);
-    m_facts->show({});
-    scrollToResult();
-}
-
-void PolicySimulator::scrollToResult()
-{
-    // The layout places the new texts first.
-    QTimer::singleShot(0, this, [this] {
-        const QWidget *content = m_area->widget();
-        const int top = m_verdict->mapTo(content, QPoint()).y();
-        const int bottom = m_facts->mapTo(content, QPoint(0, m_facts->height())).y();
-        m_area->ensureVisible(0, bottom, 0, 0);
-        // If both do not fit, the verdict matters more.
-        m_area->ensureVisible(0, top, 0, 0);
-    });
+    showProblem(problems.isEmpty() ? problemText(error) : problems.join(u'\n'));
 }
 
 void PolicySimulator::forgetResult()
@@ -215,10 +209,11 @@ void PolicySimulator::forgetResult()
     setTone(*m_secret, {});
     for (const auto &[pointer, key] : placePointers)
         setTone(*m_place->field(key), {});
-    m_verdict->show(tr("Shows which policy applies to a request, and who can approve it. No "
-                       "request is created."));
+    call().cancel();
+    clearProblem();
+    m_verdict->hide();
     m_facts->show({});
-    Q_EMIT cleared();
+    m_tried->show({}, {});
 }
 
 } // namespace sb::console

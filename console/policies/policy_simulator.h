@@ -1,25 +1,23 @@
-// Form for a test request. Nothing is sent to approvers or agents. The result says which policy
-// applies; the list of policies marks it.
+// Tests a request. Nothing is sent to approvers or agents. The result says which rule decides, and
+// why the others do not.
 #pragma once
 
+#include "console/forms/form_dialog.h"
 #include "console/forms/scope_editor.h"
+#include "console/parts/card.h"
 #include "console/requests/submit/secret_picker.h"
+#include "console/session/name_directory.h"
 #include "console/widgets/fact_list.h"
-#include "console/widgets/text_block.h"
-#include "shared/client/rule_api.h"
-
-#include <QBoxLayout>
-#include <QPushButton>
-#include <QScrollArea>
 
 namespace sb::console {
 
-class PolicySimulator : public QWidget
+class PolicySimulator final : public FormDialog
 {
     Q_OBJECT
 
 public:
-    explicit PolicySimulator(QWidget *parent = nullptr);
+    /// `session` and `names` must outlive the dialog.
+    PolicySimulator(Session &session, NameDirectory &names, QWidget *parent);
 
     [[nodiscard]] SecretPicker &secret() { return *m_secret; }
 
@@ -28,42 +26,34 @@ public:
     /// Optional fields: KV mount, cluster, project and environment.
     [[nodiscard]] ScopeEditor &place() { return *m_place; }
 
-    void show(const api::Explanation &explanation);
-    /// `text` describes the error. The fields that it is about are marked.
-    void showRefusal(const client::ApiError &error, const QString &text);
-
-    /// Places everything in one column, with a heading.
-    void setNarrow(bool isNarrow);
-
-    /// Returns the displayed result.
-    [[nodiscard]] QString verdict() const { return m_verdict->toPlainText(); }
+    /// Returns the displayed result. Empty without one.
+    [[nodiscard]] QString verdict() const
+    {
+        return m_verdict->isHidden() ? QString() : m_verdict->text();
+    }
 
 Q_SIGNALS:
-    void simulationWanted(const sb::client::RequestDraft &draft);
-    /// The form has changed, so that the shown result no longer belongs to it.
-    void cleared();
+    void decided(const QUuid &policyId);
 
 private:
-    void ask();
+    void send() override;
+    void findSecrets(const QString &words);
     void fillFrom(const api::DiscoveredSecret &secret);
+    void showResult(const api::Explanation &explanation);
+    /// Marks the fields that the error is about.
+    void showError(const client::ApiError &error);
     void forgetResult();
-    void showProblem(const QString &text);
-    void scrollToResult();
 
-    QLabel *m_heading;
-    /// Both halves of the form, and the button with the result.
-    QBoxLayout *m_forms;
-    QVBoxLayout *m_left;
-    QVBoxLayout *m_outcome;
+    Session &m_session;
+    NameDirectory &m_names;
     SecretPicker *m_secret;
     QComboBox *m_action;
     QComboBox *m_provider;
-    ScopeEditor *m_request;
     ScopeEditor *m_place;
-    QPushButton *m_ask;
-    TextBlock *m_verdict;
+    Banner *m_verdict;
     FactList *m_facts;
-    QScrollArea *m_area = nullptr;
+    Card *m_tried;
+    CallSlot m_search{this};
 };
 
 } // namespace sb::console

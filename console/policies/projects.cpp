@@ -1,6 +1,5 @@
 // Projects, their environments, and the secrets of each environment.
 #include "console/forms/record_form.h"
-#include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/policies/channels_editor.h"
 #include "console/policies/targets_editor.h"
@@ -39,7 +38,7 @@ QString targetsText(const Environment &environment)
     QStringList lines;
     for (const api::EnvironmentTarget &target : environment.targets)
         lines.append(targetText(target));
-    return lines.join(u"; "_s);
+    return lines.isEmpty() ? tr("None") : lines.join(u"; "_s);
 }
 
 api::WatchRule watchOf(const Environment &environment)
@@ -79,47 +78,26 @@ QString stageOf(const Environment &environment)
 
 std::vector<Column<Project>> projectColumns()
 {
-    return {
-        nameColumn(u"name"_s, tr("Name"), 240, &Project::name),
-        {.id = u"status"_s,
-         .title = tr("Status"),
-         .text = [](const Project &row) { return row.isActive() ? tr("Active") : tr("Archived"); },
-         .width = 120,
-         .tone = [](const Project &row) { return row.isActive() ? Tone::Good : Tone::Muted; },
-         .icon = [](const Project &row) { return row.isActive() ? u"done"_s : u"cancel"_s; }},
-        textColumn(u"owner"_s, tr("Owner"), 176, &Project::ownerTeamId),
-        timeColumn(u"created"_s, tr("Created"), 136, &Project::createdAt)};
+    return {nameColumn(u"name"_s, tr("Name"), 240, &Project::name),
+            {u"status"_s, tr("Status"),
+             [](const Project &row) { return row.isActive() ? tr("Active") : tr("Archived"); }},
+            textColumn(u"owner"_s, tr("Owner"), 176, &Project::ownerTeamId),
+            timeColumn(u"created"_s, tr("Created"), 136, &Project::createdAt)};
 }
 
-std::vector<Column<Environment>> environmentColumns()
+QString ownerOf(const Project &project)
 {
-    return {nameColumn(u"name"_s, tr("Environment"), 160, &Environment::name),
-            {.id = u"type"_s,
-             .title = tr("Type"),
-             .text = stageOf,
-             .width = 104,
-             .tone =
-                 [](const Environment &row) {
-                     return row.type == api::EnvironmentType::Prod ? Tone::Production
-                                                                   : Tone::Neutral;
-                 }},
-            {.id = u"targets"_s,
-             .title = tr("Secret paths"),
-             .text =
-                 [](const Environment &row) {
-                     return row.targets.empty() ? tr("None") : targetsText(row);
-                 },
-             .width = 280},
-            {.id = u"watch"_s, .title = tr("Watch"), .text = watchText, .width = 240, .rank = 1}};
+    return project.ownerTeamId.isEmpty() ? tr("No owner")
+                                         : tr("Owner: %1").arg(oneLine(project.ownerTeamId));
 }
 
-std::vector<Fact> projectFacts(const Project &project)
+ListRow projectRow(const Project &project)
 {
-    return {{tr("Status"),
-             project.isActive() ? tr("Active") : tr("Archived. New requests are refused.")},
-            {tr("Owner"), project.ownerTeamId},
-            {tr("Created"), exactText(project.createdAt)},
-            {tr("Changed"), exactText(project.updatedAt)}};
+    return {.kind = RowKind::TwoLines,
+            .badge = {.icon = u"project"_s, .tone = Tone::Muted},
+            .title = oneLine(project.name),
+            .chips = project.isActive() ? std::vector<Chip>() : std::vector<Chip>{{tr("archived")}},
+            .note = ownerOf(project)};
 }
 
 /// True if a word in the name of an environment begins with the stage: `prod`, `eu-production`, but
@@ -157,7 +135,7 @@ Confirmation environmentRemoval(Session &session, const Environment &environment
 {
     return withEffect(
         {.title = tr("Remove environment “%1”?").arg(oneLine(environment.name)),
-         .what = tr("Policies for this environment no longer apply to its secrets. It cannot be "
+         .what = tr("Rules for this environment no longer apply to its secrets. It cannot be "
                     "restored."),
          .action = tr("&Remove environment"),
          .name = environment.name},
@@ -180,145 +158,129 @@ void correctTargets(Environment &environment, const api::PathCheck &mistake)
                          targetAt(mistake.correction));
 }
 
-class ProjectsPage final : public RecordPage<Project>
+Section environmentSection(Session &session, RecordPageBase &page, const Project &project,
+                           const Environment &environment)
 {
-public:
-    ProjectsPage(const PageInfo &info, const PageContext &context, QWidget *parent)
-        : RecordPage(info, context, parent)
-    {
-        start(projects(session()));
-        m_environments = new RecordPanel<Environment>(u"environments"_s, tr("Environments"),
-                                                      environments(session(), m_shown), this);
-        m_environments->setChanged([this](const QString &notice) {
-            tell({.text = notice});
-            m_environments->reload();
-        });
-        addPanel(0, *m_environments, tr("Env&ironments"));
-        detail().tabs().setCurrentIndex(0);
-    }
+    const auto editing = [&](const QString &name, auto form, const QString &what,
+                             const QString &notice) {
+        const auto dialog = [=, &session](QWidget *parent) {
+            return form(session, project, environment, parent);
+        };
+        return std::vector<Action>{{name, tr("Edit…"), page.opening(dialog, notice), what}};
+    };
+    const auto removal = [&session, id = environment.id](QObject *context,
+                                                         client::PeopleCallback<void> done) {
+        session.apis().projects.removeEnvironment(id, context, std::move(done));
+    };
+    const bool isProduction = environment.type == api::EnvironmentType::Prod;
+    return {
+        .name = u"environment-"_s + environment.name,
+        .title = oneLine(environment.name),
+        .action = {u"deleteEnvironment"_s, tr("Remove…"),
+                   page.asking(environmentRemoval(session, environment), removal,
+                               tr("Environment removed.")),
+                   tr("Its secrets no longer belong to an environment")},
+        .rest = {
+            {.name = tr("Type of %1").arg(environment.name),
+             .lead = tr("Type"),
+             .text = isProduction ? Sentence().add(stageOf(environment), Stress::Bold)
+                                  : Sentence(stageOf(environment)),
+             .actions = editing(u"editStage"_s, editStage,
+                                tr("Whether this environment is production, for example"),
+                                tr("Type saved. It applies to new requests."))},
+            {.name = tr("Paths of %1").arg(environment.name),
+             .lead = tr("Paths"),
+             .text = oneLine(targetsText(environment)),
+             .actions = editing(u"editTargets"_s, editTargets,
+                                tr("The paths that belong to this environment"),
+                                tr("Paths saved. They apply to new requests."))},
+            {.name = tr("Watch of %1").arg(environment.name),
+             .lead = tr("Watch"),
+             .text = oneLine(watchText(environment)),
+             .actions = editing(
+                 u"editWatch"_s, editWatch,
+                 tr("When its secrets come due, and who is told of that and of changes outside"),
+                 tr("Watch saved."))}}};
+}
 
-protected:
-    void showRow(int row) override
-    {
-        RecordPage::showRow(row);
-        if (model().at(row).id != m_shown.id)
-            m_environments->clear();
-        m_shown = model().at(row);
-        m_environments->reload();
+Story projectStory(Session &session, const Project &project, RecordPageBase &page)
+{
+    Story story{.title = oneLine(project.name),
+                .line = ownerOf(project),
+                .details = {{tr("Created"), exactText(project.createdAt)},
+                            {tr("Changed"), exactText(project.updatedAt)}}};
+    if (!project.isActive())
+        story.notes.push_back(
+            {Tone::Info, withBoldStart(tr("It is archived. The server refuses new requests."))});
+    const auto environments = page.load<client::Page<Environment>>(
+        u"environments"_s,
+        callOf(session, &BrokerApis::projects, &client::ProjectApi::environments, project.id));
+    if (!environments || environments->items.empty()) {
+        story.sections.push_back(
+            {.name = u"environments"_s,
+             .title = tr("Environments"),
+             .text = environments ? tr("It has none yet. Create some, such as dev and prod.")
+                                  : environments.text});
+        return story;
     }
-
-private:
-    Project m_shown;
-    RecordPanel<Environment> *m_environments;
-};
+    for (const Environment &environment : environments->items)
+        story.sections.push_back(environmentSection(session, page, project, environment));
+    return story;
+}
 
 } // namespace
 
 PageEntry projectsPage()
 {
-    return pageOf<ProjectsPage>({.id = u"projects"_s,
-                                 .title = tr("Projects"),
-                                 .icon = u"project"_s,
-                                 .permission = model::permissions::projectEdit});
+    return pageOf({.id = u"projects"_s,
+                   .title = tr("Projects"),
+                   .icon = u"project"_s,
+                   .permission = model::permissions::projectEdit},
+                  projects);
 }
 
-Record<Project> projects(Session &session)
+Record<Project> projects(Session &session, NameDirectory & /*names*/)
 {
     using client::ProjectApi;
-    return {.one = tr("project"),
-            .many = tr("projects"),
-            .empty = {.title = tr("No projects"),
-                      .detail =
-                          tr("A project groups the secrets of a product. Policies and roles can be "
-                             "limited to it.")},
-            .columns = projectColumns(),
-            .title = &Project::name,
-            .facts = projectFacts,
-            .list = callOf(session, &BrokerApis::projects, &ProjectApi::list),
-            .creation = {.name = u"newProject"_s,
-                         .text = tr("&Create project…"),
-                         .what = tr("Groups the secrets of a product in environments"),
-                         .dialog = [&](const Project &,
-                                       QWidget *parent) { return newProject(session, parent); },
-                         .notice = always(tr("Project created. Add its environments next."))},
-            .actions = {
-                {.name = u"activateProject"_s,
-                 .text = tr("&Restore…"),
-                 .what = tr("Allows new requests again"),
-                 .icon = u"done"_s,
-                 .question = std::bind_front(projectRestoring, std::ref(session)),
-                 .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, true),
-                 .notice = always(tr("Project restored.")),
-                 .isShown = [](const Project &project) { return !project.isActive(); }},
-                {.name = u"archiveProject"_s,
-                 .text = tr("&Archive…"),
-                 .what = tr("Stops new requests; the project can be restored"),
-                 .question = projectArchiving,
-                 .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, false),
-                 .notice = always(tr("Project archived.")),
-                 .isShown = &Project::isActive,
-                 .isDangerous = true}}};
-}
-
-Record<Environment> environments(Session &session, const Project &project)
-{
-    const auto list = [&](const client::PageRequest &, QObject *context,
-                          client::PeopleCallback<client::Page<Environment>> done) {
-        session.apis().projects.environments(project.id, context, std::move(done));
-    };
-    return {.one = tr("environment"),
-            .many = tr("environments"),
-            .empty = {.icon = u"environment"_s,
-                      .title = tr("No environments"),
-                      .detail = tr("Create some, such as dev and prod."),
-                      .action = tr("Create environment…")},
-            .columns = environmentColumns(),
-            .list = list,
-            .creation = {.name = u"newEnvironment"_s,
-                         .text = tr("Create e&nvironment…"),
-                         .what = tr("A part of this project, such as dev or prod"),
-                         .icon = u"add"_s,
-                         .dialog =
-                             [&](const Environment &, QWidget *parent) {
-                                 return newEnvironment(session, project, parent);
-                             },
-                         .notice =
-                             always(tr("Environment created. Add the paths of its secrets next."))},
-            .actions = {
-                {.name = u"editTargets"_s,
-                 .text = tr("Edi&t paths…"),
-                 .what = tr("The paths that belong to this environment"),
-                 .icon = u"secret"_s,
-                 .dialog =
-                     [&](const Environment &environment, QWidget *parent) {
-                         return editTargets(session, project, environment, parent);
-                     },
-                 .notice = always(tr("Paths saved. They apply to new requests."))},
-                {.name = u"editStage"_s,
-                 .text = tr("Edit t&ype…"),
-                 .what = tr("Whether this environment is production, for example"),
-                 .dialog =
-                     [&](const Environment &environment, QWidget *parent) {
-                         return editStage(session, project, environment, parent);
-                     },
-                 .notice = always(tr("Type saved. It applies to new requests."))},
-                {.name = u"editWatch"_s,
-                 .text = tr("Edit &watch…"),
-                 .what = tr(
-                     "When its secrets come due, and who is told of that and of changes outside"),
-                 .dialog =
-                     [&](const Environment &environment, QWidget *parent) {
-                         return editWatch(session, project, environment, parent);
-                     },
-                 .notice = always(tr("Watch saved."))},
-                {.name = u"deleteEnvironment"_s,
-                 .text = tr("Re&move…"),
-                 .what = tr("Its secrets no longer belong to an environment"),
-                 .question = std::bind_front(environmentRemoval, std::ref(session)),
-                 .call = callById(session, &BrokerApis::projects,
-                                  &client::ProjectApi::removeEnvironment),
-                 .notice = always(tr("Environment removed.")),
-                 .isDangerous = true}}};
+    return {
+        .one = tr("project"),
+        .many = tr("projects"),
+        .empty = {.title = tr("No projects"),
+                  .detail = tr("A project groups the secrets of a product. Rules and roles can be "
+                               "limited to it.")},
+        .columns = projectColumns(),
+        .searchHint = tr("Search projects"),
+        .row = projectRow,
+        .sections = std::bind_front(projectStory, std::ref(session)),
+        .list = callOf(session, &BrokerApis::projects, &ProjectApi::list),
+        .creation = {.name = u"newProject"_s,
+                     .text = tr("&Create project…"),
+                     .what = tr("Groups the secrets of a product in environments"),
+                     .dialog = [&](const Project &,
+                                   QWidget *parent) { return newProject(session, parent); },
+                     .notice = always(tr("Project created. Add its environments next."))},
+        .actions = {
+            {.name = u"activateProject"_s,
+             .text = tr("&Restore…"),
+             .what = tr("Allows new requests again"),
+             .question = std::bind_front(projectRestoring, std::ref(session)),
+             .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, true),
+             .notice = always(tr("Project restored.")),
+             .isShown = [](const Project &project) { return !project.isActive(); }},
+            {.name = u"archiveProject"_s,
+             .text = tr("&Archive…"),
+             .what = tr("Stops new requests; the project can be restored"),
+             .question = projectArchiving,
+             .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, false),
+             .notice = always(tr("Project archived.")),
+             .isShown = &Project::isActive,
+             .isDangerous = true},
+            {.name = u"newEnvironment"_s,
+             .text = tr("Create e&nvironment…"),
+             .what = tr("A part of this project, such as dev or prod"),
+             .dialog = std::bind_front(newEnvironment, std::ref(session)),
+             .notice = always(tr("Environment created. Add the paths of its secrets next.")),
+             .place = ActionPlace::Main}}};
 }
 
 QDialog *newProject(Session &session, QWidget *parent)
@@ -341,12 +303,12 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         tr("&Create environment"), {.projectId = project.id, .type = api::EnvironmentType::Dev},
         parent);
     QLineEdit *name = form->line(u"name"_s, tr("&Name"), &Environment::name,
-                                 {.hint = tr("Policies select requests by this name."),
+                                 {.hint = tr("Rules select requests by this name."),
                                   .placeholder = tr("For example dev"),
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
-                     {.hint = tr("Policies and roles can be for all environments of a type.")});
+                     {.hint = tr("Rules and roles can be for all environments of a type.")});
     // Policies depend on the stage, so a forgotten field should be right.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
@@ -378,11 +340,11 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
                  {.tip = tr("Requests for the type Production are marked")});
     form->tellEffect([before = environment.type](const Environment &changed) -> RuleEffect {
         if (before == api::EnvironmentType::Prod && changed.type != before)
-            return {tr("Policies and roles for production no longer apply to new requests. You "
+            return {tr("Rules and roles for production no longer apply to new requests. You "
                        "need the permission policy.edit for this."),
                     Tone::Warning};
-        return {tr("Policies and roles for the type “%1” apply to new requests.")
-                    .arg(stageOf(changed))};
+        return {
+            tr("Rules and roles for the type “%1” apply to new requests.").arg(stageOf(changed))};
     });
     form->preview(session, [](const Environment &typed) {
         return TrialCalls{client::trial::settingType(typed)};

@@ -3,7 +3,12 @@
 #include "console/forms/form_fields.h"
 #include "console/pages/records.h"
 #include "shared/api/protection.h"
+#include "shared/api/rule_text.h"
 #include "shared/api/secret_name.h"
+#include "shared/model/permission.h"
+
+#include <QListWidget>
+#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -55,6 +60,13 @@ QString nameToProtect(const api::SecretFolder &listed)
     return name.isEmpty() ? api::writeSecretName({.store = store}) : name;
 }
 
+bool looksLikeProduction(QString folder)
+{
+    static const QRegularExpression opposite(uR"(\b(?:non|not|pre)[-_.](?:prod|prd|live))"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    return api::endOfProduction(folder.remove(opposite)) > 0;
+}
+
 class ProtectDialog final : public FormFields<ProtectionInput, FormDialog>
 {
 public:
@@ -64,9 +76,7 @@ public:
     {
         setObjectName(u"protectDialog"_s);
         addFolder();
-        words(u"approvers"_s, tr("&Approvers"), &ProtectionInput::approvers,
-              {.hint = tr("Addresses of users. Invite new people first. They replace the "
-                          "approvers that you have named here before.")});
+        addApprovers();
         // The name of a group may have spaces.
         line(u"approver_groups"_s, tr("Or &groups"),
              {[](const ProtectionInput &input) { return input.approverGroups.join(u", "_s); },
@@ -80,15 +90,13 @@ public:
               .placeholder = tr("Optional")});
         number(u"approvals"_s, tr("App&rovals"), &ProtectionInput::approvals, 1, api::maxApprovers,
                {.tip = tr("Number of different people who must approve a request")});
-        check(u"production"_s, tr("&Type"), tr("Mark its requests as production"),
-              &ProtectionInput::production);
+        addType();
         m_outlook = &addPreview(session);
         m_outlook->offerCorrection([this](const api::PathCheck &mistake) {
             m_folder->setEditText(correctedFolder(typed().folder, mistake));
         });
-        fillFields({.folder = folder});
+        fillFields({.folder = folder, .production = looksLikeProduction(folder)});
         fields().observe([this](const std::any &) { tryInput(typed()); });
-        setMinimumWidth(640);
     }
 
 protected:
@@ -136,6 +144,72 @@ private:
             });
     }
 
+    void addApprovers()
+    {
+        const bool hasList = m_session.may(model::permissions::userEdit);
+        QLineEdit *line = words(
+            u"approvers"_s, tr("&Approvers"), &ProtectionInput::approvers,
+            {.tip = tr("They replace the approvers that you have named for this folder before"),
+             .placeholder = hasList ? tr("Tick people below, or type their addresses")
+                                    : tr("Addresses of users")});
+        if (!hasList)
+            return;
+        auto *list = new QListWidget(this);
+        list->setObjectName(u"people"_s);
+        list->setToolTip(tr("Space ticks a person. Invite new people first"));
+        list->setFixedHeight(fontMetrics().height() * 7);
+        list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        addRow(tr("P&eople"), list);
+        const auto tickTyped = [this, list] {
+            const QSignalBlocker quiet(list);
+            const QStringList named = typed().approvers;
+            for (int at = 0; at < list->count(); ++at)
+                list->item(at)->setCheckState(
+                    named.contains(list->item(at)->data(Qt::UserRole).toString(),
+                                   Qt::CaseInsensitive)
+                        ? Qt::Checked
+                        : Qt::Unchecked);
+        };
+        connect(line, &QLineEdit::textChanged, list, tickTyped);
+        connect(list, &QListWidget::itemChanged, this, [this, line](const QListWidgetItem *item) {
+            const QString address = item->data(Qt::UserRole).toString();
+            QStringList named = typed().approvers;
+            named.removeIf([&](const QString &each) {
+                return each.compare(address, Qt::CaseInsensitive) == 0;
+            });
+            if (item->checkState() == Qt::Checked)
+                named.append(address);
+            line->setText(named.join(u' '));
+        });
+        // People beyond the first page can be typed.
+        m_session.apis().users.list({.limit = 1000}, this, [=, this](const auto &answer) {
+            if (!answer)
+                return showProblem(problemText(answer.error()));
+            for (const api::User &user : answer->items) {
+                if (!user.enabled || user.isService())
+                    continue;
+                auto *item = new QListWidgetItem(oneLine(
+                    user.displayName.isEmpty() ? user.email
+                                               : u"%1 (%2)"_s.arg(user.displayName, user.email)));
+                item->setData(Qt::UserRole, user.email);
+                list->addItem(item);
+            }
+            list->sortItems();
+            tickTyped();
+        });
+    }
+
+    /// The type follows the name of the folder until the user sets it.
+    void addType()
+    {
+        QCheckBox *box = check(u"production"_s, tr("&Type"), tr("Mark its requests as production"),
+                               &ProtectionInput::production);
+        const auto following = connect(m_folder, &QComboBox::editTextChanged, box, [this, box] {
+            box->setChecked(looksLikeProduction(chosenValue(*m_folder)));
+        });
+        connect(box, &QCheckBox::clicked, box, [following] { disconnect(following); });
+    }
+
     void tryInput(ProtectionInput input)
     {
         input.dryRun = true;
@@ -152,7 +226,7 @@ private:
             });
     }
 
-    /// The button then accepts the objections that the user sees, and says so.
+    /// The button then accepts the objections that the user sees. It warns of a weaker rule.
     Outlook consider(const client::ApiResult<api::Protection> &answer)
     {
         m_accepted.clear();
@@ -169,7 +243,8 @@ private:
         }
         if (outlook.mistake && correctedFolder(typed().folder, *outlook.mistake).isEmpty())
             outlook.mistake.reset();
-        sendButton().setText(m_accepted.isEmpty() ? tr("&Protect folder") : tr("&Protect anyway"));
+        sendButton().setText(m_accepted.contains("weaken"_L1) ? tr("&Protect anyway")
+                                                              : tr("&Protect folder"));
         return outlook;
     }
 

@@ -3,12 +3,16 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/permission_text.h"
+#include "console/texts/rule_sentence.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/name_prefix.h"
+#include "shared/api/rule_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
+
+#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -65,22 +69,6 @@ QStringList conditionsOf(const api::Selector &selector, const NameOf &nameOf)
     return conditions;
 }
 
-QString requestsText(const api::Selector &selector, const NameOf &nameOf)
-{
-    const Access access = accessOf(selector);
-    QStringList conditions = conditionsOf(selector, nameOf);
-    if (selector.contains(u"secret_ref_prefix"_s))
-        conditions.prepend(tr("for secrets"));
-    if (conditions.isEmpty())
-        return access == Access::Any    ? tr("Applies to every request.")
-               : access == Access::Read ? tr("Applies to every read.")
-                                        : tr("Applies to every change.");
-    const QString what = access == Access::Any    ? tr("Applies to requests %1.")
-                         : access == Access::Read ? tr("Applies to reads %1.")
-                                                  : tr("Applies to changes %1.");
-    return what.arg(conditions.join(u' '));
-}
-
 /// Explains a path that matches nothing, or that could be a folder but is none.
 QString prefixAdvice(const api::NamePrefix &prefix)
 {
@@ -92,31 +80,35 @@ QString prefixAdvice(const api::NamePrefix &prefix)
     return u"%1 %2"_s.arg(advice, api::slashCaveat(prefix)).trimmed();
 }
 
-RuleEffect approvalsEffect(const api::Workflow &workflow, Access access, const NameOf &nameOf)
+/// True if a requester needs nobody else.
+bool letsOneActAlone(const api::Workflow &workflow)
+{
+    return api::approvalsNeeded(workflow) <= (workflow.allowSelfApproval ? 1 : 0);
+}
+
+QString approvalsEffect(const api::Workflow &workflow, Access access)
 {
     if (workflow.minApprovers == 0) {
         const QString what = access == Access::Write  ? tr("written")
                              : access == Access::Read ? tr("revealed")
                                                       : tr("written and revealed");
-        return {tr("0 approvals: values are %1 without anybody looking.").arg(what), Tone::Warning};
+        return tr("Values are %1 without anybody looking.").arg(what);
     }
-    const QString needed = counted(api::approvalsNeeded(workflow), tr("approval is needed"),
-                                   tr("approvals are needed"));
-    const QString from =
-        !workflow.furtherGroups.empty()
-            ? tr(": %1. A person counts once").arg(groupsText(workflow, nameOf))
-        : workflow.approverRoleId
-            ? u' ' + tr("from the role “%1”").arg(oneLine(nameOf(*workflow.approverRoleId)))
-            : QString();
     if (!workflow.allowSelfApproval)
-        return {
-            u"%1%2. %3"_s.arg(needed, from, tr("Requesters cannot approve their own requests."))};
-    if (api::approvalsNeeded(workflow) > 1)
-        return {u"%1%2. %3"_s.arg(needed, from, tr("One of them may be the requester's."))};
-    return {u"%1%2. %3"_s.arg(needed, from,
-                              tr("Approvers can approve their own requests, so nobody else has "
-                                 "to look.")),
-            Tone::Warning};
+        return tr("Nobody approves their own request.");
+    return letsOneActAlone(workflow)
+               ? tr("Approvers can approve their own requests, so nobody else has to look.")
+               : tr("One of the approvals may be the requester's.");
+}
+
+Sentence withNeeds(Sentence start, const QString &needs)
+{
+    // The name of a role can have a plus, too.
+    static const QRegularExpression plus(uR"( \+ (?=\d+ of ))"_s);
+    const QStringList groups = needs.split(plus);
+    for (qsizetype at = 0; at < groups.size(); ++at)
+        start.add(at == 0 ? QString() : tr(" and ")).add(groups[at], Stress::Bold);
+    return start.add(u"."_s);
 }
 
 QString freshLoginEffect(const api::Workflow &workflow, Access access)
@@ -136,8 +128,7 @@ QString accessEffect(const api::Workflow &workflow, Access access)
 {
     if (workflow.maxAccessSeconds == 0 || access == Access::Write)
         return {};
-    return tr("A read can ask for access for up to %1.")
-        .arg(api::accessLengthText(workflow.maxAccessSeconds));
+    return tr("Access lasts up to %1.").arg(api::accessLengthText(workflow.maxAccessSeconds));
 }
 
 QString emergencyEffect(const api::Workflow &workflow, const NameOf &nameOf)
@@ -157,36 +148,62 @@ QString sentences(const QStringList &each)
 
 } // namespace
 
+QString whereOf(const api::Selector &selector, const NameOf &nameOf)
+{
+    const auto project = selector.find(u"project_id"_s);
+    return api::whereText(selector, project == selector.end()
+                                        ? QString()
+                                        : valueOfBound(project->first, project->second, nameOf));
+}
+
+Sentence ruleSentence(const api::Selector &selector, const QString &where, const QString &needs)
+{
+    if (selector.empty())
+        return withNeeds(Sentence().add(tr("Every other request"), Stress::Bold).add(tr(" needs ")),
+                         needs);
+    // The text then begins with the reads or the changes.
+    if (accessOf(selector) != Access::Any)
+        return withNeeds(Sentence().add(where, Stress::Bold).add(tr(" need ")), needs);
+    return withNeeds(Sentence(tr("A request in "))
+                         .add(where.left(1).toLower() + where.mid(1), Stress::Bold)
+                         .add(tr(" needs ")),
+                     needs);
+}
+
+Sentence workflowSentence(const QString &needs)
+{
+    return withNeeds(tr("A request with this workflow needs "), needs);
+}
+
+QString termsOf(const api::Workflow &workflow, const api::Selector &selector)
+{
+    const Access access = accessOf(selector);
+    return sentences({approvalsEffect(workflow, access), accessEffect(workflow, access),
+                      freshLoginEffect(workflow, access)});
+}
+
 RuleEffect policyEffect(const api::Policy &policy, const std::optional<api::Workflow> &workflow,
                         const NameOf &nameOf)
 {
     const QString state =
         policy.enabled ? QString() : tr("Disabled: has no effect until you enable it.");
-    const QString requests = sentences({state, requestsText(policy.selector, nameOf),
-                                        prefixAdvice(api::namePrefixOf(policy.selector))});
+    const QString advice = prefixAdvice(api::namePrefixOf(policy.selector));
     if (!workflow)
-        return {sentences({requests, tr("Choose a workflow to see who must approve.")})};
+        return {sentences({state, tr("Choose a workflow to see who must approve."), advice})};
     if (!workflow->enabled)
-        return {sentences({requests, tr("But its workflow “%1” is disabled, so the "
-                                        "next matching policy decides.")
-                                         .arg(oneLine(workflow->name))}),
-                Tone::Warning};
-    const Access access = accessOf(policy.selector);
-    const RuleEffect approvals = approvalsEffect(*workflow, access, nameOf);
-    return {sentences({requests, approvals.text, accessEffect(*workflow, access),
-                       emergencyEffect(*workflow, nameOf), freshLoginEffect(*workflow, access)}),
-            policy.enabled ? approvals.tone : Tone::Info};
+        return {tr("The workflow is disabled, so the next rule that fits decides."), Tone::Warning};
+    const Sentence rule = ruleSentence(policy.selector, oneLine(whereOf(policy.selector, nameOf)),
+                                       oneLine(needsOf(*workflow, nameOf)));
+    return {sentences({state, rule.text, advice, termsOf(*workflow, policy.selector),
+                       emergencyEffect(*workflow, nameOf)}),
+            policy.enabled && letsOneActAlone(*workflow) ? Tone::Warning : Tone::Info};
 }
 
 RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
 {
-    const QString state =
-        workflow.enabled ? QString() : tr("Disabled: its policies have no effect.");
+    const QString state = workflow.enabled ? QString() : tr("Disabled: its rules have no effect.");
     const QString where =
-        workflow.isDefault
-            ? tr("This workflow applies to every request that no policy matches, and to the "
-                 "policies that use it.")
-            : tr("This workflow applies to the policies that use it.");
+        workflow.isDefault ? tr("It also decides every request that no rule fits.") : QString();
     const QString requestTime = durationText(workflow.requestTtlSeconds);
     const QString expiry =
         workflow.minApprovers == 0 ? QString()
@@ -196,11 +213,9 @@ RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
                  "values.")
                   .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
             : tr("Undecided requests expire after %1.").arg(requestTime);
-    const RuleEffect approvals = approvalsEffect(workflow, Access::Any, nameOf);
-    return {sentences({state, where, approvals.text, accessEffect(workflow, Access::Any),
-                       emergencyEffect(workflow, nameOf), freshLoginEffect(workflow, Access::Any),
-                       expiry}),
-            workflow.enabled ? approvals.tone : Tone::Info};
+    return {sentences({state, workflowSentence(oneLine(needsOf(workflow, nameOf))).text, where,
+                       termsOf(workflow, {}), emergencyEffect(workflow, nameOf), expiry}),
+            workflow.enabled && letsOneActAlone(workflow) ? Tone::Warning : Tone::Info};
 }
 
 RuleEffect withHolders(const RuleEffect &effect, const QString &roleName, int holders)
@@ -247,7 +262,7 @@ RuleEffect targetsEffect(const api::Environment &environment)
 {
     if (environment.targets.empty())
         return {tr("“%1” has no secrets. Requests belong to it only if the "
-                   "requester names it, so its policies can be avoided.")
+                   "requester names it, so its rules can be avoided.")
                     .arg(oneLine(environment.name)),
                 Tone::Warning};
     QStringList said{tr("Every request for these secrets belongs to “%1”, even if "

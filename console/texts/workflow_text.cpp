@@ -2,29 +2,19 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "shared/api/rule_text.h"
 
 #include <tuple>
 
 namespace sb::console {
 
-QString quorumText(const api::Workflow &workflow, const NameOf &nameOf)
+QString needsOf(const api::Workflow &workflow, const NameOf &nameOf)
 {
-    if (workflow.minApprovers == 0)
-        return tr("None");
-    if (!workflow.furtherGroups.empty())
-        return groupsText(workflow, nameOf);
-    if (!workflow.approverRoleId)
-        return QString::number(workflow.minApprovers);
-    return tr("%1 from the role “%2”")
-        .arg(QString::number(workflow.minApprovers), nameOf(*workflow.approverRoleId));
-}
-
-QString groupsText(const api::Workflow &workflow, const NameOf &nameOf)
-{
-    api::ApproverGroups groups = api::groupsOf(workflow);
-    for (api::ApproverGroup &group : groups)
-        group.roleName = group.roleId.isNull() ? QString() : nameOf(group.roleId);
-    return api::groupsText(groups);
+    api::Workflow named = workflow;
+    named.approverRoleName = workflow.approverRoleId ? nameOf(*workflow.approverRoleId) : QString();
+    for (api::ApproverGroup &group : named.furtherGroups)
+        group.roleName = nameOf(group.roleId);
+    return api::needsText(named);
 }
 
 QString wordOfChannelKind(const QString &kind)

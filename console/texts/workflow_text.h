@@ -6,10 +6,8 @@
 
 namespace sb::console {
 
-/// Returns e.g. `2 from the role “approver”`.
-[[nodiscard]] QString quorumText(const api::Workflow &workflow, const NameOf &nameOf);
-/// Returns `1 from “team” and 1 from “security”`, also for a workflow that is not saved.
-[[nodiscard]] QString groupsText(const api::Workflow &workflow, const NameOf &nameOf);
+/// Returns what a server would say about a workflow that is not saved: `2 of leads`.
+[[nodiscard]] QString needsOf(const api::Workflow &workflow, const NameOf &nameOf);
 /// Returns e.g. `14 days`, `1 hour 30 minutes` or `20 seconds`.
 [[nodiscard]] QString durationText(std::int64_t seconds);
 /// Returns e.g. `E-mail` for `email`.

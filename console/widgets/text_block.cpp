@@ -114,6 +114,12 @@ void TextBlock::applyMarks()
     if (m_open && marks.empty())
         marks.push_back({.size = m_sentence.text.size(), .stress = Stress::Link});
     m_links.clear();
+    // In a bold title, only the bold ranges stay so.
+    if (std::ranges::count(marks, Stress::Bold, &Sentence::Mark::stress) > 0) {
+        QTextCharFormat plain;
+        plain.setFontWeight(QFont::Normal);
+        cursorAround(document(), {.size = m_sentence.text.size()}).setCharFormat(plain);
+    }
     const auto apply = [this](const Sentence::Mark &mark, const QString &address) {
         const QTextCursor range = cursorAround(document(), mark);
         QTextCursor(range).setCharFormat(formatOf(mark.stress, address));

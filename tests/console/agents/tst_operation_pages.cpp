@@ -47,13 +47,11 @@ private Q_SLOTS:
         }
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
-        auto &environments = test::listIn(page, u"environments"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return environments.shownState() == u"table"_s; }));
+        const auto shown = [page] { return test::sectionIn(page, u"environment-prod"_s); };
         QCOMPARE(fixture.broker.value("SELECT type FROM environments WHERE name = 'prod'"),
                  u"prod"_s);
 
-        environments.view().selectSourceRow(0);
-        clickOn(page, u"editTargets"_s);
+        test::press(page, u"editTargets"_s);
         QPointer<console::EditDialogBase> targets =
             fixture.dialog<console::EditDialogBase>(u"editTargetsDialog"_s);
         QVERIFY(ConsoleFixture::waitFor(
@@ -84,11 +82,8 @@ private Q_SLOTS:
             fixture.broker.get(path, u"admin"_s).object().value("targets"_L1).toArray();
         QCOMPARE(claimed.size(), 2);
 
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return environments.view().table()->table().index(0, 2).data().toString().contains(
-                u"eu-1"_s);
-        }));
-        clickOn(page, u"editStage"_s);
+        QTRY_VERIFY(shown().contains(u"eu-1"_s));
+        test::press(page, u"editStage"_s);
         QPointer<console::EditDialogBase> edit =
             fixture.dialog<console::EditDialogBase>(u"editStageDialog"_s);
         auto *newStage = ConsoleFixture::child<QComboBox>(edit, u"type"_s);
@@ -98,11 +93,9 @@ private Q_SLOTS:
                  qPrintable(test::effectIn(edit)));
         clickOn(edit, u"send"_s);
         waitUntilClosed(edit.data());
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return environments.view().table()->table().index(0, 1).data() == u"Staging"_s;
-        }));
+        QTRY_VERIFY(shown().contains(u"Staging"_s));
 
-        clickOn(page, u"deleteEnvironment"_s);
+        test::press(page, u"deleteEnvironment"_s);
         dialog = fixture.dialog<console::ConfirmDialog>();
         typeInto(dialog, u"name"_s, u"prod"_s);
         clickOn(dialog, u"send"_s);

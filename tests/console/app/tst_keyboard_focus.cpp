@@ -47,25 +47,6 @@ private Q_SLOTS:
         }
     }
 
-    void aListBelowHasItsOwnFilter()
-    {
-        ConsoleFixture fixture;
-        fixture.signIn(u"admin"_s);
-        QCOMPARE(
-            fixture.broker.post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})").status,
-            201);
-        auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
-        test::chooseRow(page, u"shop"_s);
-        console::TablePanel &below = test::listIn(page, u"environments"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return below.isVisible(); }));
-        below.takeFocus();
-        QTest::keyClick(fixture.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
-        QCOMPARE(fixture.window().focusWidget(), &below.quickFilter());
-        page->panel().takeFocus();
-        QTest::keyClick(fixture.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
-        QCOMPARE(fixture.window().focusWidget(), &page->panel().quickFilter());
-    }
-
     void theListHasTheFocusAfterClearFilter()
     {
         ConsoleFixture fixture;

@@ -246,15 +246,11 @@ private Q_SLOTS:
         }));
         // The result of a test stands below its form.
         auto *policies = fixture.page<ObjectPage>(u"policies"_s);
-        chooseRow(policies, u"production"_s);
-        PolicySimulator &simulator = *policies->findChild<console::PolicySimulator *>();
-        for (QTabWidget *tabs : policies->findChildren<QTabWidget *>()) {
-            if (tabs->indexOf(&simulator) >= 0)
-                tabs->setCurrentWidget(&simulator);
-        }
+        test::clickOn(policies, u"testRequest"_s);
+        PolicySimulator &simulator = *fixture.dialog<PolicySimulator>();
         simulator.secret().setText(u"shop/database"_s);
-        test::clickOn(policies, u"simulate"_s);
-        const auto *verdict = ConsoleFixture::child<TextBlock>(&simulator, u"verdict"_s);
+        test::clickOn(&simulator, u"send"_s);
+        const auto *verdict = ConsoleFixture::child<Banner>(&simulator, u"verdict"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             return simulator.verdict().contains(u"You are the requester"_s) && isWhole(*verdict);
         }));

@@ -163,17 +163,6 @@ private Q_SLOTS:
         events.selectSourceRow(0);
         QVERIFY2(ConsoleFixture::waitFor([&] { return visibleRows(events) >= 6; }),
                  qPrintable(QString::number(visibleRows(events))));
-        auto *projects = fixture.page<console::ObjectPage>(u"projects"_s);
-        console::TableView &list = projects->panel().view();
-        QVERIFY(ConsoleFixture::waitFor([&] { return list.model()->rowCount() > 0; }));
-        list.selectSourceRow(0);
-        console::TableView &environments = test::listIn(projects, u"environments"_s).view();
-        // The list takes no more room than its rows need.
-        QVERIFY2(ConsoleFixture::waitFor([&] {
-                     return visibleRows(environments) >= 4 &&
-                            visibleRows(list) >= std::min(3, list.model()->rowCount());
-                 }),
-                 qPrintable(u"%1 and %2"_s.arg(visibleRows(list)).arg(visibleRows(environments))));
     }
 
     void aNoticeCoversNothingAndMovesNothing()

@@ -95,13 +95,13 @@ private Q_SLOTS:
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
         const auto tabs = [&] { return &fixture.window().currentPage()->heading().tabs(); };
         pages->setCurrentItem(pages->findItems(u"Rules"_s, Qt::MatchExactly).front());
-        QCOMPARE(fixture.window().currentPage()->info().id, u"coverage"_s);
-        QCOMPARE(tabs()->count(), 4);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"policies"_s);
+        QCOMPARE(tabs()->count(), 3);
         tabs()->setFocus();
         for (int step = 0; step < 2; ++step)
             QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Right);
         QCOMPARE(fixture.window().currentPage()->heading().title().text(), u"Rules"_s);
-        QCOMPARE(fixture.window().currentPage()->info().id, u"workflows"_s);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"projects"_s);
         QCOMPARE(pages->currentItem()->text(), u"Rules"_s);
 
         fixture.session().signOut();

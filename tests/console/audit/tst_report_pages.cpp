@@ -115,11 +115,11 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         for (const QString &pattern : {u"OPS-[0-9]+"_s, u""_s}) {
             test::chooseRow(page, u"standard"_s);
-            test::clickOn(page, u"editWorkflow"_s);
-            auto *dialog = fixture.dialog<console::FormDialog>(u"editWorkflowDialog"_s);
+            test::clickOn(page, u"editPolicy"_s);
+            auto *dialog = fixture.dialog<console::FormDialog>(u"editPolicyDialog"_s);
             test::settle(fixture.session());
             ConsoleFixture::child<QLineEdit>(dialog, u"justification_pattern"_s)->setText(pattern);
             const QPointer<QDialog> open(dialog);

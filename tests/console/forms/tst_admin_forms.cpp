@@ -100,23 +100,17 @@ private Q_SLOTS:
         page->panel().quickFilter().setText(u"hides the new one"_s);
         clickOn(page, u"newPolicy"_s);
         const QPointer<FormDialog> policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
-        typeInto(policy, u"name"_s, u"production"_s);
         test::boundIn(policy, u"environment"_s)->setEditText(u"prod"_s);
-        clickOn(policy, u"create-workflow_id"_s);
-        const QPointer<FormDialog> workflow = fixture.dialog<FormDialog>(u"editWorkflowDialog"_s);
-        ConsoleFixture::child<QSpinBox>(workflow, u"min_approvers"_s)->setValue(2);
-        clickOn(workflow, u"create-approver_role_id"_s);
+        ConsoleFixture::child<QSpinBox>(policy, u"min_approvers"_s)->setValue(2);
+        clickOn(policy, u"create-approver_role_id"_s);
         const QPointer<FormDialog> role = fixture.dialog<FormDialog>(u"editRoleDialog"_s);
         typeInto(role, u"name"_s, u"security"_s);
         clickOn(role, u"send"_s);
         waitUntilClosed(role.data());
-        QVERIFY(comesToSay(workflow, u"Nobody has the role “security” yet."_s));
-        grantFromWarning(fixture, workflow, u"bea"_s);
-        QVERIFY(comesToSay(workflow, u"Only 1 user has the role “security”."_s));
-        clickOn(workflow, u"send"_s);
-        waitUntilClosed(workflow.data());
-
-        QVERIFY(comesToSay(policy, u"2 approvals are needed from the role “security”."_s));
+        QVERIFY(comesToSay(policy, u"Nobody has the role “security” yet."_s));
+        grantFromWarning(fixture, policy, u"bea"_s);
+        QVERIFY(comesToSay(policy, u"Only 1 user has the role “security”."_s));
+        QVERIFY(comesToSay(policy, u"needs 2 of security."_s));
         grantFromWarning(fixture, policy, u"zoe"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !effectIn(policy).contains(u"Only"_s); }));
         clickOn(policy, u"send"_s);
@@ -128,11 +122,10 @@ private Q_SLOTS:
         // The new policy is selected. The role that counts is the workflow's. A grant with a scope
         // leaves out requests for a KV mount that its environment does not own.
         QVERIFY(ConsoleFixture::waitFor([&] {
-            return factIn(page, u"Can approve"_s) ==
-                   u"Only some of these requests: bea (security), zoe (security)"_s;
+            return test::sectionIn(page, u"approvers"_s)
+                .contains(u"Only for some requests: bea, zoe"_s);
         }));
-        QCOMPARE(factIn(page, u"Workflow"_s), u"production"_s);
-        QVERIFY(selectedRow(page).contains(u"environment: prod"_s));
+        QCOMPARE(test::detailIn(page, u"Workflow"_s), u"Environment prod"_s);
     }
 
     void anEndForALastingGrantIsWarnedAbout()
@@ -154,15 +147,16 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !factIn(page, u"Can approve"_s).isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return !test::sectionIn(page, u"approvers"_s).isEmpty(); }));
         fixture.addRole(u"security"_s, R"(["secret.approve"])");
         const QString role = fixture.broker.value("SELECT id FROM roles WHERE name = 'security'");
         const QByteArray body = R"({"name":"w","approver_role_id":")" + role.toUtf8() + R"("})";
         QCOMPARE(fixture.broker.post(u"/api/v1/workflows"_s, u"admin"_s, body).status, 201);
         clickOn(page, u"newPolicy"_s);
         auto *policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
-        chooseEntry(policy, u"workflow_id"_s, u"w (1 approval)"_s);
-        QVERIFY(comesToSay(policy, u"from the role “security”"_s));
+        chooseEntry(policy, u"workflow_id"_s, u"w (1 of security)"_s);
+        QVERIFY(comesToSay(policy, u"needs 1 of security"_s));
     }
 
     void withAMailServerANewWorkflowTellsPeople()
@@ -172,7 +166,7 @@ private Q_SLOTS:
             config.notifications.mail.from = u"sb@example.org"_s;
         });
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"workflows"_s), u"newWorkflow"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
         auto *dialog = fixture.dialog<FormDialog>();
         for (const QString &channel : {u"email:approvers"_s, u"email:requester"_s})
             QTRY_VERIFY(ConsoleFixture::child<QCheckBox>(dialog, channel)->isChecked());
@@ -183,8 +177,8 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
-        clickOn(page, u"newWorkflow"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
+        test::press(page, u"newWorkflow"_s);
         QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
         // What a screen with 1920×1080 pixels has at 150 %, without a title bar and a panel.
         constexpr int lowScreen = 660;
@@ -438,14 +432,12 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         QVERIFY(ConsoleFixture::waitFor([&] { return selectedRow(page).contains(u"zoo"_s); }));
-        // Also in a list that is a part of the details.
         clickOn(page, u"newEnvironment"_s);
         dialog = fixture.dialog<FormDialog>();
         typeInto(dialog, u"name"_s, u"prod"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::listIn(page, u"environments"_s).view().currentSourceRow() == 0; }));
+        QTRY_VERIFY(!test::sectionIn(page, u"environment-prod"_s).isEmpty());
     }
 };
 

@@ -208,12 +208,10 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(page, u"shop"_s);
-        console::TablePanel &list = test::listIn(page, u"environments"_s);
-        const auto shown = [&] { return list.filter().table().index(0, 3).data().toString(); };
-        QTRY_COMPARE(shown(), u"None"_s);
-        list.view().selectSourceRow(0);
+        const auto shown = [&] { return test::storyIn(page).section(u"Watch"_s, -1); };
+        QTRY_VERIFY(shown().contains(u"None"_s));
         const auto edit = [&](const std::function<void(QWidget *)> &change) {
-            clickOn(page, u"editWatch"_s);
+            test::press(page, u"editWatch"_s);
             auto *form = fixture.dialog<console::EditDialogBase>();
             test::settle(fixture.session());
             change(form);
@@ -227,7 +225,7 @@ private Q_SLOTS:
             ConsoleFixture::child<QComboBox>(form, u"channelKind"_s)->setCurrentText(u"Slack"_s);
             test::typeInto(form, u"channelAddress"_s, u"https://hooks.example.org/T1/token"_s);
         });
-        QVERIFY2(shown().startsWith(u"Due after 90 days; Slack"_s), qPrintable(shown()));
+        QVERIFY2(shown().contains(u"Due after 90 days; Slack"_s), qPrintable(shown()));
 
         // What the user leaves alone stays as it is, also an age with hours and a whole URL.
         QCOMPARE(fixture.broker

@@ -6,8 +6,10 @@
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QFileDialog>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QSpinBox>
 #include <QTest>
@@ -53,7 +55,7 @@ struct CoveredShop : ConsoleFixture
     {
         auto *list = page<console::ObjectPage>(pageId);
         test::chooseRow(list, row);
-        clickOn(list, button);
+        test::press(list, button);
         auto *form = dialog<console::FormDialog>();
         test::settle(session());
         return form;
@@ -96,7 +98,7 @@ private Q_SLOTS:
         shop.signIn(u"ida"_s);
         auto *page = shop.page<console::ObjectPage>(u"coverage"_s);
         test::chooseRow(page, u"shop/prod/"_s);
-        QVERIFY(test::factIn(page, u"Change"_s).startsWith(u"2 approvers"_s));
+        QVERIFY(test::sectionIn(page, u"needs"_s).contains(u"A change needs 2 approvers"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(page, u"gaps"_s)
                     ->text()
                     .contains(u"kv/crm/prod/"_s));
@@ -146,10 +148,7 @@ private Q_SLOTS:
         shop.signIn(u"admin"_s);
         auto *projects = shop.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(projects, u"crm"_s);
-        console::TablePanel &environments = test::listIn(projects, u"environments"_s);
-        QTRY_COMPARE(environments.filter().rowCount(), 1);
-        environments.view().selectSourceRow(0);
-        clickOn(projects, u"editTargets"_s);
+        test::press(projects, u"editTargets"_s);
         const QPointer<console::FormDialog> form = shop.dialog<console::FormDialog>();
         QTRY_VERIFY(ConsoleFixture::child<QLineEdit>(form, u"path"_s)->isEnabled());
         auto *provider = ConsoleFixture::child<QComboBox>(form, u"provider"_s);
@@ -195,7 +194,7 @@ private Q_SLOTS:
         console::FormDialog *form = shop.openFor(u"policies"_s, u"careful"_s, u"editPolicy"_s);
         test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"shop/prd/"_s);
         QVERIFY(warns(form));
-        form = shop.openFor(u"workflows"_s, u"careful"_s, u"editWorkflow"_s);
+        form = shop.openFor(u"policies"_s, u"careful"_s, u"editPolicy"_s);
         ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(1);
         QVERIFY(warns(form));
         QCOMPARE(shop.broker.count("policy_rules WHERE name = 'shop' AND enabled"), 1);
@@ -207,7 +206,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("button");
         QTest::newRow("question") << u"policies"_s << u"disablePolicy"_s;
         QTest::newRow("deletion") << u"policies"_s << u"deletePolicy"_s;
-        QTest::newRow("form") << u"workflows"_s << u"editWorkflow"_s;
+        QTest::newRow("form") << u"policies"_s << u"editPolicy"_s;
     }
 
     void anUnknownEffectNeedsASecondStepAndIsShownAfterwards()
@@ -362,6 +361,35 @@ private Q_SLOTS:
                  qPrintable(said));
     }
 
+    void approversAreTickedAndProductionIsPreset()
+    {
+        CoveredShop shop;
+        shop.signIn(u"admin"_s);
+        const std::unique_ptr<QDialog> form(
+            console::protectFolder(shop.session(), u"shop/prod/"_s));
+        form->show();
+        auto *production = ConsoleFixture::child<QCheckBox>(form.get(), u"production"_s);
+        auto *folder = ConsoleFixture::child<QComboBox>(form.get(), u"folder"_s);
+        QVERIFY(production->isChecked());
+        for (const QString &name : {u"shop/non-prod/"_s, u"shop/products/"_s, u"shop/prod/"_s}) {
+            folder->setEditText(name);
+            QCOMPARE(production->isChecked(), name == "shop/prod/"_L1);
+        }
+        auto *people = ConsoleFixture::child<QListWidget>(form.get(), u"people"_s);
+        QTRY_VERIFY(people->count() > 0);
+        people->setCurrentItem(people->findItems(u"approver@"_s, Qt::MatchContains).at(0));
+        QTest::keyClick(people, Qt::Key_Space);
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(form.get(), u"approvers"_s)->text(),
+                 u"approver@example.org"_s);
+        // The folder needs two approvals so far.
+        QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"WEAKER"_s));
+        QCOMPARE(ConsoleFixture::child<QPushButton>(form.get(), u"send"_s)->text(),
+                 u"&Protect anyway"_s);
+        ConsoleFixture::click(production);
+        folder->setEditText(u"crm/prod/"_s);
+        QVERIFY(!production->isChecked());
+    }
+
     void anObjectionIsAcceptedOnlyOnceItIsSeen()
     {
         CoveredShop shop;
@@ -376,7 +404,7 @@ private Q_SLOTS:
         send->click();
         const QString said = ConsoleFixture::awaitPreview(form.get());
         QVERIFY2(said.contains(u"Requests need 5 approvals"_s), qPrintable(said));
-        QCOMPARE(send->text(), u"&Protect anyway"_s);
+        QCOMPARE(send->text(), u"&Protect folder"_s);
         test::settle(shop.session());
         QCOMPARE(shop.broker.count("policy_rules"), before);
         ConsoleFixture::click(send);

@@ -1,18 +1,16 @@
-// Pages for workflows and policies, and the policy simulator.
+// The list of rules, their form, and the test of a request.
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/duration_field.h"
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/policies/policy_simulator.h"
-#include "console/widgets/reading_area.h"
-#include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QScrollBar>
 #include <QSpinBox>
 #include <QTest>
 
@@ -21,6 +19,7 @@ using namespace sb;
 using test::chooseRow;
 using test::clickOn;
 using test::ConsoleFixture;
+using test::press;
 using test::Reply;
 using test::typeInto;
 using test::waitUntilClosed;
@@ -54,6 +53,41 @@ QJsonObject objectAt(ConsoleFixture &fixture, const QString &path)
     return fixture.broker.get(path, u"admin"_s).object();
 }
 
+/// The name stands under “Advanced”.
+void nameRule(QWidget *dialog, const QString &name)
+{
+    ConsoleFixture::child<QToolButton>(dialog, u"advanced"_s)->setChecked(true);
+    typeInto(dialog, u"name"_s, name);
+}
+
+/// Opens the form of the rule, and waits for its content.
+QPointer<console::EditDialogBase> formOf(ConsoleFixture &fixture, const QString &row)
+{
+    auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
+    chooseRow(page, row);
+    press(page, u"editPolicy"_s);
+    auto *form = fixture.dialog<console::EditDialogBase>();
+    test::settle(fixture.session());
+    return form;
+}
+
+console::PolicySimulator &simulatorOf(ConsoleFixture &fixture)
+{
+    clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"testRequest"_s);
+    return *fixture.dialog<console::PolicySimulator>();
+}
+
+void moveTo(ConsoleFixture &fixture, const QString &place)
+{
+    press(fixture.page<console::ObjectPage>(u"policies"_s), u"movePolicy"_s);
+    auto *form = fixture.dialog<console::FormDialog>(u"moveRuleDialog"_s);
+    QVERIFY(test::effectIn(form).contains(u"“sbctl apply” resets it"_s));
+    auto *places = ConsoleFixture::child<QComboBox>(form, u"place"_s);
+    places->setCurrentIndex(places->findText(place, Qt::MatchStartsWith));
+    clickOn(form, u"send"_s);
+    waitUntilClosed(form);
+}
+
 bool comesToDoubt(QWidget *dialog, const QString &text)
 {
     const auto *doubt = ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s);
@@ -69,49 +103,12 @@ class TestRulePages : public QObject
 
 private Q_SLOTS:
 
-    void aRequestIsTestedInASmallWindow()
-    {
-        ConsoleFixture fixture;
-        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "w", 1), "{}", 300);
-        fixture.signIn(u"admin"_s);
-        fixture.window().resize(1024, 768);
-        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
-        console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
-        QTabWidget *tabs = nullptr;
-        for (QTabWidget *each : page->findChildren<QTabWidget *>()) {
-            if (each->indexOf(&simulator) >= 0)
-                tabs = each;
-        }
-        QVERIFY(tabs);
-        tabs->setCurrentWidget(&simulator);
-        const auto isWhole = [](const QWidget &widget) {
-            return widget.visibleRegion().boundingRect().size() == widget.size();
-        };
-        auto *ask = ConsoleFixture::child<QPushButton>(&simulator, u"simulate"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return isWhole(simulator.secret()) && isWhole(*ask); }));
-        simulator.secret().setText(u"shop/database"_s);
-        ConsoleFixture::click(ask);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"production"_s); }));
-        // The list has room to spare, so the result hides no field once it has its place.
-        test::settle(fixture.session());
-        const auto *area = simulator.findChild<console::ReadingArea *>();
-        QVERIFY(area);
-        constexpr int fewPixels = 5;
-        QVERIFY2(ConsoleFixture::waitFor(
-                     [&] { return area->verticalScrollBar()->maximum() < fewPixels; }),
-                 qPrintable(QString::number(area->verticalScrollBar()->maximum())));
-    }
-
     void aWorkflowIsMadeChangedAndDeleted()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
-        clickOn(page, u"newWorkflow"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
+        press(page, u"newWorkflow"_s);
         QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
         typeInto(dialog, u"name"_s, u"two of us"_s);
         ConsoleFixture::child<QSpinBox>(dialog, u"min_approvers"_s)->setValue(2);
@@ -121,7 +118,7 @@ private Q_SLOTS:
         auto *freshLogin = ConsoleFixture::child<QComboBox>(dialog, u"fresh_login_seconds"_s);
         freshLogin->setCurrentIndex(freshLogin->findData(qint64{900}));
         const QString effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
-        QVERIFY2(effect.contains(u"2 approvals are needed"_s) &&
+        QVERIFY2(effect.contains(u"needs 2 approvers"_s) &&
                      effect.contains(u"expire after 2 days"_s),
                  qPrintable(effect));
         clickOn(dialog, u"send"_s);
@@ -159,9 +156,9 @@ private Q_SLOTS:
         fixture.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
         const QString path = u"/api/v1/workflows/"_s + workflowOf(fixture.broker, "careful", 1);
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
-        for (const QString &role : {u"security"_s, u"None"_s}) {
-            const bool isAdded = role != "None"_L1;
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
+        for (const QString &role : {u"security"_s, u"nobody else"_s}) {
+            const bool isAdded = role == "security"_L1;
             chooseRow(page, u"careful"_s);
             clickOn(page, u"editWorkflow"_s);
             const QPointer<console::EditDialogBase> dialog =
@@ -177,9 +174,7 @@ private Q_SLOTS:
             QVERIFY(ConsoleFixture::waitFor([&] {
                 return effect->text().contains(u"Nobody has the role “security” yet."_s) == isAdded;
             }));
-            QCOMPARE(effect->text().contains(
-                         u"3 approvals are needed: 1 from any approver and 2 from “security”."_s),
-                     isAdded);
+            QCOMPARE(effect->text().contains(u"needs 1 approver and 2 of security."_s), isAdded);
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
             const QJsonValue groups = objectAt(fixture, path).value("further_groups"_L1);
@@ -187,42 +182,22 @@ private Q_SLOTS:
         }
     }
 
-    void aWorkflowNamesItsPolicies()
-    {
-        ConsoleFixture fixture;
-        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "careful", 2), "{}", 100);
-        workflowOf(fixture.broker, "at once", 0);
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
-        chooseRow(page, u"careful"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            const auto texts = page->findChildren<console::TextBlock *>();
-            return std::any_of(texts.begin(), texts.end(), [](const console::TextBlock *text) {
-                return text->isVisible() && text->accessibleName() == "Used by"_L1 &&
-                       text->toPlainText() == "production"_L1;
-            });
-        }));
-        const auto *deletion = ConsoleFixture::child<QPushButton>(page, u"deleteWorkflow"_s);
-        QVERIFY(!deletion->isEnabled());
-        // Without approvals, no other person looks at a request.
-        chooseRow(page, u"nobody decides"_s);
-        QVERIFY(deletion->isEnabled());
-    }
-
     void aNewPolicyLetsNothingThroughByItself()
     {
         ConsoleFixture fixture;
         workflowOf(fixture.broker, "at once", 0);
-        fixture.signIn(u"admin"_s);
+        fixture.addRole(u"rulers"_s, R"(["policy.edit"])");
+        fixture.broker.addUser(u"ruth"_s, {u"rulers"_s});
+        fixture.signIn(u"ruth"_s);
         auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         clickOn(page, u"newPolicy"_s);
         QPointer<console::EditDialogBase> dialog =
             fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
         auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return workflow->findText(u"at once (0 approvals)"_s) >= 0; }));
+            [&] { return workflow->findText(u"at once (no approval)"_s) >= 0; }));
         QCOMPARE(workflow->currentIndex(), -1);
-        typeInto(dialog, u"name"_s, u"everything"_s);
+        nameRule(dialog, u"everything"_s);
         clickOn(dialog, u"send"_s);
         auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-workflow_id"_s);
         QVERIFY(fault->isVisible());
@@ -231,14 +206,13 @@ private Q_SLOTS:
         QTest::keyClick(workflow, Qt::Key_Down);
         QVERIFY(!fault->isVisible());
 
-        workflow->setCurrentIndex(workflow->findText(u"at once (0 approvals)"_s));
+        workflow->setCurrentIndex(workflow->findText(u"at once (no approval)"_s));
         QCOMPARE(test::effectIn(dialog),
-                 u"Applies to every request. 0 approvals: values are written and "
+                 u"Every other request needs no approval. Values are written and "
                  "revealed without anybody looking."_s);
         test::boundIn(dialog, u"environment"_s)->setEditText(u"dev"_s);
-        QVERIFY2(
-            test::effectIn(dialog).startsWith(u"Applies to requests in the environment “dev”."_s),
-            qPrintable(test::effectIn(dialog)));
+        QVERIFY2(test::effectIn(dialog).startsWith(u"A request in environment dev needs"_s),
+                 qPrintable(test::effectIn(dialog)));
         // Only fields with choices have an arrow.
         QVERIFY(test::boundIn(dialog, u"cluster_name"_s)->property("plain").toBool());
         QVERIFY(!test::boundIn(dialog, u"provider_type"_s)->property("plain").toBool());
@@ -257,9 +231,9 @@ private Q_SLOTS:
         clickOn(page, u"newPolicy"_s);
         QPointer<console::EditDialogBase> dialog =
             fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        typeInto(dialog, u"name"_s, u"production"_s);
+        nameRule(dialog, u"production"_s);
         auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
-        const QString careful = u"careful (2 approvals)"_s;
+        const QString careful = u"careful (2 approvers)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
         test::boundIn(dialog, u"environment"_s)->setEditText(u"prod"_s);
@@ -281,7 +255,7 @@ private Q_SLOTS:
         dialog = fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
         auto *priority = ConsoleFixture::child<QSpinBox>(dialog, u"priority"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return priority->isEnabled(); }));
-        typeInto(dialog, u"name"_s, u"all of production"_s);
+        nameRule(dialog, u"all of production"_s);
         policy.insert(u"priority"_s, 70);
         QCOMPARE(
             fixture.broker
@@ -301,6 +275,66 @@ private Q_SLOTS:
         QCOMPARE(objectAt(fixture, path).value("name"_L1).toString(), u"all of production"_s);
     }
 
+    void aSharedWorkflowChangesOnlyAsTheUserSays()
+    {
+        ConsoleFixture fixture;
+        const QString shared = workflowOf(fixture.broker, "one", 1);
+        for (const QByteArray name : {"one", "two", "three"})
+            policyOf(fixture.broker, name, shared, R"({"secret_ref_prefix":")" + name + R"(/"})",
+                     100);
+        fixture.signIn(u"admin"_s);
+        const auto change = [&](const QString &row, int approvals, const QString &question,
+                                int answer) {
+            const auto form = formOf(fixture, row);
+            auto *which = ConsoleFixture::child<QComboBox>(form, u"shared"_s);
+            QVERIFY(!which->isVisible());
+            ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(approvals);
+            clickOn(form, u"send"_s);
+            QVERIFY(ConsoleFixture::child<QLabel>(form, u"fault-shared"_s)->isVisible());
+            QCOMPARE(which->placeholderText(), question);
+            which->setCurrentIndex(answer);
+            clickOn(form, u"send"_s);
+            waitUntilClosed(form.data());
+        };
+        const auto needs = [&] {
+            return fixture.broker.value("SELECT string_agg(p.name || ':' || w.name || ':' || "
+                                        "w.min_approvers, ',' ORDER BY p.name) FROM "
+                                        "policy_rules p JOIN workflow_definitions w ON w.id = "
+                                        "p.workflow_id WHERE NOT p.is_system");
+        };
+        change(u"Folder one/"_s, 2, u"Change all 3 rules, or only this one?"_s, 1);
+        QCOMPARE(needs(), u"one:one 2:2,three:one:1,two:one:1"_s);
+        change(u"Folder two/"_s, 0, u"Change all 2 rules, or only this one?"_s, 0);
+        QCOMPARE(needs(), u"one:one 2:2,three:one:0,two:one:0"_s);
+    }
+
+    void aRuleThatIsHalfSavedSaysSoAndGoesOn()
+    {
+        test::ProxiedFixture fixture;
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
+        const QPointer<console::FormDialog> form = fixture.dialog<console::FormDialog>();
+        // The dry run finds a mistake before anything is saved.
+        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"shop/"_s);
+        nameRule(form, u"match-all (system default)"_s);
+        clickOn(form, u"send"_s);
+        QTRY_VERIFY(ConsoleFixture::child<QLabel>(form, u"fault-name"_s)->isVisible());
+        QCOMPARE(fixture.broker.count("workflow_definitions"), 1);
+
+        nameRule(form, {});
+        fixture.proxy.spoil("POST /api/v1/policies", {.status = 500});
+        clickOn(form, u"send"_s);
+        const auto *note = ConsoleFixture::child<console::Banner>(form, u"note"_s);
+        QTRY_VERIFY(note->text().startsWith(u"The workflow “Folder shop/” is saved"_s));
+        fixture.proxy.spoilNothing();
+        clickOn(form, u"send"_s);
+        waitUntilClosed(form.data());
+        QCOMPARE(fixture.broker.count("workflow_definitions"), 2);
+        QCOMPARE(fixture.broker.count("policy_rules p JOIN workflow_definitions w ON w.id = "
+                                      "p.workflow_id AND w.name = p.name"),
+                 1);
+    }
+
     void aPolicyThatWouldNeverApplyIsOfferedAHigherPriority()
     {
         ConsoleFixture fixture;
@@ -309,9 +343,9 @@ private Q_SLOTS:
         clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
         const QPointer<console::EditDialogBase> dialog =
             fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        typeInto(dialog, u"name"_s, u"billing"_s);
+        nameRule(dialog, u"billing"_s);
         auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
-        const QString careful = u"careful (2 approvals)"_s;
+        const QString careful = u"careful (2 approvers)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
         test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
@@ -339,14 +373,14 @@ private Q_SLOTS:
         clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
         const QPointer<console::EditDialogBase> dialog =
             fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        typeInto(dialog, u"name"_s, u"billing"_s);
+        nameRule(dialog, u"billing"_s);
         auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
-        const QString lax = u"lax (1 approval)"_s;
+        const QString lax = u"lax (1 approver)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(lax) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(lax));
         test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"takes requests from the policy “strict”"_s));
+        QVERIFY(comesToDoubt(dialog, u"takes requests from the rule “strict”"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
                     ->findChild<QPushButton *>()
                     ->isHidden());
@@ -367,10 +401,7 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"second"_s);
         QCOMPARE(page->panel().view().currentSourceRow(), 1);
-        clickOn(page, u"movePolicyUp"_s);
-        auto *confirm = fixture.dialog<console::ConfirmDialog>();
-        clickOn(confirm, u"send"_s);
-        waitUntilClosed(confirm);
+        moveTo(fixture, u"Above rule 1"_s);
         const QString path = u"/api/v1/policies/"_s + second;
         QCOMPARE(objectAt(fixture, path).value("priority"_L1).toInt(), 310);
         QVERIFY(ConsoleFixture::waitFor([&] {
@@ -378,10 +409,7 @@ private Q_SLOTS:
             return table.rowCount() > 0 && table.rowId(0) == second;
         }));
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
-        clickOn(page, u"movePolicyDown"_s);
-        confirm = fixture.dialog<console::ConfirmDialog>();
-        clickOn(confirm, u"send"_s);
-        waitUntilClosed(confirm);
+        moveTo(fixture, u"Below rule 2"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             const auto &table = page->panel().view().table()->table();
             return table.rowCount() > 1 && table.rowId(1) == second;
@@ -389,8 +417,8 @@ private Q_SLOTS:
         // The same policy is still selected, at its new position.
         QCOMPARE(page->panel().view().currentSourceRow(), 1);
 
-        clickOn(page, u"disablePolicy"_s);
-        confirm = fixture.dialog<console::ConfirmDialog>();
+        press(page, u"disablePolicy"_s);
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(objectAt(fixture, path).value("enabled"_L1).toBool(), false);
@@ -415,7 +443,7 @@ private Q_SLOTS:
         QTest::mouseMove(rows, middleOf(1));
         QTest::mouseMove(rows, middleOf(1) - QPoint(0, 5));
         QTest::mouseRelease(rows, Qt::LeftButton, {}, middleOf(1) - QPoint(0, 5));
-        auto *confirm = fixture.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::FormDialog>(u"moveRuleDialog"_s);
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         const auto &table = view.table()->table();
@@ -424,72 +452,37 @@ private Q_SLOTS:
         QCOMPARE(table.rowId(2), second);
     }
 
-    void theSimulatorStandsBesideTheListWhereThereIsRoom()
-    {
-        ConsoleFixture fixture;
-        fixture.window().resize(1600, 900);
-        policyOf(fixture.broker, "first", workflowOf(fixture.broker, "w", 1), "{}", 10);
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        chooseRow(page, u"first"_s);
-        auto *tabs = page->findChild<QTabWidget *>();
-        QCOMPARE(tabs->indexOf(page->findChild<console::PolicySimulator *>()), -1);
-        QVERIFY(page->findChild<console::PolicySimulator *>()->isVisible());
-        fixture.window().resize(fixture.window().minimumSize());
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return tabs->indexOf(page->findChild<console::PolicySimulator *>()) >= 0; }));
-    }
-
     void theSimulatorMarksThePolicyThatApplies()
     {
         ConsoleFixture fixture;
-        fixture.window().resize(1600, 900);
         policyOf(fixture.broker, "vault shop", workflowOf(fixture.broker, "careful", 2),
                  R"({"provider_type":"vault","secret_ref_prefix":"shop/"})", 200);
-        const QString files =
-            policyOf(fixture.broker, "files", workflowOf(fixture.broker, "lax", 1),
-                     R"({"provider_type":"file"})", 150);
+        policyOf(fixture.broker, "files", workflowOf(fixture.broker, "lax", 1),
+                 R"({"provider_type":"file"})", 150);
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"files"_s);
-        console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
-        clickOn(page, u"simulate"_s);
-        QCOMPARE(simulator.verdict(), u"Enter the path of a secret."_s);
+        console::PolicySimulator &simulator = simulatorOf(fixture);
+        clickOn(&simulator, u"send"_s);
+        QCOMPARE(simulator.problem(), u"Enter the path of a secret."_s);
         simulator.secret().setText(u"shop/database"_s);
         simulator.provider().setCurrentIndex(simulator.provider().findData(u"vault"_s));
-        clickOn(page, u"simulate"_s);
+        clickOn(&simulator, u"send"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"vault shop"_s); }));
         QVERIFY2(simulator.verdict().contains(u"2 approvals"_s), qPrintable(simulator.verdict()));
-        const auto &table = page->panel().view().table()->table();
-        const auto results = [&] {
-            QStringList texts;
-            for (int column = 0; column < table.columnCount(); ++column) {
-                for (int row = 0; table.columnId(column) == u"test"_s && row < 2; ++row)
-                    texts.append(table.index(row, column).data().toString());
-            }
-            return texts;
-        };
-        QCOMPARE(results(), (QStringList{u"Applies"_s, u"Provider: vault, not file"_s}));
+        const QString tried = test::cardIn(&simulator);
+        QVERIFY2(tried.contains(u"vault shop, Decides\nfiles, Provider: vault, not file"_s),
+                 qPrintable(tried));
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
-
-        // The result follows a change of the policies.
-        QCOMPARE(fixture.broker.call("DELETE", u"/api/v1/policies/"_s + table.rowId(0), u"admin"_s)
-                     .status,
-                 204);
-        page->refreshAll();
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return !simulator.verdict().contains(u"vault shop"_s); }));
-        // It disappears when the form no longer describes the tested request.
+        // The result disappears when the form no longer describes the tested request.
         simulator.secret().setText(u"shop/search"_s);
-        QCOMPARE(table.rowId(0), files);
-        QCOMPARE(results().front(), QString());
+        QCOMPARE(simulator.verdict() + test::cardIn(&simulator), QString());
     }
 
     void aKnownSecretFillsTheSimulator()
     {
         ConsoleFixture fixture;
-        fixture.window().resize(1600, 900);
         const auto agent = fixture.broker.mintAgent();
         const auto reported =
             fixture.broker.asAgent(agent, "POST", u"/secrets/bulk"_s,
@@ -497,57 +490,13 @@ private Q_SLOTS:
                 "provider_config":{"kvMount":"kv"},"items":[{"secret_ref":"shop/database"}]})");
         QVERIFY2(reported.status / 100 == 2, reported.body.constData());
         fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
+        console::PolicySimulator &simulator = simulatorOf(fixture);
         simulator.secret().setFocus();
         QTest::keyClicks(&simulator.secret(), u"shop/database"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !simulator.place().value().empty(); }));
         QCOMPARE(simulator.provider().currentData().toString(), u"vault"_s);
         QCOMPARE(simulator.place().value(),
                  (api::Scope{{u"cluster_name"_s, u"eu-1"_s}, {u"kv_mount"_s, u"kv"_s}}));
-    }
-
-    void aPolicySaysWhoCanApprove()
-    {
-        ConsoleFixture fixture;
-        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "w", 1),
-                 R"({"environment":"prod","provider_type":"file"})", 200);
-        policyOf(fixture.broker, "tests", workflowOf(fixture.broker, "at once", 0),
-                 R"({"environment":"test"})", 100);
-        fixture.broker.grant(fixture.broker.addUser(u"zoe"_s), u"approver"_s,
-                             R"({"secret_ref_prefix":"shop/"})");
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        const auto approvers = [page] {
-            for (const console::TextBlock *value : page->findChildren<console::TextBlock *>()) {
-                if (value->isVisible() && value->accessibleName() == "Can approve"_L1)
-                    return value->toPlainText();
-            }
-            return QString();
-        };
-        chooseRow(page, u"production"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !approvers().isEmpty(); }));
-        QCOMPARE(approvers(), u"admin (admin), approver (approver)\n"
-                              "Only some of these requests: zoe (approver)"_s);
-        chooseRow(page, u"tests"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return approvers().isEmpty(); }));
-    }
-
-    void whatLintFindsStandsAtThePolicy()
-    {
-        ConsoleFixture fixture;
-        const QString workflow = workflowOf(fixture.broker, "w", 1);
-        policyOf(fixture.broker, "everything first", workflow, "{}", 500);
-        policyOf(fixture.broker, "never reached", workflow, R"({"secret_ref_prefix":"shop"})", 400);
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        chooseRow(page, u"never reached"_s);
-        const auto &table = page->panel().view().table()->table();
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            const int row = page->panel().view().currentSourceRow();
-            return row >= 0 &&
-                   !table.index(row, table.columnCount() - 1).data().toString().isEmpty();
-        }));
     }
 };
 

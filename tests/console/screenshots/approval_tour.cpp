@@ -135,10 +135,10 @@ public:
     void administrator()
     {
         m_fixture.signIn(u"ann"_s);
-        auto *workflows = m_fixture.page<console::ObjectPage>(u"workflows"_s);
+        auto *workflows = m_fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(workflows, u"team and security"_s);
         m_photographer.shoot(u"workflows-groups"_s);
-        clickOn(workflows, u"editWorkflow"_s);
+        clickOn(workflows, u"editPolicy"_s);
         auto *form = m_fixture.dialog<console::FormDialog>();
         m_photographer.shoot(*form, u"edit-workflow-groups"_s);
         auto *advanced = ConsoleFixture::child<QToolButton>(form, u"advanced"_s);

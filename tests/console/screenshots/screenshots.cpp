@@ -349,29 +349,23 @@ public:
     void rules()
     {
         m_fixture.signIn(u"ann"_s);
-        auto *workflows = m_fixture.page<console::ObjectPage>(u"workflows"_s);
-        test::chooseRow(workflows, u"two of us"_s);
-        shoot(u"workflows"_s);
-        open<console::EditDialogBase>(workflows, u"editWorkflow"_s, u"edit-workflow"_s);
-        newWorkflow(*workflows);
         auto *policies = m_fixture.page<console::ObjectPage>(u"policies"_s);
+        test::chooseRow(policies, u"Everything else"_s);
+        newWorkflow(*policies);
         test::chooseRow(policies, u"production"_s);
         shoot(u"policies"_s);
         open<console::EditDialogBase>(policies, u"editPolicy"_s, u"edit-policy"_s);
         open<console::EditDialogBase>(policies, u"newPolicy"_s, u"new-policy"_s);
-        // In a narrow window, the simulator is in a tab.
-        for (QTabWidget *tabs : policies->findChildren<QTabWidget *>()) {
-            if (tabs->indexOf(policies->findChild<console::PolicySimulator *>()) >= 0)
-                tabs->setCurrentWidget(policies->findChild<console::PolicySimulator *>());
-        }
-        policies->findChild<console::PolicySimulator *>()->secret().setText(u"shop/database"_s);
-        test::clickOn(policies, u"simulate"_s);
-        shoot(u"policies-simulator"_s);
+        open<QDialog>(policies, u"movePolicy"_s, u"move-policy"_s);
+        test::clickOn(policies, u"testRequest"_s);
+        auto *simulator = m_fixture.dialog<console::PolicySimulator>();
+        simulator->secret().setText(u"shop/database"_s);
+        test::clickOn(simulator, u"send"_s);
+        ConsoleFixture::waitFor([&] { return !simulator->verdict().isEmpty(); });
+        shootAndClose<console::PolicySimulator>(u"policies-simulator"_s);
         auto *projects = m_fixture.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(projects, u"kundenportal"_s);
-        ConsoleFixture::waitFor(
-            [&] { return test::listIn(projects, u"environments"_s).filter().rowCount() > 0; });
-        test::listIn(projects, u"environments"_s).view().selectSourceRow(0);
+        ConsoleFixture::waitFor([&] { return test::offers(projects, u"editTargets"_s); });
         shoot(u"projects"_s);
         open<console::EditDialogBase>(projects, u"newProject"_s, u"new-project"_s);
         open<console::EditDialogBase>(projects, u"newEnvironment"_s, u"new-environment"_s);
@@ -466,7 +460,7 @@ private:
 
     void newWorkflow(console::ObjectPage &workflows)
     {
-        test::clickOn(&workflows, u"newWorkflow"_s);
+        test::press(&workflows, u"newWorkflow"_s);
         auto *form = m_fixture.dialog<console::EditDialogBase>();
         auto *role = ConsoleFixture::child<QComboBox>(form, u"approver_role_id"_s);
         role->setCurrentIndex(role->findText(u"admin"_s));

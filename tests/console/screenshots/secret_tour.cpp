@@ -7,6 +7,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QTabWidget>
 
@@ -142,9 +143,8 @@ public:
         auto *projects = m_fixture.page<console::ObjectPage>(u"projects"_s);
         chooseRow(projects, u"orders"_s);
         Photographer::settle();
-        listIn(projects, u"environments"_s).view().selectSourceRow(0);
         m_photographer.shoot(u"projects-watch"_s);
-        clickOn(projects, u"editWatch"_s);
+        press(projects, u"editWatch"_s);
         shootAndClose(u"editWatchDialog"_s, u"edit-watch"_s);
         firstSteps();
         m_fixture.session().signOut();

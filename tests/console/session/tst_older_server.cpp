@@ -53,6 +53,7 @@ private Q_SLOTS:
     {
         m_fixture = std::make_unique<test::ProxiedFixture>();
         m_fixture->broker.sql("INSERT INTO projects (name) VALUES ('shop');"
+                              "INSERT INTO workflow_definitions (name) VALUES ('spare');"
                               "INSERT INTO environments (project_id, name, type) "
                               "SELECT id, 'live', 'other' FROM projects WHERE name = 'shop'");
         m_fixture->signIn(u"admin"_s);
@@ -90,7 +91,7 @@ private Q_SLOTS:
 
     void theFirstVersionHasOtherWords()
     {
-        EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
+        EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         const auto isTooOld = [&](const QString &text, const QString &pointer,
                                   const QString &code) {
             return problemAfter(form, "PUT /api/v1/workflows", refusal(text, pointer, code))
@@ -106,12 +107,7 @@ private Q_SLOTS:
 
     void aStageStays()
     {
-        auto *page = m_fixture->page<console::ObjectPage>(u"projects"_s);
-        test::chooseRow(page, u"shop"_s);
-        console::TablePanel &environments = test::listIn(page, u"environments"_s);
-        QTRY_COMPARE(environments.filter().rowCount(), 1);
-        environments.view().selectSourceRow(0);
-        EditDialogBase *form = open(u"projects"_s, {}, u"editStage"_s);
+        EditDialogBase *form = open(u"projects"_s, u"shop"_s, u"editStage"_s);
         QCOMPARE(problemAfter(form, "PUT /api/v1/environments",
                               {.status = 404, .body = R"({"error":"not_found","message":"No."})"}),
                  tooOldFor(u"changing the type of an environment"_s));
@@ -119,7 +115,7 @@ private Q_SLOTS:
 
     void aWorkflowNamesWhatIsTooNew()
     {
-        EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
+        EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         for (const auto &[member, words] :
              {std::pair(u"/further_groups"_s, u"several groups of approvers"_s),
               std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
@@ -131,7 +127,7 @@ private Q_SLOTS:
 
     void aWorkflowHasOnlyTheNewMembersThatAreUsed()
     {
-        EditDialogBase *form = open(u"workflows"_s, {}, u"newWorkflow"_s);
+        EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"newWorkflow"_s);
         test::typeInto(form, u"name"_s, u"plain"_s);
         QStringList unused{u"remind_after_seconds"_s, u"max_access_seconds"_s,
                            u"emergency_role_id"_s};

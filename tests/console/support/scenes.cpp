@@ -30,7 +30,7 @@ void secretsScene(ConsoleFixture &fixture, SampleCompany &)
 
 void rulesScene(ConsoleFixture &fixture, SampleCompany &)
 {
-    fixture.window().showPage(u"policies"_s);
+    chooseRow(fixture.page<console::TablePage>(u"policies"_s), u"Every production"_s);
 }
 
 void peopleScene(ConsoleFixture &fixture, SampleCompany &)

@@ -174,16 +174,9 @@ void liveOfAdministrators()
     live<api::Trust>(trusts(session, {}).columns,
                      {{.id = one, .name = u"deploy"_s, .issuer = u"https://gitlab.com"_s},
                       {.id = two, .name = u"cluster"_s, .permissions = QStringList{u"a.b"_s}}});
-    live<api::Workflow>(workflows(session, names).columns,
-                        {{.id = one, .name = u"standard"_s},
-                         {.id = two, .name = u"two"_s, .minApprovers = 2, .approverRoleId = one}});
-    live<api::Project>(projects(session).columns,
+    live<api::Project>(projects(session, names).columns,
                        {{.id = one, .name = u"shop"_s, .status = api::ProjectStatus::Active},
                         {.id = two, .name = u"old"_s, .status = api::ProjectStatus::Archived}});
-    live<api::Environment>(
-        environments(session, {}).columns,
-        {{.id = one, .name = u"prod"_s, .targets = {{u"vault"_s, u"eu"_s, {}, u"shop/"_s}}},
-         {.id = two, .name = u"dev"_s}});
     live<api::DiscoveredSecret>(
         secretColumns(nameOf),
         {{.id = one, .secretRef = u"a/b"_s, .status = api::SecretStatus::Present},
@@ -191,10 +184,6 @@ void liveOfAdministrators()
     live<api::Job>(jobColumns(nameOf),
                    {{.id = one, .type = api::JobType::Read, .status = api::JobStatus::Queued},
                     {.id = two, .type = api::JobType::Discover, .status = api::JobStatus::Failed}});
-    live<PolicyRow>(policyColumns(nameOf),
-                    {{{.id = one, .name = u"all"_s}},
-                     {{.id = two, .name = u"prod"_s, .enabled = false},
-                      {{.code = api::LintCode::Shadowed, .detail = u"never reached"_s}}}});
 }
 
 void liveOfSecrets()
@@ -204,7 +193,7 @@ void liveOfSecrets()
     live<api::SecretHistoryEntry>(historyColumns(),
                                   {{.id = one, .text = u"Bo read all keys."_s},
                                    {.id = two, .kind = api::HistoryKind::ChangedOutside}});
-    live<api::CoverageRow>(coverageColumns(),
+    live<api::CoverageRow>(coverageColumns(always(u"Own rule"_s)),
                            {{{.folder = u"shop/"_s, .secrets = 2}}, {{.folder = u"crm/"_s}}},
                            [](const api::CoverageRow &row) { return row.folder; });
 }

@@ -35,49 +35,43 @@ private Q_SLOTS:
     {
         QTest::addColumn<api::Selector>("selector");
         QTest::addColumn<QString>("text");
-        QTest::newRow("all") << api::Selector() << u"Applies to every request."_s;
+        QTest::newRow("all") << api::Selector() << u"Every other request needs 1 approver."_s;
         QTest::newRow("reads") << api::Selector{{u"type"_s, u"read"_s}}
-                               << u"Applies to every read."_s;
-        QTest::newRow("place") << api::Selector{{u"type"_s, u"patch"_s},
-                                                {u"environment"_s, u"prod"_s},
-                                                {u"project_id"_s, core::toText(shop)},
-                                                {u"secret_ref_prefix"_s, u"web/"_s}}
-                               << u"Applies to changes for secrets that start with "
-                                  u"“web/” in the environment "
-                                  "“prod” of the project “shop”."_s;
-        QTest::newRow("stage")
-            << api::Selector{{u"environment_type"_s, u"prod"_s}}
-            << u"Applies to requests in environments of the type “Production”."_s;
+                               << u"All other reads need 1 approver."_s;
+        QTest::newRow("place")
+            << api::Selector{{u"type"_s, u"patch"_s},
+                             {u"environment"_s, u"prod"_s},
+                             {u"project_id"_s, core::toText(shop)},
+                             {u"secret_ref_prefix"_s, u"web/"_s}}
+            << u"Changes in folder web/ in environment shop/prod need 1 approver."_s;
+        QTest::newRow("stage") << api::Selector{{u"environment_type"_s, u"prod"_s}}
+                               << u"A request in every production environment needs 1 approver."_s;
         QTest::newRow("no folder")
             << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
-            << u"Applies to requests for secrets that start with “web”. “web” also covers longer "
+            << u"A request in paths that begin with web needs 1 approver. “web” also covers longer "
                "names, such as “web-2”. End a folder with “/”. But that slash excludes all secrets "
-               "in "
-               "azure-kv and gcp-sm. For those, keep the prefix and name the provider type."_s;
+               "in azure-kv and gcp-sm. For those, keep the prefix and name the provider type."_s;
         const auto inAzure = [](const QString &prefix) {
             return api::Selector{{u"secret_ref_prefix"_s, prefix},
                                  {u"provider_type"_s, u"azure-kv"_s}};
         };
         QTest::newRow("store without folders")
             << inAzure(u"web-"_s)
-            << u"Applies to requests for secrets that start with “web-” with the provider “azure-kv”."_s;
-        QTest::newRow("impossible prefix")
-            << inAzure(u"web/"_s)
-            << u"Applies to requests for secrets that start with “web/” with the provider "
-               u"“azure-kv”. "
-               "No name in a store of the type azure-kv can begin with “web/”. Azure does not "
-               "accept this "
-               "name. Use up to 127 letters without accents, digits and “-”."_s;
-        QTest::newRow("key of a newer server")
-            << api::Selector{{u"team"_s, u"a"_s}} << u"Applies to requests with team “a”."_s;
+            << u"A request in paths that begin with web- in every azure-kv store needs 1 approver."_s;
+        QTest::newRow("impossible prefix") << inAzure(u"web/"_s)
+                                           << u"A request in folder web/ in every azure-kv store "
+                                              u"needs 1 approver. No name in a store "
+                                              "of the type azure-kv can begin with “web/”. Azure "
+                                              "does not accept this name. Use up to "
+                                              "127 letters without accents, digits and “-”."_s;
     }
 
     void aPolicySaysWhichRequestsItAppliesTo()
     {
         QFETCH(api::Selector, selector);
         QFETCH(QString, text);
-        const RuleEffect effect = policyEffect({.selector = selector}, {}, nameOf);
-        QCOMPARE(effect.text, text + u" Choose a workflow to see who must approve."_s);
+        const RuleEffect effect = policyEffect({.selector = selector}, workflow(1), nameOf);
+        QCOMPARE(effect.text, text + u" Nobody approves their own request."_s);
     }
 
     void aPolicySaysWhoMustApprove_data()
@@ -93,28 +87,27 @@ private Q_SLOTS:
                                 << workflow << text << isWarning;
         };
         row("nobody", {}, workflow(0),
-            u"0 approvals: values are written and revealed without anybody looking."_s, true);
+            u"needs no approval. Values are written and revealed without anybody looking."_s, true);
         row("nobody for writes", u"patch"_s, workflow(0),
-            u"0 approvals: values are written without anybody looking."_s, true);
-        row("others", {}, workflow(2),
-            u"2 approvals are needed. Requesters cannot approve their own requests."_s, false);
+            u"need no approval. Values are written without anybody looking."_s, true);
+        row("others", {}, workflow(2), u"needs 2 approvers. Nobody approves their own request."_s,
+            false);
         api::Workflow own = workflow(1);
         own.allowSelfApproval = true;
         row("oneself", {}, own,
-            u"1 approval is needed. Approvers can approve their own requests, so nobody else has "
+            u"needs 1 approver. Approvers can approve their own requests, so nobody else has "
             u"to "
             "look."_s,
             true);
         api::Workflow role = workflow(1);
         role.approverRoleId = shop;
+        role.furtherGroups = {{.roleId = QUuid::createUuid(), .minApprovers = 2}};
         row("a role", {}, role,
-            u"1 approval is needed from the role “shop”. Requesters cannot approve their own "
-            "requests."_s,
-            false);
+            u"needs 1 of shop and 2 of somebody. Nobody approves their own request."_s, false);
         api::Workflow disabled = workflow(1);
         disabled.enabled = false;
         row("a disabled workflow", {}, disabled,
-            u"But its workflow “w” is disabled, so the next matching policy decides."_s, true);
+            u"The workflow is disabled, so the next rule that fits decides."_s, true);
     }
 
     void aPolicySaysWhoMustApprove()
@@ -138,11 +131,11 @@ private Q_SLOTS:
 
     void aWorkflowSaysWhenRequestsExpire()
     {
-        QCOMPARE(workflowEffect(workflow(1), nameOf).text,
-                 u"This workflow applies to the policies that use it. 1 approval is needed. "
-                 "Requesters cannot "
-                 "approve their own requests. Undecided requests expire after 14 days, or "
-                 "after 7 days if they change values."_s);
+        QCOMPARE(
+            workflowEffect(workflow(1), nameOf).text,
+            u"A request with this workflow needs 1 approver. Nobody approves their own request. "
+            "Undecided requests expire after 14 days, or "
+            "after 7 days if they change values."_s);
     }
 
     void aWorkflowSaysThatItNeedsARecentSignIn()

@@ -1,0 +1,157 @@
+#include "console/policies/rule_list.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Rule ruleOfWorkflow(const api::Workflow &workflow, int position)
+{
+    return {{.id = workflow.id,
+             .name = workflow.name,
+             .workflowId = workflow.id,
+             .updatedAt = workflow.updatedAt,
+             .source = workflow.source},
+            workflow.isDefault ? Rule::Kind::DefaultWorkflow : Rule::Kind::UnusedWorkflow,
+            workflow,
+            position};
+}
+
+/// The server lists `policies` in the order in which it tries them.
+Rules rulesOf(const std::vector<api::Policy> &policies, const std::vector<api::Workflow> &workflows)
+{
+    Rules rules;
+    QSet<QUuid> used;
+    int tried = 0;
+    bool hasRuleForAll = false;
+    for (const api::Policy &policy : policies) {
+        const auto workflow = std::ranges::find(workflows, policy.workflowId, &api::Workflow::id);
+        // Both were removed between the two calls.
+        if (workflow == workflows.end())
+            continue;
+        const bool isTried = policy.enabled && workflow->enabled;
+        hasRuleForAll = hasRuleForAll || (isTried && policy.selector.empty());
+        used.insert(workflow->id);
+        rules.push_back({policy, Rule::Kind::Policy, *workflow, isTried ? ++tried : 0});
+    }
+    for (const api::Workflow &workflow : workflows) {
+        const bool isTried = workflow.enabled && !hasRuleForAll;
+        if (workflow.isDefault && (isTried || !used.contains(workflow.id)))
+            rules.push_back(ruleOfWorkflow(workflow, isTried ? tried + 1 : 0));
+    }
+    for (const api::Workflow &workflow : workflows) {
+        if (!workflow.isDefault && !used.contains(workflow.id))
+            rules.push_back(ruleOfWorkflow(workflow, 0));
+    }
+    return rules;
+}
+
+} // namespace
+
+void fetchRules(const client::RuleApi &calls, QObject *context,
+                const client::PeopleCallback<Rules> &done)
+{
+    using Policies = client::ApiResult<client::Page<api::Policy>>;
+    using Workflows = client::ApiResult<client::Page<api::Workflow>>;
+    fetchWhole<api::Policy>(
+        std::cref(calls.policies), context, [=, &calls](const Policies &policies) {
+            if (!policies)
+                return done(client::apiFailure(policies));
+            fetchWhole<api::Workflow>(std::cref(calls.workflows), context,
+                                      [=](const Workflows &workflows) {
+                                          if (!workflows)
+                                              return done(client::apiFailure(workflows));
+                                          done(rulesOf(policies->items, workflows->items));
+                                      });
+        });
+}
+
+QString whereOf(const Rule &rule, const NameOf &nameOf)
+{
+    if (!rule.isPolicy() && rule.position == 0)
+        return oneLine(rule.name);
+    return oneLine(rule.whereText.isEmpty() ? whereOf(rule.selector, nameOf) : rule.whereText);
+}
+
+QString needsOf(const Rule &rule, const NameOf &nameOf)
+{
+    const QString &told = rule.isPolicy() ? rule.needsText : rule.workflow.needsText;
+    return oneLine(told.isEmpty() ? needsOf(rule.workflow, nameOf) : told);
+}
+
+QString labelOf(const Rule &rule)
+{
+    return rule.position > 0 ? tr("rule %1").arg(rule.position)
+                             : tr("“%1”").arg(oneLine(rule.name));
+}
+
+QSet<QString> policiesForAll(const Rules &rules)
+{
+    QSet<QString> names;
+    for (const Rule &rule : rules) {
+        if (rule.isPolicy() && rule.selector.empty())
+            names.insert(rule.name);
+    }
+    return names;
+}
+
+RuleCover coverOf(const api::CoverageRow &folder, const QSet<QString> &forAll)
+{
+    const auto isOwn = [&](const api::Requirement &needed) {
+        return !needed.policy.isEmpty() && !forAll.contains(needed.policy);
+    };
+    if (folder.looksLikeProduction)
+        return RuleCover::NeedsRule;
+    if (isOwn(folder.rules.change) || isOwn(folder.rules.read))
+        return RuleCover::OwnRule;
+    const bool isRefused =
+        folder.rules.change.workflowId.isNull() && folder.rules.read.workflowId.isNull();
+    return isRefused ? RuleCover::Refused : RuleCover::DefaultRule;
+}
+
+QString coverText(RuleCover cover)
+{
+    switch (cover) {
+    case RuleCover::OwnRule:
+        return tr("Own rule");
+    case RuleCover::DefaultRule:
+        return tr("Default rule");
+    case RuleCover::NeedsRule:
+        return tr("Needs a rule");
+    case RuleCover::Refused:
+        break;
+    }
+    return tr("Refused");
+}
+
+void CostlyLoad::follow(const HeardEvents &events)
+{
+    static const QStringList subjects{u"policy"_s,   u"workflow"_s,    u"protection"_s,
+                                      u"project"_s,  u"environment"_s, u"role"_s,
+                                      u"user_role"_s};
+    if (std::ranges::any_of(events, [](const client::ChangeNotice &event) {
+            return subjects.contains(event.type.section(u'.', 0, 0));
+        }))
+        demand();
+}
+
+ConfirmDialog::Action changingPolicy(Session &session, const QUuid &id,
+                                     std::function<void(api::Policy &)> change)
+{
+    return [&session, id, change = std::move(change)](QObject *context,
+                                                      const client::PeopleCallback<void> &done) {
+        const client::RuleApi &calls = session.apis().rules;
+        calls.policy(id, context,
+                     [=, &calls](client::ApiResult<client::Versioned<api::Policy>> answer) {
+                         if (!answer)
+                             return done(client::apiFailure(answer));
+                         change(answer->value);
+                         calls.replacePolicy(answer->value, answer->entityTag, context, done);
+                     });
+    };
+}
+
+} // namespace sb::console

@@ -1,0 +1,360 @@
+// The rules in the order in which they decide, below a bar of what they cover.
+#include "console/policies/policy_simulator.h"
+#include "console/policies/rule_story.h"
+#include "console/tables/columns.h"
+#include "console/tables/row_mover.h"
+#include "console/texts/workflow_text.h"
+#include "shared/client/trial_calls.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Confirmation ruleSwitching(Session &session, const NameOf &nameOf, const Rule &rule)
+{
+    api::Policy changed = rule;
+    changed.enabled = !rule.enabled;
+    const QString name = oneLine(rule.name);
+    return withEffect(
+        changed.enabled
+            ? Confirmation{.title = tr("Enable rule “%1”?").arg(name),
+                           .what = policyEffect(changed, rule.workflow, nameOf).text,
+                           .action = tr("E&nable rule"),
+                           .isDanger = false}
+            : Confirmation{.title = tr("Disable rule “%1”?").arg(name),
+                           .what = tr("The next rule that fits decides its requests, and may need "
+                                      "fewer approvals."),
+                           .action = tr("&Disable rule")},
+        session, {client::trial::saving(changed)});
+}
+
+Confirmation ruleRemoval(Session &session, const Rule &rule)
+{
+    return withEffect(
+        {.title = tr("Remove rule “%1”?").arg(oneLine(rule.name)),
+         .what = tr("The next rule that fits decides its requests, and may need fewer "
+                    "approvals. The rule cannot be restored. Its workflow stays."),
+         .action = tr("&Remove rule"),
+         .name = rule.name},
+        session, {client::trial::removingPolicy(rule.id)});
+}
+
+Confirmation workflowRemoval(const Rule &rule)
+{
+    return {.title = tr("Remove workflow “%1”?").arg(oneLine(rule.name)),
+            .what = tr("It cannot be restored. Pending requests keep its rules."),
+            .action = tr("&Remove workflow"),
+            .name = rule.name};
+}
+
+class RulesPage final : public RecordPage<Rule>
+{
+public:
+    RulesPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage(info, context, parent), m_band(new QWidget(this)),
+          m_bar(new Bar(tr("Secrets by their rule"), Qt::Horizontal, m_band)),
+          m_partial(
+              makeLabel(TextRole::Muted, tr("Secrets that you may not list are left out."), m_band))
+    {
+        start(record());
+        m_bar->setObjectName(u"coverageBar"_s);
+        m_partial->setObjectName(u"partial"_s);
+        auto *lines = new QVBoxLayout(m_band);
+        lines->setContentsMargins(0, 0, 0, 0);
+        lines->addWidget(m_bar);
+        lines->addWidget(m_partial);
+        addBand(*m_band);
+        m_band->parentWidget()->hide();
+        if (mayEditPolicies())
+            connect(new RowMover(panel().view()), &RowMover::rowMoved, this, &RulesPage::drop);
+    }
+
+    void followChange(const HeardEvents &events) override
+    {
+        m_costly.follow(events);
+        RecordPage::followChange(events);
+    }
+
+    void refreshAll() override
+    {
+        m_costly.demand();
+        RecordPage::refreshAll();
+    }
+
+protected:
+    /// The ID of a workflow leads to its first rule.
+    int rowShowing(const QString &id) override
+    {
+        if (const int row = model().rowOf(id); row >= 0)
+            return row;
+        const auto user = std::ranges::find(model().rows(), QUuid(id), &Rule::workflowId);
+        return user == model().rows().end() ? -1 : model().rowOf(core::toText(user->id));
+    }
+
+    void showEvent(QShowEvent *event) override
+    {
+        m_costly.demand();
+        RecordPage::showEvent(event);
+    }
+
+    void received() override
+    {
+        RecordPage::received();
+        if (m_costly.isDue() || model().rows() != m_examined)
+            examine();
+    }
+
+private:
+    Record<Rule> record();
+    void addPolicyActions(Record<Rule> &record);
+    void addWorkflowActions(Record<Rule> &record);
+
+    [[nodiscard]] bool mayEditPolicies() const
+    {
+        return session().may(model::permissions::policyEdit);
+    }
+
+    [[nodiscard]] RuleTeller teller() { return {session(), *this, model().rows(), m_insights}; }
+
+    [[nodiscard]] int policyCount()
+    {
+        return static_cast<int>(std::ranges::count_if(model().rows(), &Rule::isPolicy));
+    }
+
+    /// Asks for lint and coverage.
+    void examine()
+    {
+        using Findings = client::Page<api::LintFinding>;
+        m_costly.noteLoad();
+        m_examined = model().rows();
+        const auto takeFindings = [this](const client::ApiResult<Findings> &answer) {
+            m_insights.findings = answer ? answer->items : std::vector<api::LintFinding>();
+            m_insights.withoutFindings = answer ? QString()
+                                                : tr("The rule was not checked for mistakes. %1")
+                                                      .arg(problemText(answer.error()));
+            refreshTexts();
+        };
+        if (mayEditPolicies()) {
+            QObject *context = m_lint.start();
+            session().apis().rules.lint(context, m_lint.ending<Findings>(takeFindings));
+        }
+        if (!session().may(model::permissions::secretList))
+            return;
+        QObject *context = m_coverage.start();
+        session().apis().rules.coverage(context, m_coverage.ending<api::Coverage>(std::bind_front(
+                                                     &RulesPage::takeCoverage, this)));
+    }
+
+    void takeCoverage(client::ApiResult<api::Coverage> answer)
+    {
+        if (answer) {
+            m_insights.take(std::move(*answer));
+            m_bar->show(teller().segments());
+            m_partial->setVisible(m_insights.coverage->isPartial);
+        } else {
+            m_insights.coverage.reset();
+            m_insights.withoutCoverage = problemText(answer.error());
+        }
+        m_band->parentWidget()->setVisible(answer && !m_insights.coverage->rows.empty());
+        refreshTexts();
+    }
+
+    void drop(int row, int before)
+    {
+        before = std::min(before, policyCount());
+        if (row < policyCount() && before != row && before != row + 1)
+            openDialog(moveRule(session(), names(), model().rows(), row, before, window()),
+                       tr("Rule moved."));
+    }
+
+    QWidget *m_band;
+    Bar *m_bar;
+    QLabel *m_partial;
+    RuleInsights m_insights{.withoutCoverage = session().may(model::permissions::secretList)
+                                                   ? tr("Loading…")
+                                                   : tr("You may not list secrets.")};
+    CostlyLoad m_costly;
+    /// The rules that `m_insights` is about.
+    Rules m_examined;
+    CallSlot m_lint{this};
+    CallSlot m_coverage{this};
+};
+
+Record<Rule> RulesPage::record()
+{
+    const NameOf nameOf = std::cref(names());
+    const auto list = [this](const client::PageRequest &, QObject *context,
+                             const client::PeopleCallback<client::Page<Rule>> &done) {
+        fetchRules(session().apis().rules, context, [done](client::ApiResult<Rules> rules) {
+            if (!rules)
+                return done(client::apiFailure(rules));
+            done(client::Page<Rule>{.items = std::move(*rules)});
+        });
+    };
+    const auto number = [](int value, bool exists) {
+        return exists ? QString::number(value) : QString();
+    };
+    Record<Rule> rules{
+        .one = tr("rule"),
+        .many = tr("rules"),
+        .empty = {.title = tr("No rules"), .detail = tr("The server refuses every request.")},
+        .columns =
+            {{u"position"_s, tr("Position"),
+              [=](const Rule &rule) { return number(rule.position, rule.position > 0); }},
+             {u"name"_s, tr("Name"), &Rule::name},
+             {u"where"_s, tr("Where"), [=](const Rule &rule) { return whereOf(rule, nameOf); }},
+             {u"needs"_s, tr("Needs"), [=](const Rule &rule) { return needsOf(rule, nameOf); }},
+             {u"workflow"_s, tr("Workflow"), [](const Rule &rule) { return rule.workflow.name; }},
+             {u"priority"_s, tr("Priority"),
+              [=](const Rule &rule) { return number(rule.priority, rule.isPolicy()); }},
+             {u"state"_s, tr("Status"),
+              [](const Rule &rule) {
+                  return rule.enabled && rule.workflow.enabled ? tr("Enabled") : tr("Disabled");
+              }}},
+        .row = [this](const Rule &rule) { return teller().rowOf(rule); },
+        .sections = [this](const Rule &rule, RecordPageBase &) { return teller().storyOf(rule); },
+        .names = {NameDirectory::Kind::Workflows, NameDirectory::Kind::Projects},
+        .list = list};
+    if (mayEditPolicies())
+        addPolicyActions(rules);
+    if (session().may(model::permissions::workflowEdit))
+        addWorkflowActions(rules);
+    return rules;
+}
+
+void RulesPage::addPolicyActions(Record<Rule> &record)
+{
+    const auto form = [this](const Rule &rule, QWidget *parent) {
+        return editPolicy(session(), names(), rule, parent);
+    };
+    const auto saved = always(tr("Rule saved. It applies to new requests."));
+    const auto switching =
+        std::bind_front(ruleSwitching, std::ref(session()), NameOf(std::cref(names())));
+    const auto turn = [this](const Rule &rule, QObject *context,
+                             client::PeopleCallback<void> done) {
+        changingPolicy(session(), rule.id, [isOn = !rule.enabled](api::Policy &now) {
+            now.enabled = isOn;
+        })(context, std::move(done));
+    };
+    record.creation = {.name = u"newPolicy"_s,
+                       .text = tr("&New rule…"),
+                       .what = tr("Says who must approve which requests"),
+                       .dialog = form,
+                       .notice = saved};
+    record.actions = {
+        {.name = u"testRequest"_s,
+         .text = tr("Test a re&quest…"),
+         .what = tr("Shows which rule would decide a request, and who could approve it"),
+         .dialog =
+             [this](const Rule &, QWidget *parent) {
+                 auto *dialog = new PolicySimulator(session(), names(), parent);
+                 connect(dialog, &PolicySimulator::decided, this,
+                         [this](const QUuid &id) { select(id); });
+                 return dialog;
+             },
+         .place = ActionPlace::HeaderLink},
+        {.name = u"protectFolder"_s,
+         .text = tr("&Protect folder…"),
+         .what = tr("Names who must approve requests in a folder"),
+         .dialog = [this](const Rule &,
+                          QWidget *parent) { return protectFolder(session(), {}, parent); },
+         .notice = saved,
+         .place = ActionPlace::Header},
+        {.name = u"movePolicy"_s,
+         .text = tr("Mo&ve…"),
+         .what = tr("Gives the rule another place in the order. You can also drag it"),
+         .dialog =
+             [this](const Rule &, QWidget *parent) {
+                 return moveRule(session(), names(), model().rows(), currentRow(), -1, parent);
+             },
+         .notice = always(tr("Rule moved.")),
+         .isShown = [this](const Rule &rule) { return rule.isPolicy() && policyCount() > 1; }},
+        {.name = u"enablePolicy"_s,
+         .text = tr("Ena&ble…"),
+         .what = tr("Applies it to new requests"),
+         .question = switching,
+         .call = turn,
+         .notice = always(tr("Rule enabled.")),
+         .isShown = [](const Rule &rule) { return !rule.enabled; }},
+        {.name = u"disablePolicy"_s,
+         .text = tr("&Disable…"),
+         .what = tr("New requests ignore it until it is enabled again"),
+         .question = switching,
+         .call = turn,
+         .notice = always(tr("Rule disabled.")),
+         .isShown = [](const Rule &rule) { return rule.isPolicy() && rule.enabled; }},
+        {.name = u"deletePolicy"_s,
+         .text = tr("&Remove…"),
+         .what = tr("The next rule that fits decides new requests"),
+         .question = std::bind_front(ruleRemoval, std::ref(session())),
+         .call = callById(session(), &BrokerApis::rules, &client::RuleApi::removePolicy),
+         .notice = always(tr("Rule removed.")),
+         .isShown = [](const Rule &rule) { return rule.isPolicy() && !rule.isSystem; },
+         .isDangerous = true},
+        {.name = u"editPolicy"_s,
+         .text = tr("&Edit rule…"),
+         .what = tr("Changes apply to new requests; pending requests keep their rules"),
+         .dialog = form,
+         .notice = saved,
+         .isShown = &Rule::isPolicy,
+         .isUsual = true,
+         .place = ActionPlace::Main}};
+}
+
+void RulesPage::addWorkflowActions(Record<Rule> &record)
+{
+    const RecordAction<Rule> creation{
+        .name = u"newWorkflow"_s,
+        .text = tr("New &workflow…"),
+        .what = tr("Defines approvers and time limits that rules can use later"),
+        .dialog = [this](const Rule &,
+                         QWidget *parent) { return editWorkflow(session(), names(), {}, parent); },
+        .notice = always(tr("Workflow created. Choose it in a rule to use it.")),
+        // It stands at the end of the list, where the new workflow appears.
+        .isShown = [](const Rule &rule) { return rule.selector.empty(); },
+        .place = ActionPlace::Menu};
+    (mayEditPolicies() ? record.actions.emplace_back() : record.creation) = creation;
+    record.actions.push_back(
+        {.name = u"deleteWorkflow"_s,
+         .text = tr("&Remove…"),
+         .what = tr("No rule uses this workflow"),
+         .question = workflowRemoval,
+         .call = callById(session(), &BrokerApis::rules, &client::RuleApi::removeWorkflow),
+         .notice = always(tr("Workflow removed.")),
+         .isShown =
+             [](const Rule &rule) {
+                 return rule.kind == Rule::Kind::UnusedWorkflow && !rule.workflow.isSystem;
+             },
+         .isDangerous = true});
+    record.actions.push_back(
+        {.name = u"editWorkflow"_s,
+         .text = tr("&Edit workflow…"),
+         .what = tr("Changes apply to new requests of all rules that use it"),
+         .dialog =
+             [this](const Rule &rule, QWidget *parent) {
+                 return editWorkflow(session(), names(), rule.workflow, parent);
+             },
+         .notice = always(tr("Workflow saved. It applies to new requests.")),
+         .isShown = [this](const Rule &rule) { return !rule.isPolicy() || !mayEditPolicies(); },
+         .isUsual = true,
+         .place = ActionPlace::Main});
+}
+
+} // namespace
+
+PageEntry policiesPage()
+{
+    return pageOf<RulesPage>({.id = u"policies"_s,
+                              .title = tr("In order"),
+                              .icon = u"policy"_s,
+                              .permission = model::permissions::policyEdit,
+                              .otherPermission = model::permissions::workflowEdit});
+}
+
+} // namespace sb::console

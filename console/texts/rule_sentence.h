@@ -1,0 +1,19 @@
+// A rule as one sentence. rule_effect.cpp builds the texts of forms from the same parts.
+#pragma once
+
+#include "console/style/sentence.h"
+#include "console/texts/scope_text.h"
+#include "shared/api/workflow.h"
+
+namespace sb::console {
+
+/// Returns what a server would say about a selector that is not saved: `Folder crm/prod/`.
+[[nodiscard]] QString whereOf(const api::Selector &selector, const NameOf &nameOf);
+/// Joins the two texts of a policy: `A request in folder crm/prod/ needs 1 of leads.`
+[[nodiscard]] Sentence ruleSentence(const api::Selector &selector, const QString &where,
+                                    const QString &needs);
+[[nodiscard]] Sentence workflowSentence(const QString &needs);
+/// Returns what else holds for the requests: `Nobody approves their own request.`
+[[nodiscard]] QString termsOf(const api::Workflow &workflow, const api::Selector &selector);
+
+} // namespace sb::console
