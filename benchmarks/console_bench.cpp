@@ -1,7 +1,7 @@
 // Measures what a user notices of the console: the time until the login dialog is ready, the time
 // to filter a long list, and the memory of an idle console. benchmarks/console.py runs it.
 #include "console/app/console_application.h"
-#include "console/audit/audit_event_columns.h"
+#include "console/audit/audit_export.h"
 #include "console/requests/inbox_page.h"
 #include "console/tables/table_panel.h"
 

@@ -3,13 +3,34 @@
 #include "cli/core/listing.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/output.h"
+#include "shared/api/request_text.h"
 #include "shared/contract/routes.h"
+
+#include <QJsonArray>
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+QString eventInWords(const QJsonObject &event, bool withFacts)
+{
+    const QString status = event[u"status"].toString();
+    QStringList parts{status == "denied"_L1    ? u"Denied:"_s
+                      : status == "failure"_L1 ? u"Failed:"_s
+                                               : QString(),
+                      event[u"text"].toString(), api::withLocalTimes(event[u"note"].toString())};
+    for (const QJsonValue &fact : withFacts ? event[u"facts"].toArray() : QJsonArray())
+        parts.append(u"%1: %2."_s.arg(fact[u"label"].toString(),
+                                      api::withLocalTimes(fact[u"text"].toString())));
+    // Other commands take the start of the ID.
+    for (const QJsonValue &name : event[u"names"].toArray()) {
+        if (name[u"kind"] == "request"_L1 && name[u"id"].isString())
+            parts.append(u"Request %1."_s.arg(name[u"id"].toString().left(8)));
+    }
+    return parts.join(u' ');
+}
 
 int audit(Session &session, const Invocation &given)
 {
@@ -23,17 +44,30 @@ int audit(Session &session, const Invocation &given)
         filters.emplace_back(contract::query_names::withoutJobSteps, u"true"_s);
         printNote(u"Steps of jobs are left out. A pipe has them."_s);
     }
-    return showPage(
-        session,
-        session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters)),
-        {{u"AT"_s, u"occurred_at"_s},
-         {u"ACTION"_s, u"action"_s},
-         {u"STATUS"_s, u"status"_s},
-         {u"WHO"_s, u"actor_display"_s, Shown::InPipes},
-         {u"ACTOR"_s, u"actor"_s, Shown::InPipes},
-         {u"WHO"_s, u"actor_display|actor"_s, Shown::AtTerminal},
-         {u"RESOURCE"_s, u"resource"_s},
-         {u"MORE"_s, u"metadata"_s}});
+    const auto page =
+        session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters));
+    // Servers before version 0.6.0 write no sentences.
+    if (const auto width = terminalWidth(); width && page.value[0][u"text"].isString()) {
+        constexpr int roomForActions = 140;
+        return showPage(session, page,
+                        {{u"AT"_s, u"occurred_at"_s},
+                         {u"ACTION"_s, u"action"_s,
+                          *width < roomForActions ? Shown::InPipes : Shown::AtTerminal},
+                         {u"EVENT"_s, u"detail"_s}},
+                        [&](QJsonObject event) {
+                            event.insert(u"detail"_s, eventInWords(event, isNarrow));
+                            return event;
+                        });
+    }
+    return showPage(session, page,
+                    {{u"AT"_s, u"occurred_at"_s},
+                     {u"ACTION"_s, u"action"_s},
+                     {u"STATUS"_s, u"status"_s},
+                     {u"WHO"_s, u"actor_display"_s, Shown::InPipes},
+                     {u"ACTOR"_s, u"actor"_s, Shown::InPipes},
+                     {u"WHO"_s, u"actor_display|actor"_s, Shown::AtTerminal},
+                     {u"RESOURCE"_s, u"resource"_s},
+                     {u"MORE"_s, u"metadata"_s}});
 }
 
 } // namespace

@@ -1,12 +1,9 @@
 #include "console/audit/audit.h"
 
-#include "console/audit/audit_event_text.h"
-#include "console/audit/reports.h"
 #include "console/pages/records.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
-#include "console/texts/audit_action_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/client/server_features.h"
 #include "shared/model/permission.h"
@@ -22,185 +19,201 @@ using api::AuditEvent;
 
 namespace {
 
-std::vector<Fact> eventFacts(const AuditEvent &event, const NameOf &nameOf)
+/// Returns null if no event of the row is about a secret itself.
+const AuditEvent *eventOfSecret(const AuditRow &row)
 {
-    std::vector<Fact> facts{{tr("When"), exactText(event.occurredAt)},
-                            {tr("Outcome"), auditStatusText(event)},
-                            {tr("Who"), actorText(event.actor, event.actorDisplay)},
-                            {tr("What"), auditObjectText(event, nameOf)}};
-    for (const auto &[label, text] : auditFacts(event, nameOf))
-        facts.push_back({label, text});
-    if (!event.correlationId.isNull())
-        facts.push_back({accessRequestOf(event).isEmpty() ? tr("Correlation ID") : tr("Request ID"),
-                         core::toText(event.correlationId), true});
-    return facts;
+    const auto found = std::ranges::find_if(row.events, [](const AuditEvent &event) {
+        return event.resource.startsWith("secret:"_L1);
+    });
+    return found == row.events.end() ? nullptr : &*found;
 }
 
 } // namespace
 
 AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *parent)
     : RecordPage(info, context, parent), m_searches(context.store),
-      m_filter(new AuditFilterBar(this)), m_saved(new QComboBox(this))
+      m_filter(new AuditFilterBar(this))
 {
+    auto *options = new QPushButton(tr("Options"), this);
+    options->setObjectName(u"auditOptions"_s);
+    options->setToolTip(tr("Saved searches, and the steps of jobs"));
+    auto *menu = new QMenu(options);
+    options->setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { offerOptions(*menu); });
+    headingBar().addWidget(options);
     start(record());
-    makeBars();
-    offerReports();
-    connect(m_filter, &AuditFilterBar::secretTyped, this, &AuditPage::fetchSecrets);
+    panel().addAboveRows(*m_filter);
     showEmptyText();
+    connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
+    connect(m_filter, &AuditFilterBar::secretTyped, this, &AuditPage::fetchSecrets);
     connect(&panel().view(), &TableView::contextMenuWanted, this, &AuditPage::offerSearches);
     connect(&panel(), &TablePanel::emptyActionTriggered, this, [this] { search({}); });
     connect(&names(), &NameDirectory::changed, this, &AuditPage::offerKnownNames);
-    connect(&m_objects, &AuditNames::changed, this, &AuditPage::refreshTexts);
 }
 
-Record<AuditEvent> AuditPage::record()
+Record<AuditRow> AuditPage::record()
 {
-    const NameOf nameOf = [this](const QUuid &id) { return m_objects.nameOf(id); };
+    return {.one = tr("row"),
+            .many = tr("rows"),
+            .columns = auditRowColumns(),
+            .row = auditListRow,
+            .sections =
+                [this](const AuditRow &row, RecordPageBase &) {
+                    return auditStory(row, std::bind_front(&AuditPage::linkOfName, this),
+                                      m_showsAllFacts, [this] {
+                                          m_showsAllFacts = !m_showsAllFacts;
+                                          showCurrentRow();
+                                      });
+                },
+            .isListWide = true,
+            .list =
+                [this](const client::PageRequest &page, QObject *caller, const RowsDone &done) {
+                    if (page.cursor.isEmpty() && m_applied.lastSeconds > 0)
+                        m_applied.since = currentTime().plusSeconds(-m_applied.lastSeconds);
+                    fetchRows(page, caller, done, {});
+                },
+            .actions = rowActions()};
+}
+
+std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
+{
+    using Field = AuditFilterBar::Field;
+    const auto isOneCall = [](const AuditRow &row) {
+        return row.events.size() == 1 || !row.hasOnlySignIns();
+    };
     return {
-        .one = tr("event"),
-        .many = tr("events"),
-        .columns = auditEventColumns(nameOf),
-        .title = [](const AuditEvent &event) { return auditActionText(event.action, event.actor); },
-        .facts = [=](const AuditEvent &event) { return eventFacts(event, nameOf); },
-        .list = std::bind_front(&AuditPage::fetchEvents, this),
-        .actions =
-            {{.name = u"correlated"_s,
-              .text = tr("Show r&elated events"),
-              .what = tr("Everything that happened for the same request"),
-              .run = [this](const AuditEvent &event) { open(core::toText(event.correlationId)); },
-              .isShown = [](const AuditEvent &event) { return !event.correlationId.isNull(); }},
-             {.name = u"showSecret"_s,
-              .text = tr("Show secret"),
-              .what = tr("Opens its keys and its history"),
-              .run =
-                  [this](const AuditEvent &event) {
-                      Q_EMIT pageWanted(
-                          u"secret"_s,
-                          secretArgument(QUuid(event.resource.section(u':', 1)), ownNameOf(event)));
-                  },
-              .isShown =
-                  [this](const AuditEvent &event) {
-                      return event.resource.startsWith("secret:"_L1) &&
-                             session().may(model::permissions::secretList);
-                  }},
-             {.name = u"openRequest"_s,
-              .text = tr("Show &request"),
-              .what = tr("Shows it in the list of requests, with its timeline"),
-              .run =
-                  [this](const AuditEvent &event) {
-                      Q_EMIT pageWanted(u"inbox"_s, accessRequestOf(event));
-                  },
-              .isShown =
-                  [](const AuditEvent &event) { return !accessRequestOf(event).isEmpty(); }}}};
+        {.name = u"export"_s,
+         .text = tr("E&xport…"),
+         .what = tr("Saves every event that matches the filters, each in a line of its own"),
+         .run =
+             [this](const AuditRow &) {
+                 chooseExportFile(*this, tr("Export events"), u"audit"_s,
+                                  [this](const QString &path) { exportTo(path); });
+             },
+         .place = ActionPlace::Header},
+        {.name = u"onlyActor"_s,
+         .what = tr("Adds this actor to the filters"),
+         .run = [this](const AuditRow &row) { m_filter->narrow(Field::Actor, row.lead().actor); },
+         .isShown = isOneCall,
+         .textFor =
+             [](const AuditRow &row) {
+                 return row.lead().actor.startsWith("user:"_L1) ? tr("Only this &person")
+                                                                : tr("Only this &actor");
+             }},
+        {.name = u"correlated"_s,
+         .text = tr("R&elated events"),
+         .what = tr("Everything that happened for the same request"),
+         .run = [this](const AuditRow &row) { open(core::toText(row.lead().correlationId)); },
+         .isShown = isOneCall},
+        {.name = u"showSecret"_s,
+         .text = tr("Show secret"),
+         .what = tr("Opens its keys and its history"),
+         .run =
+             [this](const AuditRow &row) {
+                 const AuditEvent &event = *eventOfSecret(row);
+                 Q_EMIT pageWanted(u"secrets"_s,
+                                   secretArgument(QUuid(event.resource.section(u':', 1)),
+                                                  event.metadata["secret_ref"_L1].toString()));
+             },
+         .isShown =
+             [this](const AuditRow &row) {
+                 return eventOfSecret(row) && session().may(model::permissions::secretList);
+             },
+         .place = ActionPlace::Button},
+        {.name = u"openRequest"_s,
+         .text = tr("Show &request"),
+         .what = tr("Shows it in the list of requests, with its timeline"),
+         .run =
+             [this](const AuditRow &row) {
+                 Q_EMIT pageWanted(u"inbox"_s, accessRequestOf(row.lead()));
+             },
+         .isShown = [](const AuditRow &row) { return !accessRequestOf(row.lead()).isEmpty(); },
+         .place = ActionPlace::Button}};
 }
 
-void AuditPage::fetchEvents(const client::PageRequest &page, QObject *caller,
-                            const client::PeopleCallback<client::Page<AuditEvent>> &done)
+Callback AuditPage::linkOfName(const api::AuditName &name, const QString &text)
 {
-    if (page.cursor.isEmpty() && m_applied.lastSeconds > 0)
-        m_applied.since = currentTime().plusSeconds(-m_applied.lastSeconds);
-    client::AuditFilter wanted = m_applied;
-    // Whoever asks for one actor, action, object, request or secret wants all of its events.
-    const bool mayHide = m_serverHidesSteps && wanted.actor.isEmpty() && wanted.action.isEmpty() &&
-                         wanted.resource.isEmpty() && wanted.correlationId.isEmpty() &&
-                         wanted.secretId.isEmpty();
-    m_steps->setVisible(mayHide);
-    wanted.withoutJobSteps = mayHide && m_steps->isChecked();
-    session().audit().list(wanted, page, caller,
-                           [this, page, caller, done, hides = wanted.withoutJobSteps](
-                               client::ApiResult<client::Page<AuditEvent>> answer) {
-                               if (answer || !hides || !client::isMissingFeature(answer.error()))
-                                   return done(std::move(answer));
-                               m_serverHidesSteps = false;
-                               fetchEvents(page, caller, done);
-                           });
+    namespace may = model::permissions;
+    // The page for each kind of name, and its permission.
+    static const QHash<QString, std::pair<QString, QString>> pages{
+        {u"user"_s, {u"users"_s, may::userEdit}},
+        {u"role"_s, {u"roles"_s, may::roleEdit}},
+        {u"policy"_s, {u"policies"_s, may::policyEdit}},
+        {u"workflow"_s, {u"workflows"_s, may::workflowEdit}},
+        {u"project"_s, {u"projects"_s, may::projectEdit}},
+        {u"agent"_s, {u"stores"_s, may::agentList}},
+        {u"secret"_s, {u"secrets"_s, may::secretList}},
+        {u"request"_s, {u"inbox"_s, may::requestReadAll}}};
+    const auto [page, permission] = pages.value(name.kind);
+    if (name.id.isNull() || page.isEmpty() || !session().may(permission))
+        return {};
+    return linkTo(page,
+                  page == "secrets"_L1 ? secretArgument(name.id, text) : core::toText(name.id));
 }
 
-void AuditPage::makeBars()
+bool AuditPage::mayHideSteps() const
 {
-    m_steps->setObjectName(u"hideSteps"_s);
-    m_steps->setText(tr("Hide the steps of jobs"));
-    m_steps->setToolTip(tr("Leaves out what agents and the server do for each job that goes well"));
-    m_steps->setChecked(true);
-    column().addWidget(m_steps);
-    connect(m_steps, &QCheckBox::toggled, this, &AuditPage::startOver);
-    m_saved->setAccessibleName(tr("Saved searches"));
-    m_saved->setToolTip(tr("Sets all filters as they were saved"));
-    m_saved->setObjectName(u"savedSearches"_s);
-    m_saved->setPlaceholderText(tr("Saved searches"));
-    panel().bar().insertWidget(0, m_saved);
-    column().insertWidget(0, m_filter);
-    fillSearches();
-    connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
-    connect(m_saved, &QComboBox::activated, this, [this](int index) {
-        const auto all = m_searches.all();
-        const auto found = all.find(m_saved->itemText(index));
-        search(index == 0 || found == all.end() ? client::AuditFilter() : found->second);
-    });
-    connect(&panel(), &TablePanel::optionsOpened, this, &AuditPage::offerOptions);
+    return m_serverHidesSteps && m_applied.actor.isEmpty() && m_applied.action.isEmpty() &&
+           m_applied.resource.isEmpty() && m_applied.correlationId.isEmpty() &&
+           m_applied.secretId.isEmpty();
 }
 
-void AuditPage::offerReports()
+void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
+                          client::Page<AuditEvent> known)
 {
-    auto *button = new QPushButton(tr("Reports"), this);
-    button->setObjectName(u"reports"_s);
-    button->setToolTip(tr("Lists who can do what, or all requests with their votes"));
-    auto *menu = new QMenu(button);
-    button->setMenu(menu);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        menu->clear();
-        for (const PageInfo &report : {accessReportPage().info, requestReportPage().info})
-            menu->addAction(report.title, this,
-                            [this, id = report.id] { Q_EMIT pageWanted(id, {}); })
-                ->setEnabled(session().may(report.permission));
-    });
-    headingBar().addWidget(button);
-}
-
-void AuditPage::offerOptions(QMenu *menu)
-{
-    if (m_running)
-        menu->addAction(icon(u"cancel"_s), tr("Ca&ncel export"), this, &AuditPage::cancelExport);
-    else
-        menu->addAction(icon(u"export"_s), tr("Export &all events…"), this, [this] {
-            chooseExportFile(*this, tr("Export events"), u"audit"_s,
-                             [this](const QString &path) { exportTo(path); });
+    client::AuditFilter filter = filterFrom(m_applied, wanted.cursor);
+    filter.withoutJobSteps = m_hidesSteps && mayHideSteps();
+    // Most rows have one or two events.
+    const int limit =
+        std::min(std::max(2 * wanted.limit, static_cast<int>(known.items.size())), largestPage);
+    session().audit().list(
+        filter, {.limit = limit, .cursor = known.nextCursor}, caller,
+        [=, this](client::ApiResult<client::Page<AuditEvent>> answer) {
+            if (!answer && filter.withoutJobSteps && client::isMissingFeature(answer.error())) {
+                m_serverHidesSteps = false;
+                return fetchRows(wanted, caller, done, {});
+            }
+            if (!answer)
+                return done(client::apiFailure(answer));
+            answer->items.insert(answer->items.begin(), known.items.begin(), known.items.end());
+            if (auto rows = pageOfRows(answer->items, !answer->nextCursor.isEmpty(), wanted))
+                return done(std::move(*rows));
+            fetchRows(wanted, caller, done, std::move(*answer));
         });
-    menu->addAction(icon(u"save"_s), tr("&Save search…"), this, &AuditPage::saveSearch);
-    if (m_saved->currentIndex() > 0) {
-        const QString name = m_saved->currentText();
-        menu->addAction(icon(u"delete"_s), tr("&Remove search “%1”").arg(oneLine(name)), this,
-                        [this, name] {
-                            m_searches.remove(name);
-                            fillSearches();
-                        });
-    }
-    menu->addSeparator();
 }
 
-void AuditPage::fillSearches()
+void AuditPage::offerOptions(QMenu &menu)
 {
-    m_saved->clear();
-    m_saved->addItem(tr("All events"));
-    for (const auto &[name, filter] : m_searches.all())
-        m_saved->addItem(name);
-    showSearch();
-}
-
-void AuditPage::showSearch()
-{
-    // A relative time moves with the clock.
-    const auto isApplied = [this](client::AuditFilter filter) {
+    menu.clear();
+    const auto addChoice = [&](const QString &text, bool isChosen, const auto &choose) {
+        QAction *action = menu.addAction(text, this, choose);
+        action->setCheckable(true);
+        action->setChecked(isChosen);
+        return action;
+    };
+    addChoice(tr("&Hide the steps of jobs"), m_hidesSteps && mayHideSteps(), [this] {
+        m_hidesSteps = !m_hidesSteps;
+        startOver();
+    })->setEnabled(mayHideSteps());
+    if (m_running)
+        menu.addAction(tr("Ca&ncel export"), this, &AuditPage::cancelExport);
+    menu.addSeparator();
+    addChoice(tr("&All events"), m_applied == client::AuditFilter(), [this] { search({}); });
+    QStringList applied;
+    for (auto [name, filter] : m_searches.all()) {
+        // A relative time moves with the clock.
         if (filter.lastSeconds > 0)
             filter.since = m_applied.since;
-        return filter == m_applied;
-    };
-    int shown = isApplied({}) ? 0 : -1;
-    for (const auto &[name, filter] : m_searches.all()) {
-        if (shown < 0 && isApplied(filter))
-            shown = m_saved->findText(name);
+        if (filter == m_applied)
+            applied.append(name);
+        addChoice(oneLine(name).replace(u'&', u"&&"_s), filter == m_applied,
+                  [this, saved = filter] { search(saved); });
     }
-    m_saved->setCurrentIndex(shown);
+    menu.addSeparator();
+    menu.addAction(tr("&Save search…"), this, &AuditPage::saveSearch);
+    for (const QString &name : applied)
+        menu.addAction(tr("&Remove search “%1”").arg(oneLine(name).replace(u'&', u"&&"_s)), this,
+                       [this, name] { m_searches.remove(name); });
 }
 
 void AuditPage::saveSearch()
@@ -210,25 +223,23 @@ void AuditPage::saveSearch()
     dialog->setWindowTitle(tr("Save search"));
     dialog->setLabelText(tr("Name"));
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &name) {
-        if (name.trimmed().isEmpty())
-            return;
-        m_searches.save(name.trimmed(), m_filter->filter());
-        fillSearches();
-        m_saved->setCurrentText(name.trimmed());
+        if (!name.trimmed().isEmpty())
+            m_searches.save(name.trimmed(), m_filter->filter());
     });
     dialog->open();
 }
 
 void AuditPage::offerSearches(QMenu *menu, int row)
 {
-    const AuditEvent event = model().at(row);
+    // That file would have only the loaded rows, with their events folded.
+    delete menu->findChild<QAction *>(u"exportList"_s);
+    const AuditEvent event = model().at(row).lead();
     using Field = AuditFilterBar::Field;
     const auto offer = [&](const QString &text, Field field, const QString &value) {
         if (!value.isEmpty())
             menu->addAction(icon(u"filter"_s), text, m_filter,
                             [this, field, value] { m_filter->narrow(field, value); });
     };
-    offer(tr("Show only this &person or agent"), Field::Actor, event.actor);
     offer(tr("Show only this &action"), Field::Action, event.action);
     offer(tr("Show only this &object"), Field::Resource, event.resource);
     offer(tr("Show related &events"), Field::Correlation, core::toText(event.correlationId));
@@ -250,7 +261,6 @@ void AuditPage::applyFilter()
     const client::AuditFilter wanted = m_filter->filter();
     const bool isSame = wanted == m_applied;
     m_applied = wanted;
-    showSearch();
     showEmptyText();
     if (!isSame)
         startOver();
@@ -282,7 +292,6 @@ void AuditPage::fetchActors(const QString &cursor)
                 return;
             }
             m_filter->addActors(answer->items);
-            m_objects.learn(answer->items);
             if (!answer->nextCursor.isEmpty())
                 fetchActors(answer->nextCursor);
         }));
@@ -332,10 +341,11 @@ void AuditPage::received()
 {
     // Includes people whose first event is newer than the list of actors.
     std::vector<api::AuditActor> actors;
-    for (const AuditEvent &event : model().rows())
-        actors.push_back({.actor = event.actor, .actorDisplay = event.actorDisplay});
+    for (const AuditRow &row : model().rows()) {
+        for (const AuditEvent &event : row.events)
+            actors.push_back({.actor = event.actor, .actorDisplay = event.actorDisplay});
+    }
     m_filter->addActors(actors);
-    m_objects.learn(model().rows());
     RecordPage::received();
 }
 
@@ -373,7 +383,7 @@ void AuditPage::exportTo(const QString &path)
 PageEntry auditPage()
 {
     return pageOf<AuditPage>({.id = u"audit"_s,
-                              .title = tr("Audit"),
+                              .title = tr("Events"),
                               .icon = u"audit"_s,
                               .permission = model::permissions::auditRead});
 }

@@ -3,16 +3,15 @@
 
 #include "console/audit/audit_export.h"
 #include "console/audit/audit_filter_bar.h"
-#include "console/audit/audit_names.h"
+#include "console/audit/audit_story.h"
 #include "console/pages/record_page.h"
 #include "console/session/saved_searches.h"
 
-#include <QCheckBox>
 #include <QPointer>
 
 namespace sb::console {
 
-class AuditPage final : public RecordPage<api::AuditEvent>
+class AuditPage final : public RecordPage<AuditRow>
 {
     Q_OBJECT
 
@@ -36,12 +35,18 @@ protected:
     [[nodiscard]] QString shownId(int) const override { return {}; }
 
 private:
-    Record<api::AuditEvent> record();
-    void fetchEvents(const client::PageRequest &page, QObject *caller,
-                     const client::PeopleCallback<client::Page<api::AuditEvent>> &done);
-    void makeBars();
-    /// Adds the export and the saved searches to the options of the list.
-    void offerOptions(QMenu *menu);
+    using RowsDone = client::PeopleCallback<client::Page<AuditRow>>;
+
+    Record<AuditRow> record();
+    std::vector<RecordAction<AuditRow>> rowActions();
+    /// Fetches events until `wanted` is whole. `known` has those that have arrived.
+    void fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
+                   client::Page<api::AuditEvent> known);
+    [[nodiscard]] Callback linkOfName(const api::AuditName &name, const QString &text);
+    /// Fills the menu with the steps of jobs and the saved searches.
+    void offerOptions(QMenu &menu);
+    /// Whoever asks for one actor, action, object, request or secret wants all of its events.
+    [[nodiscard]] bool mayHideSteps() const;
     /// Filters the list by the fields, if they have changed.
     void applyFilter();
     void showEmptyText();
@@ -50,22 +55,17 @@ private:
     /// Offers the users and agents that this user may list, for servers without a list of actors.
     void offerKnownNames();
     void fetchSecrets(const QString &search);
-    void offerReports();
-    void fillSearches();
-    /// Selects the saved search that has the current filters, if there is one.
-    void showSearch();
     void saveSearch();
     /// Adds searches for similar events to the row's context menu.
     void offerSearches(QMenu *menu, int row);
     void cancelExport();
 
-    AuditNames m_objects{session(), names(), this};
     SavedSearches m_searches;
     AuditFilterBar *m_filter;
     /// Filter of the shown list. The input fields may already differ.
     client::AuditFilter m_applied;
-    QComboBox *m_saved;
-    QCheckBox *m_steps = new QCheckBox(this);
+    bool m_hidesSteps = true;
+    bool m_showsAllFacts = false;
     bool m_serverHidesSteps = true;
     QPointer<AuditExport> m_running;
     CallSlot m_actorCall{this};

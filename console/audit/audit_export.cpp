@@ -1,9 +1,12 @@
 #include "console/audit/audit_export.h"
 
 #include "console/session/error_text.h"
+#include "console/style/tr.h"
+#include "shared/core/timestamp_text.h"
 
 #include <numeric>
 
+#include <QJsonDocument>
 #include <QTimer>
 
 namespace sb::console {
@@ -20,6 +23,29 @@ constexpr client::BackoffLimits pauses{.first = std::chrono::seconds(1),
                                        .max = std::chrono::seconds(30)};
 
 } // namespace
+
+std::vector<Column<api::AuditEvent>> auditEventColumns()
+{
+    using Event = api::AuditEvent;
+    return {{u"occurred_at"_s, tr("When"),
+             [](const Event &row) { return QString::fromLatin1(core::toTextTn(row.occurredAt)); }},
+            {u"status"_s, tr("Outcome"), [](const Event &row) { return row.status.text(); }},
+            {u"action"_s, tr("Action"), &Event::action},
+            {u"actor_display"_s, tr("Who"),
+             [](const Event &row) {
+                 return row.actorDisplay.isEmpty() ? row.actor : row.actorDisplay;
+             }},
+            {u"resource"_s, tr("What"), &Event::resource},
+            {u"metadata"_s, tr("More"),
+             [](const Event &row) {
+                 return QString::fromUtf8(
+                     QJsonDocument(row.metadata).toJson(QJsonDocument::Compact));
+             }},
+            {u"actor"_s, tr("Actor"), &Event::actor},
+            {u"correlation_id"_s, tr("Correlation ID"),
+             [](const Event &row) { return core::toText(row.correlationId); }},
+            {u"id"_s, tr("ID"), [](const Event &row) { return core::toText(row.id); }}};
+}
 
 AuditExport::AuditExport(Session &session, client::AuditFilter filter, const QString &path,
                          QObject *parent)
@@ -62,6 +88,11 @@ void AuditExport::tryAgain(const QString &cursor, const client::ApiError &error)
 
 void AuditExport::write(std::vector<api::AuditEvent> events)
 {
+    // The words depend on the reader and on today's names, so they are no part of the record.
+    for (api::AuditEvent &event : events) {
+        for (const auto member : {"text"_L1, "names"_L1, "note"_L1, "facts"_L1})
+            event.source.remove(member);
+    }
     RowTableModel<api::AuditEvent> table(auditEventColumns());
     const TableFilterModel rows(table);
     std::vector<int> columns(static_cast<std::size_t>(table.columnCount()));

@@ -2,8 +2,8 @@
 // file is never left behind.
 #pragma once
 
-#include "console/audit/audit_event_columns.h"
 #include "console/session/session.h"
+#include "console/tables/row_table_model.h"
 #include "console/tables/table_text.h"
 #include "shared/client/backoff.h"
 
@@ -11,6 +11,9 @@
 #include <QSaveFile>
 
 namespace sb::console {
+
+/// The columns of a CSV file.
+[[nodiscard]] std::vector<Column<api::AuditEvent>> auditEventColumns();
 
 class AuditExport : public QObject
 {

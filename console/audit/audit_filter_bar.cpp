@@ -1,11 +1,12 @@
 #include "console/audit/audit_filter_bar.h"
 
-#include "console/audit/audit_event_columns.h"
+#include "console/audit/audit_story.h"
+#include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
-#include "console/texts/audit_action_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/audit_action.h"
 
 #include <algorithm>
 
@@ -31,7 +32,7 @@ core::Timestamp timestampOf(const QDateTimeEdit &field)
 /// Resources have the form `type:id`.
 bool isResource(const QString &text)
 {
-    static const QRegularExpression form(u"^[a-z_]+:\\S+$"_s);
+    static const QRegularExpression form(u"^[a-z_]+:(?!//)\\S+$"_s);
     return form.match(text).hasMatch();
 }
 
@@ -40,10 +41,17 @@ bool isId(const QString &text)
     return core::uuidFromText(text) || core::uuidFromHexText(text);
 }
 
+/// The link of a request counts as its ID.
+QStringList wordsIn(const QLineEdit &field)
+{
+    static const QRegularExpression link(uR"(\w+:/\S*/requests?/([0-9a-fA-F-]{36})\S*)"_s);
+    return field.text().replace(link, u"\\1"_s).split(u' ', Qt::SkipEmptyParts);
+}
+
 /// Returns the first word of the text for which `isValid` is true.
 QString wordIn(const QLineEdit &field, bool (*isValid)(const QString &))
 {
-    for (const QString &word : field.text().split(u' ', Qt::SkipEmptyParts)) {
+    for (const QString &word : wordsIn(field)) {
         if (isValid(word))
             return word;
     }
@@ -65,25 +73,31 @@ AuditFilterBar::AuditFilterBar(QWidget *parent)
       m_until(new QDateTimeEdit(this)), m_problem(makeLabel(TextRole::Body, {}, this))
 {
     auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setContentsMargins(20, 12, 20, 0);
     grid->setHorizontalSpacing(spacing::one);
     grid->setVerticalSpacing(spacing::half);
-    place(m_actor, 5, u"actor"_s, tr("Who"), tr("Type a part of a name or choose from the list"));
-    place(m_action, 5, u"action"_s, tr("Action"),
+    place(m_actor, 4, u"actor"_s, tr("Who"), tr("Type a part of a name or choose from the list"));
+    place(m_action, 4, u"action"_s, tr("Action"),
           tr("Type a part of its name or choose from the list"));
     place(m_secret, 4, u"secret"_s, tr("Secret"),
           tr("Type a part of its path. Shows its own events and those of its requests"));
     connect(m_secret->lineEdit(), &QLineEdit::textEdited, this, &AuditFilterBar::secretTyped);
-    place(m_object, 3, u"object"_s, tr("Request or object"),
-          tr("The ID of a request, or the type and the ID of any object, such as role:1f0c…"));
-    m_action->setChoices(auditActions());
-    m_object->setPlaceholderText(tr("Request ID"));
+    makePeriod();
+    place(m_object, 7, u"object"_s, tr("Request or object"),
+          tr("The ID or the link of a request, or the type and the ID of any object, such as "
+             "role:1f0c…"));
+    std::vector<ChoiceField::Choice> actions;
+    for (const model::AuditAction &each : model::auditActions())
+        actions.emplace_back(each.action.toString(), each.name.toString());
+    std::ranges::sort(actions, {}, &ChoiceField::Choice::second);
+    m_action->setChoices(actions);
+    m_object->setPlaceholderText(tr("Request ID or link"));
+    m_object->addAction(icon(u"search"_s, Tone::Muted), QLineEdit::LeadingPosition);
     m_object->setClearButtonEnabled(true);
     m_problem->setObjectName(u"filterProblem"_s);
     m_problem->setProperty("tone", u"bad"_s);
     m_problem->setWordWrap(true);
     m_problem->hide();
-    makePeriod();
     grid->addWidget(m_problem, 2, 0, 1, grid->columnCount());
     m_typing.setSingleShot(true);
     m_typing.setInterval(filterPause);
@@ -97,17 +111,18 @@ void AuditFilterBar::place(QWidget *field, int width, const QString &objectName,
                            const QString &name, const QString &what)
 {
     auto *grid = static_cast<QGridLayout *>(layout());
-    const int column = grid->count();
+    const int column = grid->count() == 0 ? 0 : grid->columnCount();
     field->setObjectName(objectName);
     field->setAccessibleName(name);
     field->setToolTip(what);
+    field->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     grid->addWidget(field, 0, column);
     grid->setColumnStretch(column, width);
 }
 
 void AuditFilterBar::makePeriod()
 {
-    place(m_period, 3, u"period"_s, tr("When"), tr("Age of the events in the list"));
+    place(m_period, 4, u"period"_s, tr("When"), tr("Age of the events in the list"));
     m_period->addItem(tr("Any time"), anyTime);
     m_period->addItem(tr("Last hour"), 3600);
     m_period->addItem(tr("Last 24 hours"), 24 * 3600);
@@ -185,14 +200,15 @@ void AuditFilterBar::showProblem()
         if (!field->problem().isEmpty())
             problems.append(u"%1: %2"_s.arg(name, field->problem()));
     }
-    const QStringList words = m_object->text().split(u' ', Qt::SkipEmptyParts);
+    const QStringList words = wordsIn(*m_object);
     const bool isBad = std::any_of(words.begin(), words.end(), [](const QString &word) {
         return !isId(word) && !isResource(word);
     });
     setTone(*m_object, isBad ? u"bad"_s : QString());
     if (isBad)
-        problems.append(tr("Enter the whole ID of a request, or the type and the ID of an object, "
-                           "such as role:1f0c…. To search for a name, press Ctrl+F."));
+        problems.append(
+            tr("Enter the link or the whole ID of a request, or the type and the ID of an object, "
+               "such as role:1f0c…. To search for a name, press Ctrl+F."));
     if (!problems.isEmpty())
         problems.append(tr("Marked filters are not used."));
     m_problem->setText(problems.join(u' '));
@@ -228,7 +244,7 @@ QString AuditFilterBar::summary() const
             parts.append(u"%1: %2"_s.arg(name, oneLine(text)));
     };
     add(tr("Who"), filter.actor, m_actor->itemText(m_actor->findData(filter.actor)));
-    add(tr("Action"), filter.action, auditActionText(filter.action));
+    add(tr("Action"), filter.action, model::auditActionName(filter.action));
     add(tr("Secret"), filter.secretId, filter.secretName);
     add(tr("Object"), filter.resource, filter.resource);
     add(tr("Request"), filter.correlationId, filter.correlationId);

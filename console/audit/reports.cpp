@@ -43,9 +43,20 @@ QString grantOriginText(const AccessReportRow &row)
                                     : tr("Group %1").arg(row.fromGroups.join(u", "_s));
 }
 
+Story reportStory(const QString &title, const QString &line, const std::vector<Fact> &facts)
+{
+    Section section;
+    for (const Fact &fact : facts)
+        section.rest.push_back({.name = fact.name, .lead = fact.name, .text = fact.value});
+    return {.title = title, .line = line, .sections = {section}};
+}
+
 std::vector<Fact> grantReportFacts(const AccessReportRow &row)
 {
-    return {{tr("Permissions"), row.permissions.join(u", "_s)},
+    QStringList abilities;
+    for (const QString &permission : row.permissions)
+        abilities.append(model::abilityOf(permission));
+    return {{tr("May"), abilities.join(u", "_s)},
             {tr("Scope"), row.scope},
             {tr("Name"), row.name},
             {tr("Account"), reportedAccount(row)},
@@ -218,15 +229,15 @@ public:
     AccessReportPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : ReportPage(info, context, parent)
     {
-        showReport(
-            {.one = tr("grant"),
-             .many = tr("grants"),
-             .empty = {.title = tr("No grants"), .detail = tr("Nobody has a role here.")},
-             .columns = accessReportColumns(),
-             .title =
-                 [](const AccessReportRow &row) { return u"%1: %2"_s.arg(row.email, row.role); },
-             .facts = grantReportFacts},
-            &client::ReportApi::access);
+        showReport({.one = tr("grant"),
+                    .many = tr("grants"),
+                    .empty = {.title = tr("No grants"), .detail = tr("Nobody has a role here.")},
+                    .columns = accessReportColumns(),
+                    .sections =
+                        [](const AccessReportRow &row, RecordPageBase &) {
+                            return reportStory(row.email, row.role, grantReportFacts(row));
+                        }},
+                   &client::ReportApi::access);
     }
 };
 
@@ -242,18 +253,18 @@ public:
              .many = tr("requests"),
              .empty = {.title = tr("No requests"), .detail = tr("No request matches the filters.")},
              .columns = requestReportColumns(),
-             .title =
-                 [](const RequestReportRow &row) {
-                     return u"%1: %2"_s.arg(row.requester, row.shownName());
+             .sections =
+                 [](const RequestReportRow &row, RecordPageBase &) {
+                     return reportStory(row.shownName(), row.requester, requestReportFacts(row));
                  },
-             .facts = requestReportFacts,
              .actions = {{.name = u"openRequest"_s,
                           .text = tr("Show &request"),
                           .what = tr("Shows it in the list of requests, with its timeline"),
                           .run =
                               [this](const RequestReportRow &row) {
                                   Q_EMIT pageWanted(u"inbox"_s, core::toText(row.id));
-                              }}}},
+                              },
+                          .place = ActionPlace::Button}}},
             &client::ReportApi::requests);
         m_type->addItem(tr("Any environment"));
         for (const auto &[label, word] : stages())
@@ -338,10 +349,9 @@ std::vector<Column<RequestReportRow>> requestReportColumns()
 PageEntry accessReportPage()
 {
     return pageOf<AccessReportPage>({.id = u"access-report"_s,
-                                     .title = tr("Access report"),
+                                     .title = tr("Who has access"),
                                      .icon = u"audit"_s,
-                                     .permission = model::permissions::auditRead,
-                                     .listId = u"audit"_s});
+                                     .permission = model::permissions::auditRead});
 }
 
 PageEntry requestReportPage()
@@ -349,8 +359,7 @@ PageEntry requestReportPage()
     return pageOf<RequestReportPage>({.id = u"request-report"_s,
                                       .title = tr("Request report"),
                                       .icon = u"audit"_s,
-                                      .permission = model::permissions::requestReadAll,
-                                      .listId = u"audit"_s});
+                                      .permission = model::permissions::requestReadAll});
 }
 
 } // namespace sb::console

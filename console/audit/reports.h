@@ -1,4 +1,4 @@
-// The pages of the two reports for auditors. The page Audit leads to them.
+// The pages of the two reports for auditors. They are tabs of Audit.
 #pragma once
 
 #include "console/pages/page.h"

@@ -143,7 +143,8 @@ void RecordPageBase::fillMenu(QMenu &menu)
                 ->setEnabled(button->isEnabled());
     }
     menu.addSeparator();
-    menu.addAction(icon(u"export"_s), tr("Export list…"), &panel(), &TablePanel::chooseExport);
+    menu.addAction(icon(u"export"_s), tr("Export list…"), &panel(), &TablePanel::chooseExport)
+        ->setObjectName(u"exportList"_s);
 }
 
 void RecordPageBase::addBand(QWidget &band)

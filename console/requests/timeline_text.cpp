@@ -6,8 +6,8 @@
 #include "console/requests/rollout_columns.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
-#include "console/texts/audit_action_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/audit_action.h"
 
 #include <algorithm>
 
@@ -194,7 +194,8 @@ TimelineEntry eventText(const api::TimelineEvent &event, const api::AccessReques
     const ActionText action = actionOf(event);
     // Rare events have their name in the audit trail. A newer server may have further ones.
     if (!action.words)
-        return {.icon = u"info"_s, .title = u"%1 (%2)"_s.arg(auditActionText(event.type), actor)};
+        return {.icon = u"info"_s,
+                .title = u"%1 (%2)"_s.arg(model::auditActionName(event.type), actor)};
     const QString words = tr(action.words);
     return {.icon = QString::fromLatin1(action.icon),
             .tone = event.status == "failure"_L1 ? Tone::Bad : action.tone,

@@ -11,16 +11,10 @@ class AuditQuery
 public:
     explicit AuditQuery(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Lists the events, newest first.
+    /// Lists the events, newest first, in words with the names that the reader may fetch.
     [[nodiscard]] core::Result<domain::Page<api::AuditEvent>>
-    list(const storage::AuditFilter &filter, const domain::PageRequest &page) const
-    {
-        using storage::Transaction;
-        return m_unitOfWork.read(
-            [&](Transaction &tx) -> core::Result<domain::Page<api::AuditEvent>> {
-                return storage::audit_events::list(tx, filter, page);
-            });
-    }
+    list(const domain::Caller &reader, const storage::AuditFilter &filter,
+         const domain::PageRequest &page) const;
 
     /// Lists every actor of the trail once, sorted by the actor's text.
     [[nodiscard]] core::Result<domain::KeyPage<api::AuditActor>>

@@ -114,8 +114,9 @@ void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                    const auto filter = auditFilterFrom(request);
                    if (wantsLines(request))
                        return exportLines(unitOfWork, authentication, request, filter);
-                   return respondWithPage(
-                       request, orRefuse(query.list(filter, orRefuse(pageRequestOf(request)))));
+                   return respondWithPage(request,
+                                          orRefuse(query.list(request.call.actor, filter,
+                                                              orRefuse(pageRequestOf(request)))));
                });
 
     routes.get(paths::auditActors,

@@ -1,7 +1,5 @@
 #include "server/audit/audit_stream_repository.h"
 
-#include "server/platform/database/object_rows.h"
-
 #include <algorithm>
 #include <limits>
 
@@ -11,8 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString selectEvents =
-    u"SELECT e.xid::text AS xid, e.seq, "_s + columnsOf<api::AuditEvent>(u"e"_s);
+const QString selectEvents = u"SELECT e.xid::text AS xid, e.seq, "_s + auditEventColumns();
 
 domain::EventPosition positionFrom(const Row &row)
 {

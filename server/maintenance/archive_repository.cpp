@@ -97,9 +97,9 @@ ArchiveSql sqlOfAuditEvents()
             u"x.occurred_at < %1 AND x.action <> '%2' "
             "AND coalesce((SELECT %3 FROM access_requests r WHERE r.id = x.correlation_id), true)"_s
                 .arg(archiveDate, archiveAction, isOldRequest(u"r"_s)),
-        // A restore changes `xid`. `request_id` is the name in the API.
-        .record =
-            u"to_jsonb(x) - 'xid' - 'api_request_id' || jsonb_build_object('request_id', x.api_request_id)"_s,
+        // A restore changes `xid`. `request_id` and `call_id` are the names in the API.
+        .record = u"to_jsonb(x) - 'xid' - 'api_request_id' - 'call_uuid' "
+                  "|| jsonb_build_object('request_id', x.api_request_id, 'call_id', x.call_uuid)"_s,
         .names =
             u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +
             joinActors + u')',

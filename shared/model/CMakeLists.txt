@@ -1,4 +1,5 @@
 sb_add_library(sb_model
     SOURCES
+        audit_action.cpp
         permission.cpp
     PUBLIC sb_core)

@@ -41,6 +41,7 @@ QString idIn(const Request &request, QByteArrayView header)
 domain::CallContext callContextOf(const Request &request, const QString &peer)
 {
     domain::CallContext call;
+    call.id = QUuid::createUuid();
     call.requestId = idIn(request, "x-request-id");
     const auto dashed = core::uuidFromText(call.requestId);
     const auto given = dashed ? dashed : core::uuidFromHexText(call.requestId);

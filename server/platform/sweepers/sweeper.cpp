@@ -43,7 +43,9 @@ void Sweepers::addBatches(const QString &name, std::chrono::milliseconds interva
 
 domain::CallContext systemCall()
 {
-    return {.actor = {.kind = domain::IdentityKind::System}, .correlationId = QUuid::createUuid()};
+    return {.actor = {.kind = domain::IdentityKind::System},
+            .correlationId = QUuid::createUuid(),
+            .id = QUuid::createUuid()};
 }
 
 } // namespace sb::sweepers

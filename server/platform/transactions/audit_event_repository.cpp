@@ -14,8 +14,8 @@ namespace {
 const QString nameOfActor = u"coalesce(u.email, a.name, s.name) AS actor_display"_s;
 
 const RowInserts insertEvents(
-    u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, api_request_id) VALUES "_s,
-    u"(?, ?, ?, ?, ?, ?::jsonb, ?)"_s);
+    u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, api_request_id, call_uuid) VALUES "_s,
+    u"(?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)"_s);
 
 std::vector<SqlValue> valuesOf(std::span<const api::AuditEvent> events)
 {
@@ -23,18 +23,25 @@ std::vector<SqlValue> valuesOf(std::span<const api::AuditEvent> events)
     for (const api::AuditEvent &event : events) {
         const QUuid correlation =
             event.correlationId.isNull() ? QUuid::createUuid() : event.correlationId;
+        const auto call = event.callId.isNull() ? std::nullopt : std::optional(event.callId);
         values.insert(values.end(), {event.actor, event.action, event.resource, event.status.text(),
-                                     correlation, jsonText(event.metadata), event.requestId});
+                                     correlation, jsonText(event.metadata), event.requestId, call});
     }
     return values;
 }
 
 } // namespace
 
+QString auditEventColumns()
+{
+    return columnsOf<api::AuditEvent>(u"e"_s) + u", e.call_uuid"_s;
+}
+
 api::AuditEvent auditEventFrom(const Row &row)
 {
     auto event = objectFrom<api::AuditEvent>(row);
     event.actorDisplay = row.text("actor_display"_L1);
+    event.callId = row.optionalUuid("call_uuid"_L1).value_or(QUuid());
     return event;
 }
 
@@ -58,8 +65,8 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
 {
     // Finds the page in an index alone, if there is one for the filter. Joins rows and display
     // names by key.
-    static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) + u", "_s +
-                                      nameOfActor + uR"(
+    static const QString listEvents = u"SELECT "_s + auditEventColumns() + u", "_s + nameOfActor +
+                                      uR"(
         FROM (SELECT id FROM audit_events
               WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
                 AND (:resource::text IS NULL OR resource = :resource)

@@ -62,7 +62,9 @@ inline const QString joinActors =
         .arg(idOfActor(QStringLiteral("user")), idOfActor(QStringLiteral("agent")),
              idOfActor(QStringLiteral("scim_token")));
 
-/// Reads `columnsOf<api::AuditEvent>` and the actor's name as `actor_display`.
+/// Returns the SELECT list for the event `e`, whose `api_request_id` must be called `request_id`.
+[[nodiscard]] QString auditEventColumns();
+/// Reads these columns, and the actor's name as `actor_display`.
 [[nodiscard]] api::AuditEvent auditEventFrom(const Row &row);
 
 namespace audit_events {

@@ -71,7 +71,8 @@ std::vector<api::AuditEvent> AuditLog::rowsOf(const domain::CallContext &call,
                         .status = event.status,
                         .correlationId = event.correlationId.value_or(call.correlationId),
                         .metadata = metadataOf(call, event),
-                        .requestId = call.requestId});
+                        .requestId = call.requestId,
+                        .callId = call.id});
         if (m_observer)
             appended.push_back({.actor = rows.back().actor,
                                 .action = event.action,

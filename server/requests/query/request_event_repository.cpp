@@ -1,6 +1,5 @@
 #include "server/requests/query/request_event_repository.h"
 
-#include "server/platform/database/object_rows.h"
 #include "server/platform/transactions/audit_event_repository.h"
 
 namespace sb::storage {
@@ -12,8 +11,7 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
                                                                const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page.
-    static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) +
-                                      uR"(, e.seq,
+    static const QString listEvents = u"SELECT "_s + auditEventColumns() + uR"(, e.seq,
                coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display
         FROM (SELECT *, api_request_id AS request_id FROM audit_events) e)"_s +
                                       joinActors + uR"(

@@ -263,11 +263,13 @@ private Q_SLOTS:
                  qPrintable(timeline));
         QVERIFY(admin(u"audit --secret shop/tls --since 7d"_s).out.contains(id.toLatin1()));
         QVERIFY(!admin(u"audit --secret shop/db"_s).out.contains(id.toLatin1()));
-        const QString trail = m_fixture->shownBy(u"admin"_s, u"audit"_s);
-        QVERIFY2(trail.contains(u"request.approve"_s) && !trail.contains(u"job.claim"_s) &&
+        const QString trail = m_fixture->shownBy(u"admin"_s, u"audit"_s).simplified();
+        QVERIFY2(trail.contains(u"approved a read of"_s) && !trail.contains(u"started the job"_s) &&
+                     trail.contains(u"Request %1."_s.arg(id.first(8))) &&
                      trail.contains(u"Steps of jobs are left out."_s),
                  qPrintable(trail));
-        VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action job.claim"_s), u"job.claim"_s);
+        VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action job.claim"_s),
+                     u"started the job"_s);
         QVERIFY(admin(u"audit"_s).out.contains("job.claim"));
     }
 

@@ -166,7 +166,7 @@ private Q_SLOTS:
     void namesReplaceIds();
     void theInboxShowsTheReason();
     void eventsAreReadable();
-    void actionsOfTheAuditTrailAreWhole();
+    void theAuditTrailIsInSentences();
     void theWindowSetsTheWidth();
     void aReaderMayStopEarly_data();
     void aReaderMayStopEarly();
@@ -356,11 +356,18 @@ void TestSbctlTables::eventsAreReadable()
     QVERIFY2(event.match(lines.last()).hasMatch(), qPrintable(lines.last()));
 }
 
-void TestSbctlTables::actionsOfTheAuditTrailAreWhole()
+void TestSbctlTables::theAuditTrailIsInSentences()
 {
     const QString action = u"gitops_app_mapping.create"_s;
-    const QStringList lines = linesAtTerminal({u"audit"_s, u"--action"_s, action});
-    QVERIFY2(lines.value(1).contains(action), qPrintable(lines.join(u'\n')));
+    // A sentence goes on in the next line, and loses nothing.
+    const QString shown =
+        linesAtTerminal({u"audit"_s, u"--action"_s, action}).join(u' ').simplified();
+    QVERIFY2(shown.contains(u"(admin@secret-broker.dev) mapped the application shop."_s) &&
+                 shown.contains(u"ArgoCD server: main."_s),
+             qPrintable(shown));
+    const QJsonValue event =
+        admin({u"audit"_s, u"--action"_s, action, u"-o"_s, u"json"_s}).json()[0];
+    QVERIFY(event[u"text"].isString() && !event.toObject().contains(u"detail"));
 }
 
 void TestSbctlTables::theWindowSetsTheWidth()

@@ -1,9 +1,14 @@
-// Audit page: filters, saved searches, correlated events and export of all matching events.
+// Audit page: sentences, folded rows, filters, saved searches, correlated events and export of all
+// matching events.
 #include "console/audit/audit.h"
 #include "console/requests/inbox_page.h"
+#include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/played_vault.h"
+#include "tests/console/support/settle.h"
 
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QMenu>
 #include <QPushButton>
@@ -17,13 +22,12 @@ using test::ConsoleFixture;
 
 namespace {
 
-void addEvents(ConsoleFixture &fixture, int count)
+void addEvents(ConsoleFixture &fixture, int count, const QByteArray &call = "NULL")
 {
     fixture.broker.sql(
-        "INSERT INTO audit_events (id, actor, action, resource, status, correlation_id) "
-        "SELECT gen_random_uuid(), 'system', 'test.many', 'test:' || n, 'success', "
-        "gen_random_uuid() FROM generate_series(1, " +
-        QByteArray::number(count) + ") n");
+        "INSERT INTO audit_events (actor, action, resource, status, correlation_id, call_uuid) "
+        "SELECT 'system', 'test.many', 'test:' || n, 'success', gen_random_uuid(), " +
+        call + " FROM generate_series(1, " + QByteArray::number(count) + ") n");
 }
 
 console::AuditPage *openPage(ConsoleFixture &fixture)
@@ -33,6 +37,47 @@ console::AuditPage *openPage(ConsoleFixture &fixture)
     if (!ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }))
         qFatal("there are no events");
     return page;
+}
+
+/// Returns the events of all rows.
+QStringList actionsIn(console::AuditPage *page)
+{
+    QStringList actions;
+    const console::TableModel &table = page->panel().filter().table();
+    for (int row = 0; row < table.rowCount(); ++row) {
+        const QJsonObject json = table.rowJson(row);
+        for (const QJsonValue &event : json.value("events"_L1).toArray({json}))
+            actions.append(event[u"action"].toString());
+    }
+    return actions;
+}
+
+QString spokenRow(console::AuditPage *page)
+{
+    return page->panel().view().currentIndex().data(Qt::AccessibleTextRole).toString();
+}
+
+/// Returns the entry of the menu “Options” with that text, or null.
+QAction *optionOf(console::AuditPage *page, const QString &text)
+{
+    QMenu *menu = ConsoleFixture::child<QPushButton>(page, u"auditOptions"_s)->menu();
+    Q_EMIT menu->aboutToShow();
+    for (QAction *action : menu->actions()) {
+        if (action->text() == text)
+            return action;
+    }
+    return nullptr;
+}
+
+/// Returns all texts that the detail shows.
+QString detailOf(console::AuditPage *page)
+{
+    QStringList texts;
+    for (const auto *block : page->detailPart()->findChildren<console::TextBlock *>()) {
+        if (block->isVisible())
+            texts.append(block->text());
+    }
+    return texts.join(u'\n');
 }
 
 QByteArray contentOf(const QString &path)
@@ -66,7 +111,7 @@ private Q_SLOTS:
             "audit_events WHERE actor = 'user:" +
             fixture.broker.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'");
         QVERIFY(expected > 0);
-        QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == expected; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() == expected; }));
         auto *action = ConsoleFixture::child<console::ChoiceField>(page, u"action"_s);
         action->setEditText(u"create request"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == 1; }));
@@ -76,30 +121,123 @@ private Q_SLOTS:
         auto *message = page->panel().findChild<console::EmptyState *>();
         QVERIFY(message->findChild<QPushButton *>()->isVisible());
         QTest::mouseClick(message->findChild<QPushButton *>(), Qt::LeftButton);
-        QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() > expected; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() > expected; }));
         QCOMPARE(who->currentText(), QString());
     }
 
-    void namesReplaceIds()
+    void oneProtectIsOneRow()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault(fixture.broker);
+        vault.discover();
+        fixture.broker.sql("UPDATE users SET display_name = '<b>x</b>' WHERE email LIKE 'admin@%'");
+        const test::Reply reply = fixture.broker.post(
+            u"/api/v1/protections"_s, u"admin"_s,
+            R"({"anyway":true,"approvers":["approver@example.org"],"folder":"crm/prod/"})");
+        QVERIFY2(reply.status < 300, reply.body.constData());
+        const int events = fixture.broker.count(
+            "audit_events WHERE call_uuid = (SELECT call_uuid FROM audit_events WHERE action = "
+            "'protection.set')");
+        console::AuditPage *page = openPage(fixture);
+        test::chooseRow(page, u"protected the folder"_s);
+        const QString spoken = spokenRow(page);
+        QVERIFY2(
+            spoken.contains(u"<b>x</b> (admin@example.org) protected the folder crm/prod/."_s) &&
+                spoken.contains(u"%1 events"_s.arg(events)),
+            qPrintable(spoken));
+        const QString detail = detailOf(page);
+        for (const QString &part :
+             {u"<b>x</b> protected the folder crm/prod/"_s, u"admin@example.org · "_s,
+              u"%1 events of one call"_s.arg(events), u"Created the role crm/prod approvers"_s,
+              u"Approve requests, see the names of secrets."_s})
+            QVERIFY2(detail.contains(part), qPrintable(part + u" in "_s + detail));
+        static const QRegularExpression code(uR"([0-9a-f]{8}|\w_\w|secret\.\w|Priority)"_s);
+        QVERIFY2(!detail.contains(code), qPrintable(detail));
+        test::clickOn(page, u"allFacts"_s);
+        QTRY_VERIFY(detailOf(page).contains(u"Approvals needed: 1"_s));
+    }
+
+    void anEditIsFoundByKeyboardAndShowsBeforeAndAfter()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
+            VALUES ('system', 'workflow.update', 'workflow:' || gen_random_uuid(), 'success', gen_random_uuid(),
+                    '{"name": "two", "before": {"min_approvers": 1}, "after": {"min_approvers": 2}}'))");
+        addEvents(fixture, 5);
+        console::AuditPage *page = openPage(fixture);
+        page->takeFocus();
+        QTRY_VERIFY(page->panel().view().hasFocus());
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(QApplication::focusWidget(), u"edited two"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QTRY_COMPARE(test::factIn(page, u"Approvals needed"_s), u"1 → 2"_s);
+    }
+
+    void aCallStaysOneRowAcrossPages()
+    {
+        ConsoleFixture fixture;
+        addEvents(fixture, 20);
+        // All at the same time, so that only their IDs order them.
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, call_uuid, occurred_at)
+            SELECT 'system', 'test.call', 'test:' || n, 'success', gen_random_uuid(), md5('call')::uuid, now() FROM generate_series(1, 450) n)");
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, occurred_at)
+            SELECT 'system', 'test.tie', 'test:' || n, 'success', gen_random_uuid(), now() FROM generate_series(1, 198) n)");
+        console::AuditPage *page = openPage(fixture);
+        const console::TableModel &table = page->panel().filter().table();
+        QCOMPARE(table.rowCount(), 100);
+        test::settle(fixture.session());
+        while (table.hasMore()) {
+            const int before = table.rowCount();
+            Q_EMIT page->panel().moreWanted(100);
+            QTRY_VERIFY(table.rowCount() > before);
+        }
+        QCOMPARE(actionsIn(page).size(), fixture.broker.count("audit_events"));
+        test::chooseRow(page, u"test.call"_s);
+        QVERIFY2(spokenRow(page).contains(u"450 events"_s), qPrintable(spokenRow(page)));
+    }
+
+    void theStepsOfJobsAreHiddenAtFirst()
+    {
+        ConsoleFixture fixture;
+        test::PlayedVault vault(fixture.broker);
+        vault.discover();
+        console::AuditPage *page = openPage(fixture);
+        QVERIFY(!actionsIn(page).contains(u"job.claim"_s));
+        optionOf(page, u"&Hide the steps of jobs"_s)->trigger();
+        QTRY_VERIFY(actionsIn(page).contains(u"job.claim"_s));
+    }
+
+    void theLinkOfARequestFilters()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
-        fixture.broker.approve(id);
-        console::AuditPage *page = openPage(fixture);
-        // The submission, which has the name, is not in this list.
-        page->search({.action = u"request.approve"_s});
-        const QAbstractItemModel &shown = *page->panel().view().model();
-        const QString secret = fixture.broker.value("SELECT effective_ref FROM access_requests");
-        const auto object = [&] {
-            for (int column = 0; column < shown.columnCount(); ++column) {
-                if (shown.headerData(column, Qt::Horizontal).toString() == u"What"_s)
-                    return shown.index(0, column).data().toString();
-            }
-            return QString();
-        };
-        QVERIFY2(
-            ConsoleFixture::waitFor([&] { return shown.rowCount() == 1 && object() == secret; }),
-            qPrintable(object()));
+        auto *bar = openPage(fixture)->findChild<console::AuditFilterBar *>();
+        for (const QString &start : {u"https://x.example/requests/"_s, u"sbroker://request/"_s}) {
+            ConsoleFixture::child<QLineEdit>(bar, u"object"_s)->setText(start + id);
+            QCOMPARE(bar->filter(), client::AuditFilter{.correlationId = id});
+        }
+    }
+
+    void eachPermissionAloneGivesItsTabs()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.broker.sql(R"(INSERT INTO roles (name, permissions)
+            VALUES ('trail', '["audit.read"]'), ('requests', '["request.read_all"]'))");
+        fixture.broker.addUser(u"tom"_s, {u"trail"_s});
+        fixture.broker.addUser(u"rita"_s, {u"requests"_s});
+        fixture.signIn(u"tom"_s);
+        auto *page = fixture.page<console::AuditPage>(u"audit"_s);
+        test::chooseRow(page, u"asked to change 1 key of app/db"_s);
+        QCOMPARE(page->heading().tabs().count(), 2);
+        test::settle(fixture.session());
+        QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
+        fixture.session().signOut();
+        fixture.signIn(u"rita"_s);
+        QVERIFY(!fixture.window().page(u"audit"_s) && fixture.window().page(u"request-report"_s));
     }
 
     void refusalsAndDecisionsSayWhatTheyWereAbout()
@@ -115,15 +253,13 @@ private Q_SLOTS:
         const auto *open = ConsoleFixture::child<QPushButton>(page, u"openRequest"_s);
         test::chooseRow(page, u"denied"_s);
         QVERIFY(!open->isVisible());
-        QCOMPARE(test::factIn(page, u"Reason"_s),
-                 u"You need the permission secret.request to read the key “K” of the file secret "
-                 "“payroll/db”."_s);
-        test::chooseRow(page, u"approve request"_s);
+        QVERIFY2(spokenRow(page).contains(u"Denied"_s), qPrintable(spokenRow(page)));
+        QVERIFY2(detailOf(page).contains(u"to read the key “K” of the file secret “payroll/db”."_s),
+                 qPrintable(detailOf(page)));
+        test::chooseRow(page, u"approved a change of app/db"_s);
         QVERIFY(open->isVisible());
-        QCOMPARE(test::factIn(page, u"Action"_s), u"change"_s);
-        QCOMPARE(test::factIn(page, u"Secret"_s), u"app/db"_s);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::factIn(page, u"Requester"_s) == u"developer@example.org"_s; }));
+        QCOMPARE(test::factIn(page, u"Approvals"_s), u"1 of 1"_s);
+        QVERIFY(test::factIn(page, u"Requester"_s).contains(u"developer@example.org"_s));
     }
 
     void anImpossibleValueIsMarkedAndFiltersNothing_data()
@@ -166,13 +302,13 @@ private Q_SLOTS:
         QVERIFY(
             ConsoleFixture::waitFor([&] { return page->panel().view().model()->rowCount() == 1; }));
         page->panel().view().selectSourceRow(0);
-        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"correlated"_s));
+        // A narrow footer has the link in its menu.
+        ConsoleFixture::child<QPushButton>(page, u"correlated"_s)->click();
         QCOMPARE(ConsoleFixture::child<QLineEdit>(page, u"object"_s)->text(), id);
         const int expected =
             fixture.broker.count("audit_events WHERE correlation_id = '" + id.toLatin1() + "'");
         QVERIFY(expected > 1);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return page->panel().view().model()->rowCount() == expected; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() == expected; }));
     }
 
     void aRowLeadsToMoreLikeIt()
@@ -222,8 +358,8 @@ private Q_SLOTS:
     {
         QFETCH(QString, ending);
         ConsoleFixture fixture;
-        // More than the server's largest page.
-        addEvents(fixture, 1500);
+        // More than the server's largest page, and one row of the list.
+        addEvents(fixture, 1500, "md5('call')::uuid");
         console::AuditPage *page = openPage(fixture);
         page->search({.action = u"test.many"_s});
         const QTemporaryDir directory;
@@ -238,7 +374,8 @@ private Q_SLOTS:
         if (ending == u"csv"_s)
             QVERIFY(lines.takeFirst().startsWith("\xef\xbb\xbfWhen,Outcome,Action"));
         else
-            QVERIFY(QJsonDocument::fromJson(lines.front()).isObject());
+            QCOMPARE(QJsonDocument::fromJson(lines.front()).object().keys().join(u' '),
+                     u"action actor call_id correlation_id id occurred_at resource status"_s);
         QCOMPARE(lines.size(), 1500);
         QSet<QByteArray> different(lines.begin(), lines.end());
         QCOMPARE(different.size(), 1500);
@@ -259,15 +396,16 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         openPage(fixture);
         console::SavedSearches(fixture.store())
-            .save(u"denials"_s, {.action = u"auth.login"_s, .since = core::Timestamp{7'000'000}});
+            .save(u"denials"_s, {.action = u"auth.login"_s,
+                                 .since = core::Timestamp{7'000'000},
+                                 .until = core::Timestamp{9'000'000}});
         fixture.restartConsole();
         console::AuditPage *page = openPage(fixture);
-        auto *saved = ConsoleFixture::child<QComboBox>(page, u"savedSearches"_s);
-        const int at = saved->findText(u"denials"_s);
-        QVERIFY(at > 0);
-        saved->setCurrentIndex(at);
-        Q_EMIT saved->activated(at);
+        optionOf(page, u"denials"_s)->trigger();
         QCOMPARE(ConsoleFixture::child<QComboBox>(page, u"action"_s)->currentText(), u"Sign in"_s);
+        QVERIFY(optionOf(page, u"denials"_s)->isChecked());
+        optionOf(page, u"&Remove search “denials”"_s)->trigger();
+        QVERIFY(!optionOf(page, u"denials"_s));
     }
 };
 

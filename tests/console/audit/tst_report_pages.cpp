@@ -4,7 +4,6 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
 
-#include <QMenu>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -16,11 +15,7 @@ namespace {
 /// Opens a report as a user does.
 console::ObjectPage *openReport(ConsoleFixture &fixture, int place)
 {
-    QMenu *menu = ConsoleFixture::child<QPushButton>(fixture.page<console::AuditPage>(u"audit"_s),
-                                                     u"reports"_s)
-                      ->menu();
-    Q_EMIT menu->aboutToShow();
-    menu->actions().at(place)->trigger();
+    fixture.page<console::AuditPage>(u"audit"_s)->heading().tabs().setCurrentIndex(place + 1);
     return qobject_cast<console::ObjectPage *>(fixture.window().currentPage());
 }
 
@@ -44,7 +39,7 @@ private Q_SLOTS:
         console::ObjectPage *page = openReport(fixture, 0);
         QVERIFY(getsRows(page, fixture.broker.count("user_roles")));
         test::chooseRow(page, u"approver@example.org"_s);
-        QVERIFY(test::factIn(page, u"Permissions"_s).contains(u"secret.approve"));
+        QVERIFY(test::factIn(page, u"May"_s).contains(u"approve requests"));
         // Its own event, like any other, makes the window refresh the page.
         const auto exports = [&] {
             return fixture.broker.count("audit_events WHERE action = 'report.access'");
@@ -97,8 +92,8 @@ private Q_SLOTS:
         auto *page = fixture.page<console::AuditPage>(u"audit"_s);
         auto *secret = ConsoleFixture::child<console::ChoiceField>(page, u"secret"_s);
         QTest::keyClicks(secret, u"app/d"_s);
-        const int events =
-            fixture.broker.count("audit_events WHERE correlation_id = '" + id.toUtf8() + "'");
+        // The submission, and the vote with its job.
+        const int events = 2;
         QVERIFY(ConsoleFixture::waitFor([&] { return !secret->value().isEmpty(); }));
         QVERIFY(getsRows(page, events));
         console::SavedSearches searches(fixture.store());

@@ -440,8 +440,8 @@ private Q_SLOTS:
         test::PlayedVault vault = shopIn(fixture);
         vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
         fixture.signIn(u"admin"_s);
-        for (const auto &[id, row] :
-             {std::pair(u"jobs"_s, u"change"_s), std::pair(u"audit"_s, u"Ask agent for keys"_s)}) {
+        for (const auto &[id, row] : {std::pair(u"jobs"_s, u"change"_s),
+                                      std::pair(u"audit"_s, u"asked an agent for the keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
             auto *list = fixture.page<console::TablePage>(id);
             test::typeInto(list, u"quickFilter"_s, database + u' ' + row);

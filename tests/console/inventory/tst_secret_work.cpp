@@ -226,27 +226,6 @@ private Q_SLOTS:
         QTRY_VERIFY(!test::storyIn(page).contains(u"Changed outside"_s));
         QCOMPARE(fixture.broker.count("secrets WHERE changed_outside_at IS NOT NULL"), 0);
     }
-
-    void theAuditTrailHidesTheStepsOfJobsAtFirst()
-    {
-        ConsoleFixture fixture;
-        test::PlayedVault vault(fixture.broker);
-        vault.discover();
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"audit"_s);
-        const auto hasClaim = [page] {
-            const console::TableModel &table = page->panel().filter().table();
-            for (int row = 0; row < table.rowCount(); ++row) {
-                if (table.rowJson(row).value("action"_L1).toString() == "job.claim"_L1)
-                    return true;
-            }
-            return false;
-        };
-        QTRY_VERIFY(page->panel().filter().rowCount() > 0);
-        QVERIFY(!hasClaim());
-        ConsoleFixture::child<QCheckBox>(page, u"hideSteps"_s)->click();
-        QTRY_VERIFY(hasClaim());
-    }
 };
 
 QTEST_MAIN(TestSecretWork)

@@ -45,7 +45,9 @@ void storesScene(ConsoleFixture &fixture, SampleCompany &)
 
 void auditScene(ConsoleFixture &fixture, SampleCompany &)
 {
-    fixture.window().showPage(u"audit"_s);
+    auto *page = fixture.page<console::TablePage>(u"audit"_s);
+    chooseRow(page, u"protected the folder"_s);
+    page->takeFocus();
 }
 
 } // namespace

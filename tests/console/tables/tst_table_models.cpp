@@ -1,7 +1,6 @@
 // Table models with filtering, sorting and export.
 #include "console/agents/agents.h"
-#include "console/audit/audit_event_columns.h"
-#include "console/audit/audit_event_text.h"
+#include "console/audit/audit_export.h"
 #include "console/audit/reports.h"
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
@@ -17,14 +16,12 @@
 #include "console/tables/columns.h"
 #include "console/tables/table_text.h"
 #include "console/tables/table_view.h"
-#include "console/texts/audit_action_text.h"
 
 #include <algorithm>
 
 #include <QAbstractItemModelTester>
 #include <QDirIterator>
 #include <QHeaderView>
-#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -409,70 +406,6 @@ private Q_SLOTS:
         QVERIFY(isMapped(other, mapping, {other}));
     }
 
-    void auditEventsNameTheirObjects_data()
-    {
-        QTest::addColumn<QString>("action");
-        QTest::addColumn<QString>("resource");
-        QTest::addColumn<QByteArray>("metadata");
-        QTest::addColumn<QString>("object");
-        QTest::addColumn<QString>("details");
-        const QString known = u"00000001-0000-0000-0000-000000000000"_s;
-        const QString other = u"00000002-0000-0000-0000-000000000000"_s;
-        QTest::newRow("vote") << u"request.approve"_s << u"request:"_s + known
-                              << R"({"approves":1,"required":2,"became_approved":false})"_ba
-                              << u"request shop/database"_s << u"Approvals: 1 of 2"_s;
-        QTest::newRow("last vote")
-            << u"request.approve"_s << u"request:"_s + other
-            << R"({"approves":2,"required":2,"became_approved":true})"_ba << u"request 00000002"_s
-            << u"Approvals: 2 of 2, Status: approved"_s;
-        QTest::newRow("own name")
-            << u"role.create"_s << u"role:"_s + other
-            << R"({"name":"lead","before":{},"after":{"permissions":["audit.read"]}})"_ba
-            << u"role lead"_s << u"Name: lead, Permissions: audit.read"_s;
-        QTest::newRow("edit")
-            << u"policy.update"_s << u"policy:"_s + other
-            << R"({"name":"prod","before":{"priority":100},"after":{"priority":70}})"_ba
-            << u"policy prod"_s << u"Name: prod, Priority: 100 → 70"_s;
-        QTest::newRow("grant")
-            << u"user_role.grant"_s << u"user_role:"_s + other
-            << R"({"user_id":"00000001-0000-0000-0000-000000000000","role":"approver","scope":{}})"_ba
-            << u"role approver of shop/database"_s << u"Role: approver, User: shop/database"_s;
-        QTest::newRow("value") << u"wrap.retrieve"_s << u"wrap:"_s + other
-                               << R"({"key_name":"PASSWORD"})"_ba
-                               << u"value PASSWORD of shop/database"_s << u"Key: PASSWORD"_s;
-        QTest::newRow("login") << u"auth.login"_s << u"auth:login"_s << "{}"_ba << u"sign-in"_s
-                               << QString();
-        QTest::newRow("denied login")
-            << u"auth.login"_s << u"auth:login"_s
-            << R"({"email_length":16,"error_kind":"wrong_password","user_id":"00000001-0000-0000-0000-000000000000"})"_ba
-            << u"sign-in"_s << u"Reason: wrong password, User: shop/database"_s;
-        QTest::newRow("times")
-            << u"workflow.create"_s << u"workflow:"_s + other
-            << R"({"name":"two","before":{},"after":{"fresh_login_seconds":0,"is_default":false,"request_ttl_seconds":1209600}})"_ba
-            << u"workflow two"_s
-            << u"Name: two, Maximum age of the sign-in: none, Default: no, Requests expire after: 14 days"_s;
-    }
-
-    void auditEventsNameTheirObjects()
-    {
-        QFETCH(QString, action);
-        QFETCH(QString, resource);
-        QFETCH(QByteArray, metadata);
-        const QUuid known(1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        const NameOf nameOf = [&](const QUuid &id) {
-            return id == known ? u"shop/database"_s : id.toString(QUuid::WithoutBraces);
-        };
-        const api::AuditEvent event{.action = action,
-                                    .resource = resource,
-                                    .correlationId = known,
-                                    .metadata = QJsonDocument::fromJson(metadata).object()};
-        QTEST(auditObjectText(event, nameOf), "object");
-        QStringList details;
-        for (const auto &[label, text] : auditFacts(event, nameOf))
-            details.append(u"%1: %2"_s.arg(label, text));
-        QTEST(details.join(u", "_s), "details");
-    }
-
     void aPathKeepsItsTellingEnd()
     {
         const QString start = u"a/very/long/beginning/"_s.repeated(4);
@@ -540,38 +473,6 @@ private Q_SLOTS:
         filter.setQuickFilter(u"person42 approve"_s);
         QCOMPARE(filter.rowCount(), 11);
         QCOMPARE(read, count);
-    }
-
-    void everyActionOfTheServerHasAName()
-    {
-        static const QRegularExpression action(u"u\"([a-z_]+\\.[a-z_.]+[a-z])\"_s"_s);
-        QStringList unnamed;
-        int found = 0;
-        QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/server"_s, {u"*.cpp"_s},
-                           QDir::Files, QDirIterator::Subdirectories);
-        while (files.hasNext()) {
-            QFile file(files.next());
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const QString source = QString::fromUtf8(file.readAll());
-            if (!source.contains(u"\nnamespace sb::services {"_s))
-                continue;
-            auto each = action.globalMatch(source);
-            while (each.hasNext()) {
-                const QString name = each.next().captured(1);
-                ++found;
-                if (auditActionText(name) == name)
-                    unnamed.append(name);
-            }
-        }
-        QVERIFY(found > 50);
-        QVERIFY2(unnamed.isEmpty(), qPrintable(unnamed.join(u' ')));
-        // A person has seen the value, or an agent has taken it to the store.
-        QCOMPARE(auditActionText(u"wrap.retrieve"_s, u"user:1"_s), u"Reveal value"_s);
-        QCOMPARE(auditActionText(u"wrap.retrieve"_s, u"agent:1"_s), u"Fetch value"_s);
-        // The filter has one entry for both, which is found by either name.
-        for (const QString &actor : {u"user:1"_s, u"agent:1"_s})
-            QVERIFY(auditActionText(u"wrap.retrieve"_s)
-                        .contains(auditActionText(u"wrap.retrieve"_s, actor), Qt::CaseInsensitive));
     }
 
     void namesOfAnyKindFitACell()

@@ -5,12 +5,12 @@
 #include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
 #include "console/style/time_text.h"
-#include "console/texts/audit_action_text.h"
 #include "console/texts/link_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/audit_action.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -135,9 +135,11 @@ private Q_SLOTS:
     {
         QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title.text,
                  u"eu-1 began to write"_s);
-        for (const auto &[action, name] : auditActions())
+        for (const model::AuditAction &each : model::auditActions()) {
+            const QString action = each.action.toString();
             QVERIFY2(!timelineEntry({.type = action}, {}).title.text.contains(action),
                      qPrintable(action));
+        }
     }
 
     void aNoticeHasTheNoteOfTheAgent()

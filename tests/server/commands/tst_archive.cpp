@@ -348,6 +348,8 @@ void TestArchive::fileHasWhatIsGoneAndNoSecret()
     const QJsonObject event = lines.at(lines.size() - 2)[u"record"].toObject();
     QVERIFY(event.contains("actor"_L1));
     QVERIFY(event.contains("request_id"_L1) && !event.contains("api_request_id"_L1));
+    QVERIFY(event.contains("call_id"_L1) && !event.contains("call_uuid"_L1));
+    QVERIFY(!event.contains("text"_L1));
     const QJsonValue request = lines.at(1)[u"record"];
     QCOMPARE(request[u"id"].toString().toLatin1(), m_requests.at(u"done"_s));
     QCOMPARE(request[u"justification"].toString(), u"a\nb “c”"_s);

@@ -1,0 +1,151 @@
+#include "console/audit/audit_rows.h"
+
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+#include <QDateTime>
+#include <QJsonArray>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AuditEvent;
+
+namespace {
+
+/// A page ends after so many events, even in the middle of a row.
+constexpr std::size_t maxEventsOfPage = 3000;
+
+/// The lowest rank gives a row its sentence.
+int rankAsLead(const AuditEvent &event)
+{
+    static const QStringList purposes{u"protection.set"_s, u"protection.apply"_s,
+                                      u"request.submit"_s, u"user.invite"_s};
+    return purposes.contains(event.action) ? 0 : isRoutineStep(event) ? 2 : 1;
+}
+
+bool areOfOneCall(const AuditRow &newer, const AuditRow &older)
+{
+    const AuditEvent &one = newer.events.back();
+    const AuditEvent &other = older.events.front();
+    return !one.callId.isNull() && one.callId == other.callId && one.actor == other.actor &&
+           !standsAlone(one) && !standsAlone(other);
+}
+
+bool areSignInsOfOneDay(const AuditRow &newer, const AuditRow &older)
+{
+    const auto dayOf = [](const AuditRow &row) {
+        return QDateTime::fromSecsSinceEpoch(row.events.front().occurredAt.seconds()).date();
+    };
+    return newer.hasOnlySignIns() && older.hasOnlySignIns() && dayOf(newer) == dayOf(older);
+}
+
+std::vector<AuditRow> joinedRows(std::vector<AuditRow> rows,
+                                 bool (*belong)(const AuditRow &, const AuditRow &))
+{
+    std::vector<AuditRow> joined;
+    bool joins = false;
+    for (auto row = rows.begin(); row != rows.end(); ++row) {
+        const bool nextJoins = row + 1 != rows.end() && belong(*row, *(row + 1));
+        if (joins)
+            std::ranges::move(row->events, std::back_inserter(joined.back().events));
+        else
+            joined.push_back(std::move(*row));
+        joins = nextJoins;
+    }
+    return joined;
+}
+
+/// A cursor names the first event of the next row, by the two members that order the server's list.
+QString cursorAt(const AuditEvent &event)
+{
+    return u"%1 %2"_s.arg(event.occurredAt.micros).arg(core::toText(event.id));
+}
+
+core::Timestamp timeOfCursor(const QString &cursor)
+{
+    return {cursor.section(u' ', 0, 0).toLongLong()};
+}
+
+} // namespace
+
+const AuditEvent &AuditRow::lead() const
+{
+    return *std::ranges::min_element(events.rbegin(), events.rend(), {}, rankAsLead);
+}
+
+bool AuditRow::hasOnlySignIns() const
+{
+    return std::ranges::all_of(events, [](const AuditEvent &event) {
+        return event.action == "auth.login"_L1 && !standsAlone(event);
+    });
+}
+
+bool isRoutineStep(const AuditEvent &event)
+{
+    return event.action.startsWith("job."_L1) || event.action.startsWith("wrap."_L1) ||
+           event.action == "request.transition"_L1 || event.action == "secret.inspect"_L1;
+}
+
+bool standsAlone(const AuditEvent &event)
+{
+    static const QStringList grave{u"protection.weaken"_s, u"request.emergency"_s,
+                                   u"request.call_emergency"_s, u"request.review"_s};
+    return event.status != api::AuditStatus::Success || grave.contains(event.action) ||
+           event.metadata.value("target"_L1) == "failed"_L1;
+}
+
+std::vector<AuditRow> foldEvents(const std::vector<AuditEvent> &events)
+{
+    std::vector<AuditRow> rows;
+    rows.reserve(events.size());
+    for (const AuditEvent &event : events)
+        rows.push_back({.events = {event}});
+    // A sign-in that has changed something stays with these changes.
+    rows = joinedRows(joinedRows(std::move(rows), areOfOneCall), areSignInsOfOneDay);
+    for (AuditRow &row : rows) {
+        QJsonArray sources;
+        for (const AuditEvent &event : row.events)
+            sources.append(event.source);
+        row.id = row.events.back().id;
+        row.source =
+            sources.size() == 1 ? row.events.back().source : QJsonObject{{u"events"_s, sources}};
+    }
+    return rows;
+}
+
+client::AuditFilter filterFrom(client::AuditFilter filter, const QString &cursor)
+{
+    if (!cursor.isEmpty())
+        filter.until = core::Timestamp{timeOfCursor(cursor).micros + 1};
+    return filter;
+}
+
+std::optional<client::Page<AuditRow>> pageOfRows(std::vector<AuditEvent> events, bool hasMore,
+                                                 const client::PageRequest &wanted)
+{
+    // Events of the page before can have the same time as the cursor.
+    if (!wanted.cursor.isEmpty())
+        std::erase_if(events, [&, time = timeOfCursor(wanted.cursor)](const AuditEvent &event) {
+            return event.occurredAt == time && cursorAt(event) > wanted.cursor;
+        });
+    std::vector<AuditRow> rows = foldEvents(events);
+    const auto limit = static_cast<std::size_t>(wanted.limit);
+    if (rows.size() <= limit && !hasMore)
+        return client::Page<AuditRow>{.items = std::move(rows)};
+    if (rows.size() <= limit && events.size() < maxEventsOfPage)
+        return std::nullopt;
+    if (rows.size() == 1) {
+        const QString next = cursorAt(events.back());
+        events.pop_back();
+        return client::Page<AuditRow>{.items = foldEvents(events), .nextCursor = next};
+    }
+    // The last row may go on in events that have not arrived.
+    const std::size_t whole = std::min(limit, rows.size() - 1);
+    const QString next = cursorAt(rows[whole].events.front());
+    rows.resize(whole);
+    return client::Page<AuditRow>{.items = std::move(rows), .nextCursor = next};
+}
+
+} // namespace sb::console
