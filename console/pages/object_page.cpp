@@ -1,8 +1,5 @@
 #include "console/pages/object_page.h"
 
-#include "console/style/icon.h"
-#include "console/style/text_style.h"
-#include "console/widgets/main_button.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::console {
@@ -21,9 +18,12 @@ ObjectPage::~ObjectPage()
     panel().filter().disconnect(this);
 }
 
-void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget &detail)
+void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget *detail)
 {
-    showSplit(model, detail);
+    if (detail)
+        showSplit(model, *detail);
+    else
+        showTable(model);
     panel().setEmptyText(empty);
     TableView &view = panel().view();
     connect(&view, &TableView::currentSourceRowChanged, this, &ObjectPage::showCurrentRow);
@@ -36,53 +36,6 @@ void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &emp
         if (currentRow() < 0)
             showCurrentRow();
     });
-}
-
-void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty)
-{
-    m_detail = new ObjectDetail(this);
-    showTable(model);
-    setDetail(m_detail);
-    m_detail->clear();
-    panel().setEmptyText(empty);
-    connect(&panel().view(), &TableView::currentSourceRowChanged, this,
-            &ObjectPage::showCurrentRow);
-}
-
-void ObjectPage::addMainAction(const QString &name, const QString &text, const QString &what,
-                               const std::function<void()> &action)
-{
-    auto *button = new MainButton(text, what, *this);
-    button->setObjectName(name);
-    headingBar().addWidget(button);
-    connect(button, &QPushButton::clicked, this, action);
-    connect(&panel(), &TablePanel::emptyActionTriggered, this, action);
-}
-
-QPushButton *ObjectPage::addAction(const QString &name, const QString &text, const QString &what,
-                                   const QString &iconName, std::function<void()> action)
-{
-    auto *button = new QPushButton(text, m_detail);
-    if (!iconName.isEmpty())
-        button->setIcon(icon(iconName));
-    button->setObjectName(name);
-    button->setToolTip(what);
-    button->setAutoDefault(false);
-    m_detail->bar().addWidget(button);
-    connect(button, &QPushButton::clicked, this, [this, action = std::move(action)] {
-        if (currentRow() >= 0)
-            action();
-    });
-    return button;
-}
-
-QPushButton *ObjectPage::addDangerousAction(const QString &name, const QString &text,
-                                            const QString &what, std::function<void()> action)
-{
-    QPushButton *button = addAction(name, text, what, {}, std::move(action));
-    setTone(*button, u"danger"_s);
-    addListKey(QKeySequence::Delete, *button);
-    return button;
 }
 
 void ObjectPage::addFilter(int at, QComboBox &choices, const QString &name, const QString &title,
@@ -113,7 +66,7 @@ void ObjectPage::selectLinked(const QString &id)
     m_isLinked = true;
     if (!selectWanted() && !isFetching())
         reload();
-    else if (!m_detail && m_wantedId.isEmpty())
+    else if (detailPart() && m_wantedId.isEmpty())
         split().openDetail();
 }
 
@@ -142,7 +95,7 @@ void ObjectPage::received()
         if (panel().filter().table().hasMore())
             return Q_EMIT panel().moreWanted(largestPage);
         m_wantedId.clear();
-        m_isLinkBroken = m_isLinked && !m_detail;
+        m_isLinkBroken = m_isLinked;
         if (m_isLinkBroken) {
             m_shownId.clear();
             panel().view().selectSourceRow(-1);
@@ -152,7 +105,7 @@ void ObjectPage::received()
     }
     if (currentRow() < 0 && !m_shownId.isEmpty())
         panel().view().selectSourceRow(rowShowing(m_shownId));
-    if (currentRow() < 0 && !m_detail)
+    if (currentRow() < 0)
         selectAnother();
     else
         showCurrentRow();
@@ -161,8 +114,6 @@ void ObjectPage::received()
 void ObjectPage::showCurrentRow()
 {
     const int row = currentRow();
-    if (row < 0 && m_detail)
-        return m_detail->clear();
     // Queued, because a refresh may select the same object again, whose detail then stays as it is.
     if (row < 0)
         return QTimer::singleShot(0, this, &ObjectPage::selectAnother);
@@ -175,7 +126,7 @@ void ObjectPage::showCurrentRow()
 void ObjectPage::selectAnother()
 {
     const TableFilterModel &shown = panel().filter();
-    if (currentRow() >= 0)
+    if (currentRow() >= 0 || !detailPart())
         return;
     if (shown.rowCount() == 0 || m_isLinkBroken || !m_wantedId.isEmpty())
         return detailPart()->hide();

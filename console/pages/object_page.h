@@ -1,11 +1,9 @@
-// Base of administration pages: a table of objects, the details of the selected one, and its
-// actions.
+// Base of administration pages: a list of objects, its selection, and dialogs that change it.
 #pragma once
 
 #include "console/forms/confirm_dialog.h"
 #include "console/pages/table_page.h"
 #include "console/session/session.h"
-#include "console/tables/object_detail.h"
 
 #include <functional>
 
@@ -22,23 +20,9 @@ public:
     ~ObjectPage() override;
 
 protected:
-    /// Called once, after the model was created.
-    void showObjects(RowTableModelBase &model, const EmptyStateText &empty);
-    /// The same with `detail` beside the list. A row is then always selected, if there is one.
-    void showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget &detail);
-
-    [[nodiscard]] ObjectDetail &detail() { return *m_detail; }
-
-    /// Adds a button next to the heading, also offered by the empty state and by Ctrl+N. `what` is
-    /// its tool tip and its accessible description.
-    void addMainAction(const QString &name, const QString &text, const QString &what,
-                       const std::function<void()> &action);
-    /// Adds a button next to the title of the details.
-    QPushButton *addAction(const QString &name, const QString &text, const QString &what,
-                           const QString &iconName, std::function<void()> action);
-    /// Adds a button that the Delete key in the list presses too. At most one per page.
-    QPushButton *addDangerousAction(const QString &name, const QString &text, const QString &what,
-                                    std::function<void()> action);
+    /// Called once, after the model was created. With `detail` beside the list, a row is always
+    /// selected, if there is one. Without it, the page is a table.
+    void showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget *detail);
 
     /// Adds a list of choices above the table at that index. The server filters by its current
     /// data.
@@ -72,8 +56,6 @@ private:
     /// Selects the row at the place of the former one.
     void selectAnother();
 
-    /// Null beside a list.
-    ObjectDetail *m_detail = nullptr;
     /// The last selected row, as it was displayed.
     int m_place = 0;
     /// The object of a link is missing, and no other one may pass for it.

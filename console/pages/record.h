@@ -108,14 +108,11 @@ template <typename T> struct Record
     /// Without it, the list is a table of `columns`.
     std::function<ListRow(const T &)> row{};
     /// The detail beside the list. It is called again whenever something may have changed. The page
-    /// has `load`, `linkTo` and `opening` for it.
+    /// has `load`, `linkTo` and `opening` for it. Without it, the page is a table with the buttons
+    /// of the header.
     std::function<Story(const T &, RecordPageBase &page)> sections{};
     /// The detail is the narrow part. That is always so beside a table.
     bool isListWide = false;
-    /// Without `sections`: the title and the facts of a pane below the table.
-    std::function<QString(const T &)> title{};
-    /// The page adds the ID.
-    std::function<std::vector<Fact>(const T &)> facts{};
     /// Names that the texts need.
     std::vector<NameDirectory::Kind> names = {};
     std::function<void(const client::PageRequest &, QObject *,

@@ -17,28 +17,25 @@ using namespace Qt::StringLiterals;
 void RecordPageBase::showRecords(RecordTable &table)
 {
     m_table = &table;
-    const RecordTable::Button &creation = table.creation;
-    EmptyStateText empty = table.empty;
-    empty.icon = info().icon;
-    empty.action = QString(creation.text).remove(u'&');
+    showList();
+    makeHeader();
+    if (m_story)
+        makeFooter();
     connect(&m_names, &NameDirectory::changed, this, &RecordPageBase::refreshTexts);
-    if (table.hasSections)
-        return showStories(empty);
-    showObjects(table.model(), empty);
-    panel().setRowName(table.one, table.many);
-    if (!creation.name.isEmpty())
-        addMainAction(creation.name, creation.text, creation.what,
-                      [this] { follow(m_table->beginCreation(window())); });
-    for (std::size_t action = 0; action < table.actions.size(); ++action)
-        m_buttons.push_back(addButton(action));
 }
 
-void RecordPageBase::showStories(const EmptyStateText &empty)
+void RecordPageBase::showList()
 {
     RecordTable &table = *m_table;
-    m_story = new StoryDetail(table.one.left(1).toUpper() + table.one.mid(1), this);
-    showObjects(table.model(), empty, *m_story);
+    EmptyStateText empty = table.empty;
+    empty.icon = info().icon;
+    empty.action = QString(table.creation.text).remove(u'&');
+    if (table.hasSections)
+        m_story = new StoryDetail(table.one.left(1).toUpper() + table.one.mid(1), this);
+    showObjects(table.model(), empty, m_story);
     panel().setRowName(table.one, table.many);
+    if (!m_story)
+        return;
     split().setListWidth(table.isListWide || !table.hasRows ? Split::ListWidth::Wide
                                                             : Split::ListWidth::Short);
     if (table.hasRows) {
@@ -48,6 +45,10 @@ void RecordPageBase::showStories(const EmptyStateText &empty)
         panel().layout()->setContentsMargins(12, spacing::one, 12, 12);
         showAsTable();
     }
+}
+
+void RecordPageBase::makeHeader()
+{
     const auto addAll = [this](ActionPlace place) {
         for (std::size_t action = 0; action < m_table->actions.size(); ++action) {
             if (m_table->actions[action].place == place)
@@ -56,13 +57,17 @@ void RecordPageBase::showStories(const EmptyStateText &empty)
         }
     };
     addAll(ActionPlace::HeaderLink);
-    if (!table.creation.name.isEmpty()) {
+    if (!m_table->creation.name.isEmpty()) {
         const auto create = [this] { follow(m_table->beginCreation(window())); };
-        addToHeader(table.creation, create);
+        addToHeader(m_table->creation, create);
         connect(&panel(), &TablePanel::emptyActionTriggered, this, create);
     }
     addAll(ActionPlace::Header);
-    for (std::size_t action = 0; action < table.actions.size(); ++action)
+}
+
+void RecordPageBase::makeFooter()
+{
+    for (std::size_t action = 0; action < m_table->actions.size(); ++action)
         addStoryButton(action);
     TableView &view = panel().view();
     auto *removal = new QShortcut(QKeySequence::Delete, &view);
@@ -170,8 +175,10 @@ Callback RecordPageBase::asking(const Confirmation &question, const ConfirmDialo
     return [=, this] { confirm(question, call, notice); };
 }
 
-void RecordPageBase::showStory(int row)
+void RecordPageBase::showRow(int row)
 {
+    if (!m_story)
+        return;
     const QString id = m_table->model().rowId(row);
     m_loader.follow(id);
     Story story = m_table->story(row, *this);
@@ -186,18 +193,6 @@ void RecordPageBase::showStory(int row)
     }
     m_story->show(id, story, m_table->model().rowJson(row));
     m_story->offer(offered);
-}
-
-QPushButton *RecordPageBase::addButton(std::size_t action)
-{
-    const RecordTable::Button &look = m_table->actions[action];
-    const auto press = [this, action] { follow(m_table->begin(action, currentRow(), window())); };
-    QPushButton *button = look.isDangerous
-                              ? addDangerousAction(look.name, look.text, look.what, press)
-                              : addAction(look.name, look.text, look.what, look.icon, press);
-    if (look.isUsual)
-        openWith(*button);
-    return button;
 }
 
 void RecordPageBase::follow(const RecordTable::Begun &action)
@@ -228,15 +223,6 @@ QString RecordPageBase::shownId(int row) const
     return m_table->model().rowId(row);
 }
 
-void RecordPageBase::addPanel(int at, RecordPanelBase &panel, const QString &title)
-{
-    int place = 0;
-    for (QPushButton *button : panel.buttons())
-        panel.bar().insertWidget(place++, button);
-    connect(&panel, &TablePanel::noticeRaised, this, &Page::noticeRaised);
-    detail().addPanel(at, panel, title);
-}
-
 void RecordPageBase::fetchRelated()
 {
     m_loader.expire();
@@ -247,19 +233,6 @@ void RecordPageBase::fetchRelated()
 void RecordPageBase::fetch(const client::PageRequest &page)
 {
     m_table->fetch(page, call(), showingCollected());
-}
-
-void RecordPageBase::showRow(int row)
-{
-    if (m_story)
-        return showStory(row);
-    std::vector<Fact> facts = m_table->facts(row);
-    facts.push_back({tr("ID"), shownId(row), true});
-    detail().show(m_table->title(row), facts);
-    for (std::size_t action = 0; action < m_buttons.size(); ++action) {
-        m_buttons[action]->setVisible(m_table->isShown(action, row));
-        m_buttons[action]->setEnabled(m_table->isPossible(action, row));
-    }
 }
 
 } // namespace sb::console

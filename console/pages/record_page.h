@@ -60,23 +60,21 @@ protected:
     [[nodiscard]] virtual QString shownId(int row) const;
     /// Adds a widget across the page, between the header and the list.
     void addBand(QWidget &band);
-    /// Adds a tab at that index of the details.
-    void addPanel(int at, RecordPanelBase &panel, const QString &title);
 
     void fetchRelated() override;
     void fetch(const client::PageRequest &page) override;
     void showRow(int row) override;
 
 private:
-    QPushButton *addButton(std::size_t action);
+    void showList();
     void addToHeader(const RecordTable::Button &look, const std::function<void()> &press);
-    void showStories(const EmptyStateText &empty);
+    void makeHeader();
+    void makeFooter();
     void addStoryButton(std::size_t action);
     void fillMenu(QMenu &menu);
     void activateRow();
     /// Presses the button of the first offered action that has this flag. False without one.
     bool pressFirst(bool RecordTable::Button::*flag);
-    void showStory(int row);
     void follow(const RecordTable::Begun &action);
 
     NameDirectory m_names{session()};

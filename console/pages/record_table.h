@@ -41,8 +41,6 @@ public:
     [[nodiscard]] virtual ListRow listRow(int row) const = 0;
     [[nodiscard]] virtual Story story(int row, RecordPageBase &page) const = 0;
     [[nodiscard]] virtual QString textOf(std::size_t action, int row) const = 0;
-    [[nodiscard]] virtual QString title(int row) const = 0;
-    [[nodiscard]] virtual std::vector<Fact> facts(int row) const = 0;
     [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isPossible(std::size_t action, int row) const = 0;
     /// With the row -1, the action gets an empty object.
@@ -117,13 +115,6 @@ public:
     {
         const RecordAction<T> &wanted = m_record.actions[action];
         return wanted.textFor ? wanted.textFor(this->at(row)) : wanted.text;
-    }
-
-    [[nodiscard]] QString title(int row) const override { return m_record.title(this->at(row)); }
-
-    [[nodiscard]] std::vector<Fact> facts(int row) const override
-    {
-        return m_record.facts(this->at(row));
     }
 
     [[nodiscard]] bool isShown(std::size_t action, int row) const override

@@ -7,8 +7,6 @@
 
 #include <algorithm>
 
-#include <QShortcut>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -33,11 +31,9 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
 
 void TablePage::showTable(RowTableModelBase &model)
 {
-    m_splitter = new DetailSplitter(this);
-    column().addWidget(m_splitter, 1);
-    // With its final parent, since Qt styles all widgets in it again when that changes.
-    makePanel(model, m_splitter);
-    m_splitter->setList(*m_panel);
+    makePanel(model);
+    column().addWidget(m_panel, 1);
+    column().setContentsMargins(20, spacing::one, 20, 12);
     showAsTable();
 }
 
@@ -53,7 +49,7 @@ void TablePage::showAsTable()
 
 void TablePage::showSplit(RowTableModelBase &model, QWidget &detail)
 {
-    makePanel(model, this);
+    makePanel(model);
     m_detailPart = &detail;
     layout()->removeWidget(&notices());
     notices().wrapText();
@@ -76,10 +72,10 @@ void TablePage::takeFocus()
         m_panel->takeFocus();
 }
 
-void TablePage::makePanel(RowTableModelBase &model, QWidget *parent)
+void TablePage::makePanel(RowTableModelBase &model)
 {
     m_model = &model;
-    m_panel = new TablePanel(model, info().title, parent);
+    m_panel = new TablePanel(model, info().title, this);
     connect(m_panel, &TablePanel::refreshWanted, this, &TablePage::reload);
     connect(m_panel, &TablePanel::moreWanted, this, &TablePage::fetchMore);
     connect(m_panel, &TablePanel::noticeRaised, this, &Page::noticeRaised);
@@ -90,54 +86,6 @@ void TablePage::clearFilters()
 {
     m_panel->quickFilter().clear();
     m_panel->filter().clearColumnFilters();
-}
-
-void TablePage::setDetail(QWidget *detail)
-{
-    const QString view = info().id + u"/split"_s;
-    m_detailPart = detail;
-    m_splitter->setDetail(*detail, m_store.layout(view));
-    connect(m_splitter, &QSplitter::splitterMoved, this,
-            [this, view] { m_store.setLayout(view, m_splitter->saveState()); });
-}
-
-void TablePage::setSide(QWidget *side)
-{
-    if (!m_across) {
-        m_across = new QSplitter(Qt::Horizontal, this);
-        m_across->setChildrenCollapsible(false);
-        m_across->setHandleWidth(spacing::three);
-        delete column().replaceWidget(m_splitter, m_across);
-        m_across->addWidget(m_splitter);
-        const QString view = info().id + u"/side"_s;
-        connect(m_across, &QSplitter::splitterMoved, this,
-                [this, view] { m_store.setLayout(view, m_across->saveState()); });
-    }
-    m_across->addWidget(side);
-    // A table needs more width, a form does not.
-    m_across->setStretchFactor(0, 1);
-    m_across->setStretchFactor(1, 0);
-    m_across->restoreState(m_store.layout(info().id + u"/side"_s));
-}
-
-void TablePage::addListKey(const QKeySequence &key, QPushButton &button)
-{
-    auto *shortcut = new QShortcut(key, &m_panel->view());
-    shortcut->setContext(Qt::WidgetShortcut);
-    connect(shortcut, &QShortcut::activated, &button, [&button] {
-        if (button.isVisible())
-            button.click();
-    });
-    button.setToolTip(u"%1 (%2)"_s.arg(button.toolTip(), key.toString(QKeySequence::NativeText)));
-}
-
-void TablePage::openWith(QPushButton &button)
-{
-    connect(&m_panel->view(), &TableView::rowActivated, &button, [&button] {
-        if (button.isVisible())
-            button.click();
-    });
-    button.setToolTip(tr("%1 (Enter)").arg(button.toolTip()));
 }
 
 TablePage::~TablePage()

@@ -7,12 +7,10 @@
 #include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/error_text.h"
-#include "console/tables/detail_splitter.h"
 #include "console/tables/row_table_model.h"
 #include "console/tables/table_panel.h"
 #include "shared/client/typed_response.h"
 
-#include <QSplitter>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -65,19 +63,6 @@ protected:
     void showSplit(RowTableModelBase &model, QWidget &detail);
     /// Gives the filter and the options of a table to the heading, and saves its columns.
     void showAsTable();
-    /// Adds a widget below the table with a splitter. The table gets all height that the widget
-    /// does not need. Call it after showTable.
-    void setDetail(QWidget *detail);
-
-    /// Adds a widget to the right of table and details with a splitter. Call it after showTable. A
-    /// widget that was moved elsewhere can be added again.
-    void setSide(QWidget *side);
-
-    /// The key presses the button while the list has the focus. The tool tip of the button names
-    /// the key.
-    void addListKey(const QKeySequence &key, QPushButton &button);
-    /// Enter or a double click in the list presses the button.
-    void openWith(QPushButton &button);
 
     /// Fetches what the rows refer to, such as names. Called with each refresh, but not for further
     /// pages of the list.
@@ -128,7 +113,7 @@ protected:
     [[nodiscard]] ProfileStore &store() { return m_store; }
 
 private:
-    void makePanel(RowTableModelBase &model, QWidget *parent);
+    void makePanel(RowTableModelBase &model);
     /// Returns the page size for that many rows, up to the largest page.
     [[nodiscard]] static int limitFor(int rows);
     void fail(const client::ApiError &error);
@@ -145,11 +130,9 @@ private:
     RowTableModelBase *m_model = nullptr;
     CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { refreshAfterChange(); }};
-    /// A page has one of these two.
-    DetailSplitter *m_splitter = nullptr;
+    /// Null on a page that is only a table.
     Split *m_split = nullptr;
     QWidget *m_detailPart = nullptr;
-    QSplitter *m_across = nullptr;
     TablePanel *m_panel = nullptr;
     QString m_nextCursor;
     bool m_isFurther = false;

@@ -165,19 +165,6 @@ void TablePanel::addAboveRows(QWidget &widget)
     static_cast<QVBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_busy), &widget);
 }
 
-void TablePanel::shortenOptions()
-{
-    delete std::exchange(m_findKey, nullptr);
-    m_options->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    // The list of the page names the key.
-    showPlaceholder(tr("Filter %1").arg(m_rowsName));
-}
-
-int TablePanel::heightFor(int rows) const
-{
-    return height() - m_stack->height() + m_view->heightFor(rows);
-}
-
 void TablePanel::enterList()
 {
     // The filter may have hidden the selected row.

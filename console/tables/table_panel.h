@@ -40,10 +40,6 @@ public:
 
     /// Gives the row above the list, with the filter and the options, to another widget.
     [[nodiscard]] QWidget &takeTools();
-    /// For a list below another one. Names the rows in the filter, and shows the options as an
-    /// icon, because other buttons need the room. Ctrl+F leads to its filter only from inside the
-    /// list. Call it after setRowName.
-    void shortenOptions();
 
     /// Shows rows in place of columns, below a search field with that placeholder. Without one, the
     /// field appears only after Ctrl+F. Files have all columns from `firstExported` on.
@@ -51,9 +47,6 @@ public:
                     int firstExported = 0);
     /// Adds filters or a note between the search field and the rows.
     void addAboveRows(QWidget &widget);
-
-    /// Returns the height of the panel with that number of rows in the list.
-    [[nodiscard]] int heightFor(int rows) const;
 
     [[nodiscard]] TableView &view() { return *m_view; }
 

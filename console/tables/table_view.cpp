@@ -26,8 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Cuts long texts where the column says, draws production as a tag, and marks the selected row
-/// and the beginning of each group.
+/// Cuts long texts where the column says, draws production as a tag, and marks the selected row.
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
@@ -40,9 +39,6 @@ public:
             paintTag(painter, option, index);
         else
             QStyledItemDelegate::paint(painter, option, index);
-        if (index.row() > 0 && tableView().startsGroup(index.row()))
-            painter->fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 2)),
-                              coloursFor(currentPalette()).borderStrong);
         const QHeaderView *header = tableView().horizontalHeader();
         if ((option.state & QStyle::State_Selected) && header->sectionPosition(index.column()) == 0)
             drawAccentBar(*painter, option.rect);
@@ -82,14 +78,6 @@ protected:
         if (static_cast<Tone>(index.data(TableModel::ToneRole).toInt()) == Tone::Bad)
             option->palette.setColor(QPalette::HighlightedText,
                                      toneColour(Tone::Bad, currentPalette()));
-        if (!tableView().namesGroups(index.column()))
-            return;
-        if (tableView().startsGroup(index.row())) {
-            option->font.setBold(true);
-            option->fontMetrics = QFontMetrics(option->font);
-        } else {
-            option->palette.setColor(QPalette::Text, toneColour(Tone::Muted, currentPalette()));
-        }
     }
 
 private:
@@ -345,28 +333,6 @@ void TableView::allowSeveral()
     setSelectionMode(ExtendedSelection);
     setAccessibleDescription(
         tr("Shift or Ctrl selects several rows, and Ctrl+A all. %1").arg(accessibleDescription()));
-}
-
-void TableView::groupBy(const QStringList &columnIds)
-{
-    m_groupColumns = columnsWithIds(columnIds, m_table->table());
-    viewport()->update();
-}
-
-bool TableView::namesGroups(int column) const
-{
-    return m_groupColumns.contains(column) &&
-           (m_table->sortColumn() < 0 || m_groupColumns.contains(m_table->sortColumn()));
-}
-
-bool TableView::startsGroup(int row) const
-{
-    return std::ranges::any_of(m_groupColumns, [this, row](int column) {
-        const auto exactAt = [this, column](int at) {
-            return m_table->index(at, column).data(TableModel::ExactRole).toString();
-        };
-        return namesGroups(column) && (row == 0 || exactAt(row) != exactAt(row - 1));
-    });
 }
 
 void TableView::selectSourceRow(int row)

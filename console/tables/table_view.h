@@ -53,14 +53,6 @@ public:
     /// -1 and a row that a filter hides clear the selection.
     void selectSourceRow(int row);
 
-    /// Sets neighbouring rows apart that differ in the columns with these IDs. That rests while the
-    /// user sorts by another column.
-    void groupBy(const QStringList &columnIds);
-    /// True if the column now tells the groups apart.
-    [[nodiscard]] bool namesGroups(int column) const;
-    /// `row` is a displayed row. False without groups.
-    [[nodiscard]] bool startsGroup(int row) const;
-
     [[nodiscard]] QByteArray saveLayout() const;
     /// Ignores unknown data and layouts of an older set of columns.
     void restoreLayout(const QByteArray &layout);
@@ -124,7 +116,6 @@ private:
     /// Gets a displayed row.
     std::function<ListRow(int row)> m_rowAt;
     std::vector<int> m_columnsOfRows;
-    std::set<int> m_groupColumns;
     bool m_isRestoring = false;
     bool m_isFittingRows = false;
     bool m_hasCurrent = false;

@@ -88,12 +88,6 @@ PageHeading::PageHeading(const QString &title, QWidget *parent)
             [this](int at) { Q_EMIT tabChosen(m_tabs->tabData(at).toString()); });
 }
 
-void PageHeading::makePlain()
-{
-    setProperty("role", QString());
-    layout()->setContentsMargins(0, 0, 0, 0);
-}
-
 void PageHeading::setTabs(const std::vector<HeadingTab> &tabs, const QString &currentId)
 {
     const QSignalBlocker quiet(m_tabs);

@@ -36,8 +36,6 @@ public:
     void setTools(QWidget &tools);
     /// Shows the number of objects, e.g. `25` or `100+`, after the title or in the current tab.
     void setCount(const QString &count);
-    /// Removes the margins and the line, for a heading in the middle of a page.
-    void makePlain();
 
     [[nodiscard]] QSize minimumSizeHint() const override;
 
