@@ -28,10 +28,9 @@ public:
         this->setObjectName(name);
     }
 
-    RecordForm *start(int width, FormCalls<T> calls)
+    RecordForm *start(FormCalls<T> calls)
     {
         m_calls = std::move(calls);
-        this->setMinimumWidth(width);
         this->begin(this->fields(), m_object);
         return this;
     }

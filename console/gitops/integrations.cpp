@@ -483,7 +483,7 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
                                           QObject *context, PeopleCallback<GitopsAppMapping> done) {
         session.apis().gitops.createMapping(typed, rules->value(), key, context, std::move(done));
     };
-    return form->start(600, {.create = create});
+    return form->start({.create = create});
 }
 
 } // namespace sb::console

@@ -41,6 +41,8 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 /// Lists all grants of the role, to search and export them.
 [[nodiscard]] QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &role,
                                    QWidget *parent = nullptr);
+/// Lists the roles of all groups, to search and export them.
+[[nodiscard]] QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent);
 
 /// The details of the two pages.
 [[nodiscard]] Story roleStory(Session &session, const api::Role &role, RecordPageBase &page);

@@ -57,6 +57,24 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
         timeColumn(u"granted"_s, tr("Granted"), 136, &UserRole::grantedAt)};
 }
 
+std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
+{
+    return {nameColumn(u"group"_s, tr("Group"), 240, &GroupRole::group),
+            {.id = u"role"_s,
+             .title = tr("Role"),
+             .text = [=](const GroupRole &row) { return nameOf(row.roleId); },
+             .width = 160},
+            {.id = u"scope"_s,
+             .title = tr("Scope"),
+             .text = [=](const GroupRole &row) { return scopeText(row.scope, nameOf); },
+             .width = 320},
+            {.id = u"granted_by"_s,
+             .title = tr("Granted by"),
+             .text = [=](const GroupRole &row) { return granterText(row.createdBy, nameOf); },
+             .width = 200},
+            timeColumn(u"granted"_s, tr("Granted"), 136, &GroupRole::createdAt)};
+}
+
 Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
@@ -136,8 +154,7 @@ QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirec
                         .placeholder = tr("2027-01-10, 14d or never"),
                         .whenEmpty = tr("Enter the last day, or “never”.")});
     form->tellEffect([](const UserRole &typed) { return RuleEffect{grantEndEffect(typed)}; });
-    return form->start(520,
-                       {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
+    return form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
 }
 
 std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDirectory &names)
@@ -286,6 +303,36 @@ QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &ro
     return dialog;
 }
 
+QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)
+{
+    auto *dialog = new PlainDialog(parent);
+    dialog->setObjectName(u"groupRolesDialog"_s);
+    Record<GroupRole> record{
+        .one = tr("group role"),
+        .many = tr("group roles"),
+        .empty = {.icon = u"group"_s,
+                  .title = tr("No group has a role"),
+                  .detail = tr("Everybody in a group of your identity provider can have a role.")},
+        .columns = groupRoleColumns(std::cref(names)),
+        .list = [&session](const client::PageRequest &, QObject *context,
+                           const client::PeopleCallback<client::Page<GroupRole>> &done) {
+            fetchWhole<GroupRole>(
+                callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), context,
+                done);
+        }};
+    auto *panel =
+        new RecordPanel<GroupRole>(u"groupRoles"_s, tr("Group roles"), std::move(record), dialog);
+    fillListDialog(*dialog, *panel, {}, nullptr,
+                   {.title = tr("Roles of all groups"), .close = tr("Returns to the role (Esc)")},
+                   {1120, 520});
+    QObject::connect(&names, &NameDirectory::changed, panel,
+                     [panel] { panel->rows().refreshTexts(); });
+    names.refresh(Kind::Users);
+    names.refresh(Kind::Roles);
+    panel->reload();
+    return dialog;
+}
+
 QDialog *refreshingAfter(QDialog *dialog, Page &page)
 {
     QObject::connect(dialog, &QDialog::finished, &page, &Page::refresh);
@@ -348,8 +395,7 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
     whom->choose(user);
     if (!user.first.isNull())
         what->setFocus();
-    return form->start(600,
-                       {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
+    return form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
 }
 
 QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
@@ -404,7 +450,7 @@ QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &rol
             correctPlace(typed.scope, mistake);
         });
     return form->start(
-        600, {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)});
+        {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)});
 }
 
 } // namespace sb::console

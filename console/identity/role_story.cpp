@@ -102,6 +102,15 @@ Section groupSection(Session &session, const Role &role, RecordPageBase &page)
         putTerms(line, grantPlace(grant.scope, page.names()));
         section.lines.push_back(line);
     }
+    if (section.lines.empty())
+        return section;
+    const Callback showAll = page.opening([&session, &page](QWidget *parent) {
+        return showGroupRoles(session, page.names(), parent);
+    });
+    section.action = {.name = u"allGroupRoles"_s,
+                      .text = tr("Show all groups…"),
+                      .run = showAll,
+                      .what = tr("Lists the roles of all groups, to search or export them")};
     return section;
 }
 

@@ -175,8 +175,7 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
         {.hint = isNew ? tr("You can only select permissions that you have yourself.")
                        : tr("Changes apply at once to all users with this role. You can only "
                             "select permissions that you have yourself.")});
-    return form->start(560,
-                       {.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
+    return form->start({.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
                         .create = callOf(session, &BrokerApis::roles, &client::RoleApi::create),
                         .replace = callOf(session, &BrokerApis::roles, &client::RoleApi::replace)});
 }

@@ -28,7 +28,6 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
     addField(u"/again"_s, tr("&Repeat password"), m_again);
     m_again->setToolTip(tr("Detects typing errors"));
     setTone(sendButton(), u"danger"_s);
-    setMinimumWidth(520);
     m_password->setFocus();
 }
 

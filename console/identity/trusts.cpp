@@ -94,8 +94,8 @@ QDialog *newTrust(Session &session, const api::User &account, QWidget *parent)
                   {.hint = tr("Optional. The issuer's public keys as JSON. Leave empty if the "
                               "server can reach the issuer.")});
     return form->start(
-        640, {.create = [&session, id = account.id](const Trust &trust, const QString &key,
-                                                    QObject *context, PeopleCallback<Trust> done) {
+        {.create = [&session, id = account.id](const Trust &trust, const QString &key,
+                                               QObject *context, PeopleCallback<Trust> done) {
             TrustApi(session.apis().people).create(id, trust, key, context, std::move(done));
         }});
 }

@@ -226,7 +226,6 @@ public:
               .whenEmpty = tr("Enter an e-mail address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.hint = tr("Optional. Leave empty to show the e-mail address.")});
-        setMinimumWidth(520);
         fillFields(user);
     }
 

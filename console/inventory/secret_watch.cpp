@@ -93,7 +93,7 @@ QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget 
             return saveOutside({});
         session.apis().inventory.setDue(changed.id, due, context, saveOutside);
     };
-    return form->start(520, {.get = get, .replace = replace});
+    return form->start({.get = get, .replace = replace});
 }
 
 } // namespace sb::console

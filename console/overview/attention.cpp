@@ -1,5 +1,6 @@
 #include "console/overview/attention.h"
 
+#include "console/policies/rule_list.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -410,16 +411,18 @@ std::optional<CoverageSum> coverageSumOf(const OverviewFacts &facts)
 {
     if (!facts.coverage || !facts.policies)
         return {};
-    QSet<QString> specific;
+    QSet<QString> forAll;
     for (const api::Policy &policy : facts.policies->items) {
-        if (!policy.selector.empty())
-            specific.insert(policy.name);
+        if (policy.selector.empty())
+            forAll.insert(policy.name);
     }
     CoverageSum sum;
-    for (const api::CoverageRow &row : facts.coverage->rows)
-        (row.looksLikeProduction                      ? sum.likeProduction
-         : specific.contains(row.rules.change.policy) ? sum.own
-                                                      : sum.byDefault) += row.secrets;
+    for (const api::CoverageRow &row : facts.coverage->rows) {
+        const RuleCover cover = coverOf(row, forAll);
+        (cover == RuleCover::NeedsRule ? sum.likeProduction
+         : cover == RuleCover::OwnRule ? sum.own
+                                       : sum.byDefault) += row.secrets;
+    }
     return sum;
 }
 

@@ -28,7 +28,7 @@ struct Attention
     QString argument = {};
 };
 
-/// Numbers of secrets by their rule for changes.
+/// Numbers of secrets by what protects them.
 struct CoverageSum
 {
     int own = 0;

@@ -19,14 +19,6 @@ namespace {
 const client::PageRequest largestPage{.limit = 1000};
 constexpr int daysOfChart = 14;
 constexpr std::chrono::seconds pauseOfOverview(5);
-constexpr std::chrono::milliseconds maxAgeOfRules = std::chrono::minutes(5);
-
-bool isAboutRules(const client::ChangeNotice &event)
-{
-    static const QStringList subjects =
-        u"policy workflow protection project environment role user_role group_role"_s.split(u' ');
-    return subjects.contains(event.type.section(u'.', 0, 0));
-}
 
 } // namespace
 
@@ -166,7 +158,7 @@ void OverviewLoader::loadRules()
 {
     namespace may = model::permissions;
     m_areRulesDue = false;
-    m_rulesAge.start();
+    m_costly.noteLoad();
     const client::RuleApi &rules = m_session.apis().rules;
     load(tr("folders"), may::secretList, m_facts.coverage, nullptr, rules.coverage);
     load(tr("rules"), may::policyEdit, m_facts.findings, nullptr, rules.lint);
@@ -182,8 +174,8 @@ void OverviewLoader::loadRules()
 void OverviewLoader::follow(const HeardEvents &events)
 {
     m_isWorkDue = m_isWorkDue || mayChangeList(events);
-    m_areRulesDue = m_areRulesDue || std::ranges::any_of(events, isAboutRules) ||
-                    !m_rulesAge.isValid() || m_rulesAge.hasExpired(maxAgeOfRules.count());
+    m_costly.follow(events);
+    m_areRulesDue = m_costly.isDue();
     if (!m_pause.isActive())
         loadWhatIsDue();
 }

@@ -2,12 +2,11 @@
 #pragma once
 
 #include "console/overview/overview_facts.h"
+#include "console/policies/rule_list.h"
 #include "console/session/call_slot.h"
 #include "console/session/event_effects.h"
 
 #include <map>
-
-#include <QElapsedTimer>
 
 namespace sb::console {
 
@@ -92,7 +91,7 @@ private:
     QTimer m_pause;
     bool m_isWorkDue = false;
     bool m_areRulesDue = false;
-    QElapsedTimer m_rulesAge;
+    CostlyLoad m_costly;
 };
 
 } // namespace sb::console

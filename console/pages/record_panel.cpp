@@ -15,8 +15,7 @@ using namespace Qt::StringLiterals;
 
 RecordPanelBase::RecordPanelBase(const QString &name, const QString &title,
                                  std::unique_ptr<RecordTable> table, QWidget *parent)
-    : RecordsOfPanel{std::move(table)}, TablePanel(records->model(), title, parent),
-      m_changed([this](const QString &) { reload(); })
+    : RecordsOfPanel{std::move(table)}, TablePanel(records->model(), title, parent)
 {
     setObjectName(name);
     setEmptyText(records->empty);
@@ -44,11 +43,6 @@ RecordPanelBase::~RecordPanelBase()
     view().disconnect(this);
 }
 
-void RecordPanelBase::setChanged(std::function<void(const QString &notice)> changed)
-{
-    m_changed = std::move(changed);
-}
-
 void RecordPanelBase::reload()
 {
     RowTableModelBase &model = records->model();
@@ -63,12 +57,6 @@ void RecordPanelBase::reload()
                            view().selectSourceRow(row);
                        offer();
                    });
-}
-
-void RecordPanelBase::clear()
-{
-    m_call.cancel();
-    records->model().clear();
 }
 
 QPushButton *RecordPanelBase::makeButton(const RecordTable::Button &look)
@@ -121,8 +109,7 @@ void RecordPanelBase::follow(const RecordTable::Begun &action)
             m_madeId = core::toText(id);
             reload();
         });
-    connect(action.dialog, &QDialog::accepted, this,
-            [this, notice = action.notice] { m_changed(notice); });
+    connect(action.dialog, &QDialog::accepted, this, &RecordPanelBase::reload);
     action.dialog->open();
 }
 

@@ -1,4 +1,4 @@
-// List of objects as a part of a page or of a dialog, such as the environments of a project.
+// List of objects in a dialog, such as the sessions of a user.
 #pragma once
 
 #include "console/pages/record_table.h"
@@ -22,16 +22,11 @@ public:
     /// Those of `creation` and of each action. They belong into a layout.
     [[nodiscard]] const std::vector<QPushButton *> &buttons() const { return m_buttons; }
 
-    /// `changed` gets the notice after a change. Without it, the panel only fetches the list again.
-    void setChanged(std::function<void(const QString &notice)> changed);
     void reload();
-    void clear();
 
 protected:
     RecordPanelBase(const QString &name, const QString &title, std::unique_ptr<RecordTable> table,
                     QWidget *parent);
-
-    [[nodiscard]] bool isFetching() const { return m_call.isRunning(); }
 
 private:
     QPushButton *makeButton(const RecordTable::Button &look);
@@ -41,7 +36,6 @@ private:
     void runForRow(std::size_t action);
     void follow(const RecordTable::Begun &action);
 
-    std::function<void(const QString &)> m_changed;
     CallSlot m_call{this};
     /// The next list selects this new object.
     QString m_madeId;
@@ -60,14 +54,6 @@ public:
     {}
 
     [[nodiscard]] RowTableModel<T> &rows() { return static_cast<RecordTableOf<T> &>(*records); }
-
-    /// Shows rows that are already known, until the next list arrives.
-    void showKnown(std::vector<T> known)
-    {
-        rows().setRows(std::move(known));
-        if (isFetching() && rows().rowCount() == 0)
-            rows().beginLoading();
-    }
 };
 
 } // namespace sb::console

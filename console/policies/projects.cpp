@@ -293,7 +293,7 @@ QDialog *newProject(Session &session, QWidget *parent)
     form->line(u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
                {.hint = tr("The team that is responsible."), .placeholder = tr("Optional")});
     return form->start(
-        520, {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::create)});
+        {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::create)});
 }
 
 QDialog *newEnvironment(Session &session, const Project &project, QWidget *parent)
@@ -325,8 +325,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
     form->preview(session, [](const Environment &typed) {
         return typed.name.isEmpty() ? TrialCalls() : TrialCalls{client::trial::creating(typed)};
     });
-    return form->start(520, {.create = callOf(session, &BrokerApis::projects,
-                                              &client::ProjectApi::createEnvironment)});
+    return form->start(
+        {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::createEnvironment)});
 }
 
 QDialog *editStage(Session &session, const Project &project, const Environment &environment,
@@ -355,8 +355,8 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
                                                    std::move(done));
     };
     return form->start(
-        520, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
-              .replace = replace});
+        {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
+         .replace = replace});
 }
 
 QDialog *editWatch(Session &session, const Project &project, const Environment &environment,
@@ -406,8 +406,8 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
                                          std::move(done));
     };
     return form->start(
-        640, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
-              .replace = replace});
+        {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
+         .replace = replace});
 }
 
 QDialog *editTargets(Session &session, const Project &project, const Environment &environment,
@@ -450,8 +450,8 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
             });
     };
     return form->start(
-        760, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
-              .replace = replace});
+        {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
+         .replace = replace});
 }
 
 } // namespace sb::console

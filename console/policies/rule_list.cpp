@@ -129,9 +129,9 @@ QString coverText(RuleCover cover)
 
 void CostlyLoad::follow(const HeardEvents &events)
 {
-    static const QStringList subjects{u"policy"_s,   u"workflow"_s,    u"protection"_s,
-                                      u"project"_s,  u"environment"_s, u"role"_s,
-                                      u"user_role"_s};
+    static const QStringList subjects{u"policy"_s,    u"workflow"_s,    u"protection"_s,
+                                      u"project"_s,   u"environment"_s, u"role"_s,
+                                      u"user_role"_s, u"group_role"_s};
     if (std::ranges::any_of(events, [](const client::ChangeNotice &event) {
             return subjects.contains(event.type.section(u'.', 0, 0));
         }))

@@ -68,17 +68,6 @@ public:
         appendCollected();
     }
 
-    /// Replaces the row with the same id. Returns false when there is none.
-    bool updateRow(const Row &row)
-    {
-        const int at = rowOf(m_idOf(row));
-        if (at < 0)
-            return false;
-        m_rows[static_cast<std::size_t>(at)] = row;
-        rowsChanged(at, at);
-        return true;
-    }
-
     [[nodiscard]] bool hasOrder(int column) const override
     {
         return static_cast<bool>(columnAt(column).less);

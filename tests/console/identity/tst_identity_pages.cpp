@@ -7,6 +7,8 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
+#include <QFile>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -125,6 +127,22 @@ private Q_SLOTS:
         test::waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.count("group_roles WHERE group_name = 'Shop-Leads'"), 1);
         QTRY_VERIFY(test::sectionIn(page, u"groups"_s).contains(u"Shop-Leads"_s));
+        test::press(page, u"allGroupRoles"_s);
+        auto *all = fixture.dialog<console::PlainDialog>(u"groupRolesDialog"_s);
+        console::TablePanel &list = test::listIn(all, u"groupRoles"_s);
+        QTRY_COMPARE(list.filter().rowCount(), 1);
+        test::settle(fixture.session());
+        const QTemporaryDir folder;
+        for (const QString &name : {u"groups.csv"_s, u"groups.ndjson"_s}) {
+            QFile file(folder.filePath(name));
+            list.exportTo(file.fileName());
+            QTRY_VERIFY(file.exists());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QByteArray content = file.readAll();
+            QVERIFY2(content.contains("Shop-Leads") && content.contains("approver"),
+                     content.constData());
+        }
+        all->reject();
         test::press(page, u"revokeGroupRole"_s, u"Shop-Leads"_s);
         confirmIt(fixture);
         QCOMPARE(fixture.broker.count("group_roles"), 0);
