@@ -4,6 +4,7 @@
 #include "console/style/tr.h"
 #include "console/widgets/button_box.h"
 #include "console/widgets/first_size.h"
+#include "console/widgets/notice_bar.h"
 
 #include <QPushButton>
 #include <QShortcut>
@@ -36,6 +37,15 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     auto *key = new QShortcut(QKeySequence::Delete, &panel.view());
     key->setContext(Qt::WidgetShortcut);
     QObject::connect(key, &QShortcut::activated, danger, &QPushButton::click);
+}
+
+void addListNotices(PlainDialog &dialog, TablePanel &panel)
+{
+    auto *notices = new NoticeBar(&dialog);
+    dialog.layout()->addWidget(notices);
+    QObject::connect(&panel, &TablePanel::noticeRaised, notices, [notices](const QString &text) {
+        notices->tell({.text = text, .tone = Tone::Info});
+    });
 }
 
 } // namespace sb::console

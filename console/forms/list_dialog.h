@@ -17,5 +17,7 @@ struct ListDialogText
 void fillListDialog(PlainDialog &dialog, TablePanel &panel,
                     const std::vector<QPushButton *> &buttons, QPushButton *danger,
                     const ListDialogText &text, const QSize &size);
+/// Afterwards adds a last line, which tells how an export has ended.
+void addListNotices(PlainDialog &dialog, TablePanel &panel);
 
 } // namespace sb::console

@@ -37,15 +37,11 @@ public:
         open->setToolTip(tr("Opens the request of the selected entry (Enter)"));
         open->setAutoDefault(false);
         open->setEnabled(false);
-        auto *notices = new NoticeBar(this);
         fillListDialog(*this, *m_panel, {open}, nullptr,
                        {.title = tr("History of %1").arg(oneLine(secret.shownName().right(60))),
                         .close = tr("Returns to the page (Esc)")},
                        {980, 520});
-        layout()->addWidget(notices);
-        connect(m_panel, &TablePanel::noticeRaised, this, [notices](const QString &text) {
-            notices->tell({.text = text, .tone = Tone::Info});
-        });
+        addListNotices(*this, *m_panel);
         connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
             m_entries->clear();
             fetch({});

@@ -189,7 +189,6 @@ void TablePanel::makeOptions()
         // The submenus stay otherwise.
         qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
         menu->clear();
-        Q_EMIT optionsOpened(menu);
         menu->addAction(icon(u"export"_s),
                         m_model.hasMore() ? tr("&Export loaded %1…").arg(m_rowsName)
                                           : tr("&Export…"),

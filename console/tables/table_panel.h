@@ -76,8 +76,6 @@ Q_SIGNALS:
     void noticeRaised(const QString &text);
     /// The number of rows has changed, e.g. to `25` or `100+`. Empty without rows.
     void countChanged(const QString &count);
-    /// The user opens the menu with the options. The page can add its own at the top.
-    void optionsOpened(QMenu *menu);
 
 protected:
     /// The focus stays in the list if a button hides after its click.
