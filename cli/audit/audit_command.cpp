@@ -21,7 +21,9 @@ QString eventInWords(const QJsonObject &event, bool withFacts)
                       : status == "failure"_L1 ? u"Failed:"_s
                                                : QString(),
                       event[u"text"].toString(), api::withLocalTimes(event[u"note"].toString())};
-    for (const QJsonValue &fact : withFacts ? event[u"facts"].toArray() : QJsonArray())
+    // The facts of a refusal say where it came from.
+    const bool showsFacts = withFacts || status != "success"_L1;
+    for (const QJsonValue &fact : showsFacts ? event[u"facts"].toArray() : QJsonArray())
         parts.append(u"%1: %2."_s.arg(fact[u"label"].toString(),
                                       api::withLocalTimes(fact[u"text"].toString())));
     // Other commands take the start of the ID.

@@ -19,13 +19,32 @@ using api::AuditEvent;
 
 namespace {
 
-/// Returns null if no event of the row is about a secret itself.
+bool isAboutSecret(const AuditEvent &event)
+{
+    return event.resource.startsWith("secret:"_L1);
+}
+
+/// Returns the event with the secret of the row's title, or else with the row's only secret, or
+/// else null.
 const AuditEvent *eventOfSecret(const AuditRow &row)
 {
-    const auto found = std::ranges::find_if(row.events, [](const AuditEvent &event) {
-        return event.resource.startsWith("secret:"_L1);
-    });
-    return found == row.events.end() ? nullptr : &*found;
+    if (isAboutSecret(row.lead()))
+        return &row.lead();
+    const AuditEvent *found = nullptr;
+    for (const AuditEvent &event : row.events) {
+        if (!isAboutSecret(event))
+            continue;
+        if (found && found->resource != event.resource)
+            return nullptr;
+        found = &event;
+    }
+    return found;
+}
+
+QString secretArgumentOfEvent(const AuditEvent &event)
+{
+    return secretArgument(QUuid(event.resource.section(u':', 1)),
+                          event.metadata["secret_ref"_L1].toString());
 }
 
 } // namespace
@@ -59,11 +78,13 @@ Record<AuditRow> AuditPage::record()
             .row = auditListRow,
             .sections =
                 [this](const AuditRow &row, RecordPageBase &) {
-                    return auditStory(row, std::bind_front(&AuditPage::linkOfName, this),
-                                      m_showsAllFacts, [this] {
-                                          m_showsAllFacts = !m_showsAllFacts;
-                                          showCurrentRow();
-                                      });
+                    return auditStory(
+                        row, std::bind_front(&AuditPage::linkOfName, this), m_showsAllFacts,
+                        [this] {
+                            m_showsAllFacts = !m_showsAllFacts;
+                            showCurrentRow();
+                        },
+                        std::bind_front(&AuditPage::linksOfEvent, this));
                 },
             .isListWide = true,
             .list =
@@ -110,10 +131,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
          .what = tr("Opens its keys and its history"),
          .run =
              [this](const AuditRow &row) {
-                 const AuditEvent &event = *eventOfSecret(row);
-                 Q_EMIT pageWanted(u"secrets"_s,
-                                   secretArgument(QUuid(event.resource.section(u':', 1)),
-                                                  event.metadata["secret_ref"_L1].toString()));
+                 Q_EMIT pageWanted(u"secrets"_s, secretArgumentOfEvent(*eventOfSecret(row)));
              },
          .isShown =
              [this](const AuditRow &row) {
@@ -149,6 +167,25 @@ Callback AuditPage::linkOfName(const api::AuditName &name, const QString &text)
         return {};
     return linkTo(page,
                   page == "secrets"_L1 ? secretArgument(name.id, text) : core::toText(name.id));
+}
+
+std::vector<Action> AuditPage::linksOfEvent(const AuditEvent &event, bool isInRun)
+{
+    std::vector<Action> links;
+    if (isInRun) {
+        const auto narrow = [this, actor = event.actor] {
+            m_filter->narrow(AuditFilterBar::Field::Actor, actor);
+        };
+        links.push_back({.name = u"eventActor"_s, .text = tr("Only this person"), .run = narrow});
+    }
+    if (isAboutSecret(event) && session().may(model::permissions::secretList))
+        links.push_back({.name = u"eventSecret"_s,
+                         .text = tr("Show secret"),
+                         .run = linkTo(u"secrets"_s, secretArgumentOfEvent(event))});
+    if (const QString id = accessRequestOf(event); !id.isEmpty())
+        links.push_back(
+            {.name = u"eventRequest"_s, .text = tr("Show request"), .run = linkTo(u"inbox"_s, id)});
+    return links;
 }
 
 bool AuditPage::mayHideSteps() const

@@ -43,6 +43,7 @@ private:
     void fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
                    client::Page<api::AuditEvent> known);
     [[nodiscard]] Callback linkOfName(const api::AuditName &name, const QString &text);
+    [[nodiscard]] std::vector<Action> linksOfEvent(const api::AuditEvent &event, bool isInRun);
     /// Fills the menu with the steps of jobs and the saved searches.
     void offerOptions(QMenu &menu);
     /// Whoever asks for one actor, action, object, request or secret wants all of its events.

@@ -26,7 +26,10 @@ qsizetype endOfActor(const AuditEvent &event)
         return 0;
     const bool hasAddress = names.size() > 1 && names[1].kind == "address"_L1;
     const AuditName &last = names[hasAddress ? 1 : 0];
-    return std::clamp<qsizetype>(qsizetype{last.start} + last.length, 0, event.text.size());
+    const auto end =
+        std::clamp<qsizetype>(qsizetype{last.start} + last.length, 0, event.text.size());
+    // The range of a name leaves out its quotes.
+    return event.text.mid(end).startsWith(u'”') ? end + 1 : end;
 }
 
 /// Adds the event's text between two positions. Names get `stress`, or are links.
@@ -157,7 +160,7 @@ Sentence eventTitle(const AuditEvent &event, qsizetype from, const AuditLink &li
 }
 
 Section foldedSection(const AuditRow &row, const AuditLink &link, bool hasAllFacts,
-                      const Callback &toggle)
+                      const Callback &toggle, const AuditEventLinks &linksOf)
 {
     const bool isRun = row.hasOnlySignIns();
     Section section{
@@ -172,7 +175,8 @@ Section foldedSection(const AuditRow &row, const AuditLink &link, bool hasAllFac
         section.lines.push_back(
             {.title = eventTitle(*event, actor > 0 ? actor + 1 : 0, link),
              .note = moreOfEvent(*event, hasAllFacts),
-             .aside = isRun ? exactText(event->occurredAt).section(u' ', 1, 1) : QString()});
+             .aside = isRun ? exactText(event->occurredAt).section(u' ', 1, 1) : QString(),
+             .actions = linksOf ? linksOf(*event, isRun) : std::vector<Action>()});
     }
     return section;
 }
@@ -204,13 +208,13 @@ ListRow auditListRow(const AuditRow &row)
 }
 
 Story auditStory(const AuditRow &row, const AuditLink &link, bool hasAllFacts,
-                 const Callback &toggle)
+                 const Callback &toggle, const AuditEventLinks &linksOf)
 {
     const AuditEvent &lead = row.lead();
     if (row.events.size() > 1 && row.hasOnlySignIns())
         return {.title = signInsText(row),
                 .line = dayHeading(lead.occurredAt),
-                .sections = {foldedSection(row, link, hasAllFacts, toggle)}};
+                .sections = {foldedSection(row, link, hasAllFacts, toggle, linksOf)}};
     Story story{
         .chips = chipsOfEvent(lead),
         .notes = {{.tone = standsAlone(lead) ? Tone::Bad : Tone::Info,
@@ -233,7 +237,7 @@ Story auditStory(const AuditRow &row, const AuditLink &link, bool hasAllFacts,
         facts.rest.push_back(
             {.name = fact.label, .lead = fact.label, .text = api::withLocalTimes(fact.text)});
     if (row.events.size() > 1)
-        story.sections.push_back(foldedSection(row, link, hasAllFacts, toggle));
+        story.sections.push_back(foldedSection(row, link, hasAllFacts, toggle, linksOf));
     story.sections.push_back(facts);
     return story;
 }

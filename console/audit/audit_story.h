@@ -11,11 +11,14 @@ namespace sb::console {
 
 /// Returns what a click on a name does, or nothing.
 using AuditLink = std::function<Callback(const api::AuditName &name, const QString &text)>;
+/// Returns the links on the line of a folded event. `isInRun` is set in a run of sign-ins.
+using AuditEventLinks =
+    std::function<std::vector<Action>(const api::AuditEvent &event, bool isInRun)>;
 
 [[nodiscard]] ListRow auditListRow(const AuditRow &row);
 /// A folded event shows only its changes, unless `hasAllFacts` is set. `toggle` switches that.
 [[nodiscard]] Story auditStory(const AuditRow &row, const AuditLink &link, bool hasAllFacts,
-                               const Callback &toggle);
+                               const Callback &toggle, const AuditEventLinks &linksOf = {});
 /// For Ctrl+F and Ctrl+C. They have all events of a row.
 [[nodiscard]] std::vector<Column<AuditRow>> auditRowColumns();
 

@@ -83,6 +83,18 @@ QString labelOfMember(const QString &member)
     return withCapital(label.replace(u'_', u' '));
 }
 
+/// Any other member can have a text that only looks like the ID of one of our objects.
+bool holdsOurId(const QString &member)
+{
+    static const QStringList foreign{u"client_id"_s,   u"external_id"_s, u"owner_team_id"_s,
+                                     u"pipeline_id"_s, u"run_id"_s,      u"terraform_run_id"_s};
+    static const QStringList withoutEnding{u"claimed_by"_s, u"id"_s, u"scope_agent"_s};
+    if (foreign.contains(member) || member.endsWith("key_id"_L1))
+        return false;
+    return member.endsWith("_id"_L1) || member.endsWith("_ids"_L1) ||
+           withoutEnding.contains(member);
+}
+
 QString wordsOfText(const QString &member, const QString &text, const NamedObjects &objects)
 {
     if (const auto time = member.endsWith("_at"_L1) || member == "not_before"_L1
@@ -94,7 +106,7 @@ QString wordsOfText(const QString &member, const QString &text, const NamedObjec
     if (member == "permissions"_L1)
         return withDoubledBraces(model::abilityOf(text));
     const auto id = core::uuidFromText(text);
-    if (!id)
+    if (!id || !holdsOurId(member))
         return withDoubledBraces(text);
     // Many requests have the same secret.
     const NamedObject object = objects.value(*id);

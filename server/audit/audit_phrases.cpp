@@ -31,6 +31,7 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"auth.locked", u"The server blocked sign-ins after too many wrong attempts"},
     {u"auth.login", u"signed|sign in", u"own"},
     {u"auth.login", u"signed|sign in as {user:user_id}"},
+    {u"auth.login", u"signed|sign in as {it}", u"on=user"},
     {u"auth.login", u"signed|sign in"},
     {u"auth.logout", u"signed|sign out", u"own"},
     {u"auth.logout", u"signed|sign out {it}"},

@@ -8,6 +8,8 @@
 #include "shared/core/wording.h"
 #include "shared/model/audit_action.h"
 
+#include <algorithm>
+
 #include <QJsonArray>
 
 namespace sb::domain {
@@ -168,7 +170,22 @@ private:
         return true;
     }
 
-    void mark(const QString &name, const QString &kind, const QUuid &id = {})
+    /// A chosen name with spaces could pass for a part of the sentence, so it stands in quotes.
+    void mark(QString name, const QString &kind, const QUuid &id = {})
+    {
+        if (std::none_of(name.cbegin(), name.cend(), [](QChar each) { return each.isSpace(); }))
+            return addRange(name, kind, id);
+        for (QChar &each : name) {
+            if (each == u'"' || each.category() == QChar::Punctuation_InitialQuote ||
+                each.category() == QChar::Punctuation_FinalQuote)
+                each = QChar(u'\'');
+        }
+        text += u'“';
+        addRange(name, kind, id);
+        text += u'”';
+    }
+
+    void addRange(const QString &name, const QString &kind, const QUuid &id = {})
     {
         names.push_back({.start = static_cast<int>(text.size()),
                          .length = static_cast<int>(name.size()),
@@ -195,11 +212,11 @@ private:
     {
         const QString both = core::personText(user.name, user.address);
         if (both == user.address)
-            return mark(both, user.kind, id);
+            return addRange(both, user.kind, id);
         const QString address = u'(' + user.address + u')';
-        mark(both.chopped(address.size() + 1), user.kind, id);
+        addRange(both.chopped(address.size() + 1), user.kind, id);
         text += u' ';
-        mark(address, u"address"_s);
+        addRange(address, u"address"_s);
     }
 
     void addActor()

@@ -54,7 +54,12 @@ QString jobRecord(const QString &row)
 ArchiveSql sqlOfRequests()
 {
     // The columns of wraps are named one by one, so that no later one with a secret gets in.
-    const QString record = uR"((to_jsonb(x) - 'notification_channels') || jsonb_build_object(
+    // A request that uses no column of version 0.6.0 must equal its line in a file of 0.5.0.
+    const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
+            WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
+              OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
+            ELSE ARRAY['deletes_secret', 'restores_secret', 'has_weaker_rule', 'target_version', 'target_version_created_at']
+            END) || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
@@ -97,9 +102,11 @@ ArchiveSql sqlOfAuditEvents()
             u"x.occurred_at < %1 AND x.action <> '%2' "
             "AND coalesce((SELECT %3 FROM access_requests r WHERE r.id = x.correlation_id), true)"_s
                 .arg(archiveDate, archiveAction, isOldRequest(u"r"_s)),
-        // A restore changes `xid`. `request_id` and `call_id` are the names in the API.
+        // A restore changes `xid`. `request_id` and `call_id` are the names in the API. An event
+        // without a call must equal its line in a file that version 0.5.0 has begun.
         .record = u"to_jsonb(x) - 'xid' - 'api_request_id' - 'call_uuid' "
-                  "|| jsonb_build_object('request_id', x.api_request_id, 'call_id', x.call_uuid)"_s,
+                  "|| jsonb_build_object('request_id', x.api_request_id) "
+                  "|| jsonb_strip_nulls(jsonb_build_object('call_id', x.call_uuid))"_s,
         .names =
             u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +
             joinActors + u')',

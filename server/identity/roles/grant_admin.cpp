@@ -44,6 +44,18 @@ void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
     }
 }
 
+/// The permission to grant roles does not show who the users are.
+void hideUnknownHolder(api::UserRole &grant, const domain::CallContext &call)
+{
+    if (grant.userId == call.actor.id || call.actor.holdsGlobally(model::permissions::userEdit) ||
+        call.actor.holdsGlobally(model::permissions::auditRead))
+        return;
+    grant.userEmail.clear();
+    grant.userDisplayName.clear();
+    grant.userKind.reset();
+    grant.userEnabled.reset();
+}
+
 } // namespace
 
 Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
@@ -165,8 +177,12 @@ Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &
         return domain::Page<api::UserRole>{};
     const auto whose = domain::maySeeGrants(call.actor) ? userId : std::optional(call.actor.id);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::UserRole>> {
-        return roleId ? storage::user_roles::listHolders(tx, *roleId, whose, page)
-                      : storage::user_roles::list(tx, whose, page);
+        if (!roleId)
+            return storage::user_roles::list(tx, whose, page);
+        auto holders = storage::user_roles::listHolders(tx, *roleId, whose, page);
+        for (api::UserRole &grant : holders.items)
+            hideUnknownHolder(grant, call);
+        return holders;
     });
 }
 

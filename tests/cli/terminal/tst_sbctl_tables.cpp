@@ -368,6 +368,14 @@ void TestSbctlTables::theAuditTrailIsInSentences()
     const QJsonValue event =
         admin({u"audit"_s, u"--action"_s, action, u"-o"_s, u"json"_s}).json()[0];
     QVERIFY(event[u"text"].isString() && !event.toObject().contains(u"detail"));
+
+    // A refusal has its facts without any filter.
+    const QByteArray login = R"({"email":"nobody@example.org","password":"not the password"})";
+    QCOMPARE(
+        m_fixture->programs.call("POST", u"/api/v1/auth/login"_s, u"developer"_s, login).status,
+        401);
+    const QString all = linesAtTerminal({u"audit"_s}).join(u' ').simplified();
+    QVERIFY2(all.contains(u"Address: 127.0.0.1."_s), qPrintable(all));
 }
 
 void TestSbctlTables::theWindowSetsTheWidth()

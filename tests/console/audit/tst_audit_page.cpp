@@ -6,6 +6,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -148,7 +149,7 @@ private Q_SLOTS:
         const QString detail = detailOf(page);
         for (const QString &part :
              {u"<b>x</b> protected the folder crm/prod/"_s, u"admin@example.org · "_s,
-              u"%1 events of one call"_s.arg(events), u"Created the role crm/prod approvers"_s,
+              u"%1 events of one call"_s.arg(events), u"Created the role “crm/prod approvers”"_s,
               u"Approve requests, see the names of secrets."_s})
             QVERIFY2(detail.contains(part), qPrintable(part + u" in "_s + detail));
         static const QRegularExpression code(uR"([0-9a-f]{8}|\w_\w|secret\.\w|Priority)"_s);
@@ -172,6 +173,42 @@ private Q_SLOTS:
         QTest::keyClicks(QApplication::focusWidget(), u"edited two"_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_COMPARE(test::factIn(page, u"Approvals needed"_s), u"1 → 2"_s);
+    }
+
+    void eachFoldedEventLeadsToItsOwnSecret()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, call_uuid, occurred_at, metadata)
+            SELECT 'system', 'secret.changed_outside', 'secret:' || gen_random_uuid(), 'success', gen_random_uuid(), md5('call')::uuid,
+                   now() + n * interval '1 microsecond', jsonb_build_object('secret_ref', 'shop/db' || n) FROM generate_series(1, 2) n)");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::AuditPage>(u"audit"_s);
+        test::chooseRow(page, u"shop/db1"_s);
+        // The page stays in front.
+        QObject::disconnect(page, &console::Page::pageWanted, nullptr, nullptr);
+        QSignalSpy wanted(page, &console::Page::pageWanted);
+        test::press(page, u"showSecret"_s);
+        QTRY_COMPARE(wanted.size(), 1);
+        QVERIFY(wanted.last().at(1).toString().endsWith(u" shop/db1"_s));
+        test::press(page, u"eventSecret"_s, u"shop/db2"_s);
+        QTRY_COMPARE(wanted.size(), 2);
+        QVERIFY(wanted.last().at(1).toString().endsWith(u" shop/db2"_s));
+    }
+
+    void aRunOfSignInsLeadsToOnePerson()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id)
+            SELECT 'user:' || id, 'auth.login', 'user:' || id, 'success', gen_random_uuid() FROM users
+            WHERE email IN ('developer@example.org', 'approver@example.org'))");
+        console::AuditPage *page = openPage(fixture);
+        test::chooseRow(page, u"developer@example.org"_s);
+        test::press(page, u"eventActor"_s, u"developer@example.org"_s);
+        const QString actor =
+            u"user:"_s + fixture.broker.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+        QTRY_COMPARE(page->findChild<console::AuditFilterBar *>()->filter().actor, actor);
     }
 
     void aCallStaysOneRowAcrossPages()

@@ -120,6 +120,7 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         addLeads(fixture);
+        const QString leaId = fixture.broker.value("SELECT id FROM users WHERE email LIKE 'lea@%'");
         for (const QString &key : model::allPermissions()) {
             fixture.addRole(key, "[\"" + key.toUtf8() + "\"]");
             fixture.broker.addUser(key, {key});
@@ -131,8 +132,9 @@ private Q_SLOTS:
             QCOMPARE(fixture.window().pageInfo(u"roles"_s) != nullptr, edits || grants || manages);
             if (edits || grants || manages) {
                 TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
-                VERIFY_HAS(sectionIn(page, u"holders"_s),
-                           edits ? u"You may not see"_s : u"lea@example.org"_s);
+                VERIFY_HAS(sectionIn(page, u"holders"_s), edits    ? u"You may not see"_s
+                                                          : grants ? leaId
+                                                                   : u"lea@example.org"_s);
                 QCOMPARE(test::selectedRowIn(page).contains(u"1 person"), !edits);
                 QCOMPARE(sectionIn(page, u"groups"_s).contains(u"You may not see"), !manages);
                 for (const QString &name : {u"newRole"_s, u"editRole"_s, u"deleteRole"_s})
@@ -161,13 +163,18 @@ private Q_SLOTS:
         fixture.broker.addUser(u"gina"_s, {u"granter"_s});
         fixture.broker.addUser(u"lea"_s, {u"<b>x</b>"_s});
         fixture.broker.sql("UPDATE users SET display_name = '<i>y</i>' WHERE email LIKE 'lea@%'");
-        fixture.signIn(u"gina"_s);
+        const QString leaId = fixture.broker.value("SELECT id FROM users WHERE email LIKE 'lea@%'");
+        fixture.signIn(u"admin"_s);
         TablePage *page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"<i>y</i>"));
+        fixture.session().signOut();
+        fixture.signIn(u"gina"_s);
+        page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
         VERIFY_HAS(test::selectedRowIn(page), u"<b>x</b>"_s);
         VERIFY_HAS(test::storyIn(page), u"<b>x</b>"_s);
-        press(page, u"setGrantEnd"_s, u"<i>y</i>"_s);
+        press(page, u"setGrantEnd"_s, leaId);
         auto *form = fixture.dialog<console::EditDialogBase>();
-        QCOMPARE(form->windowTitle(), u"Set the end of “<b>x</b>” for lea@example.org"_s);
+        QCOMPARE(form->windowTitle(), u"Set the end of “<b>x</b>” for %1"_s.arg(leaId));
         test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
         sendDialog(form);
         QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"until the end of Thu 2097-01-10"));

@@ -156,6 +156,9 @@ private Q_SLOTS:
         row("anonymous auth.login auth:login denied", R"({"user_id":"ADA"})",
             "Somebody tried to sign in as ADA.");
         row("anonymous auth.login auth:login denied", "", "Somebody tried to sign in.");
+        row("anonymous auth.login user:ADA denied", "", "Somebody tried to sign in as ADA.");
+        row("user:ADA role.delete role:ROLE", R"({"name":"x”. Bob removed “y"})",
+            "ADA removed the role “x'. Bob removed 'y”.");
         row("system agent.stale agent:AGENT", "", "The agent eu-1 went offline.");
         row("agent:AGENT discovery.upsert cluster:eu", R"({"count":40})",
             "The agent eu-1 found 40 secrets in the store eu.");
@@ -215,6 +218,21 @@ private Q_SLOTS:
         // A name cannot pass for the address of somebody else.
         QCOMPARE(worded(u"user:ADA auth.login user:ADA"_s, {}, u"boss@x.org"_s).text,
                  u"ada@x.org signed in."_s);
+    }
+
+    void aPersonNeedsNoQuotes()
+    {
+        QCOMPARE(worded(u"user:ADA auth.login user:ADA"_s, {}, u"Ada King"_s).text,
+                 u"Ada King (ada@x.org) signed in."_s);
+    }
+
+    void onlyOurIdsBecomeNames()
+    {
+        const auto event = worded(u"system of.tomorrow x:1"_s, uR"({"external_id":"ADA",
+            "kms_key_id":"GONE","role_id":"ROLE","subject":"ADA"})"_s);
+        QCOMPARE(factsIn(event),
+                 (QStringList{withIds(u"External ID: ADA"_s), withIds(u"Encryption key ID: GONE"_s),
+                              u"Role: ops"_s, withIds(u"Subject: ADA"_s)}));
     }
 
     void theRestOfTheMetadataIsInWords()

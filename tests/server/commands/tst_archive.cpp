@@ -348,7 +348,13 @@ void TestArchive::fileHasWhatIsGoneAndNoSecret()
     const QJsonObject event = lines.at(lines.size() - 2)[u"record"].toObject();
     QVERIFY(event.contains("actor"_L1));
     QVERIFY(event.contains("request_id"_L1) && !event.contains("api_request_id"_L1));
-    QVERIFY(event.contains("call_id"_L1) && !event.contains("call_uuid"_L1));
+    QVERIFY(content.contains("\"call_id\"") && !content.contains("call_uuid"));
+    // What version 0.5.0 could have written has none of the later members.
+    for (const QJsonObject &line : lines) {
+        const QJsonObject record = line[u"record"].toObject();
+        QVERIFY(!record.value("call_id"_L1).isNull());
+        QVERIFY(!record.contains("deletes_secret"_L1) && !record.contains("target_version"_L1));
+    }
     QVERIFY(!event.contains("text"_L1));
     const QJsonValue request = lines.at(1)[u"record"];
     QCOMPARE(request[u"id"].toString().toLatin1(), m_requests.at(u"done"_s));

@@ -72,6 +72,10 @@ private Q_SLOTS:
                     QCOMPARE(role[u"holder_count"], count);
             }
             QCOMPARE(holdersIn(fixture.get(holdersPath(leads), key)).size(), sees ? 4 : 0);
+            const QByteArray body = fixture.get(holdersPath(leads), key).body;
+            for (const char *member :
+                 {"user_email", "user_display_name", "user_kind", "user_enabled"})
+                QCOMPARE(body.contains(member), sees && key != "user_role.edit"_L1);
         }
     }
 
