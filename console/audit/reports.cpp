@@ -73,6 +73,8 @@ std::vector<Fact> grantReportFacts(const AccessReportRow &row)
 
 QString reportedAction(const RequestReportRow &row)
 {
+    if (row.deletesSecret || row.restoresSecret)
+        return row.deletesSecret ? tr("delete") : tr("restore");
     return valueOfBound(u"type"_s, row.type, {});
 }
 

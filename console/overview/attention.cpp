@@ -421,6 +421,7 @@ std::optional<CoverageSum> coverageSumOf(const OverviewFacts &facts)
         const RuleCover cover = coverOf(row, forAll);
         (cover == RuleCover::NeedsRule ? sum.likeProduction
          : cover == RuleCover::OwnRule ? sum.own
+         : cover == RuleCover::Refused ? sum.refused
                                        : sum.byDefault) += row.secrets;
     }
     return sum;

@@ -35,6 +35,8 @@ struct CoverageSum
     int byDefault = 0;
     /// They have the default rule too, but do not count in `byDefault`.
     int likeProduction = 0;
+    /// No workflow applies, so nobody can request them.
+    int refused = 0;
 };
 
 /// Most urgent first.

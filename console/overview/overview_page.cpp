@@ -279,12 +279,13 @@ private:
         const bool mayEdit = m_session.may(model::permissions::policyEdit);
         section.action = {u"rules"_s, tr("Rules"), linkTo(mayEdit ? u"policies"_s : u"coverage"_s),
                           tr("Shows which rule decides where")};
-        const int all = sum->own + sum->byDefault + sum->likeProduction;
+        const int all = sum->own + sum->byDefault + sum->likeProduction + sum->refused;
         m_own->setText(tr("%1 of %2").arg(QLocale().toString(sum->own), QLocale().toString(all)));
         m_rules->show(
             {{sum->own, tr("own rule"), Tone::Info},
              {sum->byDefault, tr("default rule"), Tone::Muted},
-             {sum->likeProduction, tr("default rule, but look like production"), Tone::Bad}});
+             {sum->likeProduction, tr("default rule, but look like production"), Tone::Bad},
+             {sum->refused, tr("cannot be requested"), Tone::Neutral}});
         section.widget = all > 0 ? m_share : nullptr;
         if (m_loader.facts().coverage->isPartial)
             section.text = tr("Only the secrets that you may see count.");
