@@ -55,6 +55,9 @@ protected:
     void setDoubtCall(DoubtCall<std::any> doubt, IsEqual isEqual);
     void send() override;
 
+    /// After a part is saved: a conflict does not list that part as the change of another user.
+    void rebase(const std::any &object) { m_base.object = object; }
+
     /// Fetches the current version from the server.
     virtual void fetch(QObject *context, const client::PeopleCallback<Version> &done) = 0;
     virtual void create(const std::any &object, QObject *context,

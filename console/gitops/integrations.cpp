@@ -1,7 +1,9 @@
 // ArgoCD endpoints, their applications, and the secrets that each application uses.
 #include "console/forms/form_fields.h"
+#include "console/forms/list_dialog.h"
 #include "console/forms/password_field.h"
 #include "console/forms/record_form.h"
+#include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/model/permission.h"
@@ -182,6 +184,50 @@ private:
     core::SecretBytes m_taken;
 };
 
+/// A mapping or an application, as a row of a table.
+struct GitopsRow
+{
+    QUuid id = QUuid::createUuid();
+    QStringList cells = {};
+
+    bool operator==(const GitopsRow &) const = default;
+};
+
+struct GitopsTable
+{
+    QString one = {};
+    QString many = {};
+    /// The ID and the title of each column.
+    std::vector<std::pair<QString, QString>> columns = {};
+    std::vector<GitopsRow> rows = {};
+};
+
+QDialog *showGitopsTable(const QString &title, const GitopsTable &table, QWidget *parent)
+{
+    Record<GitopsRow> record{.one = table.one, .many = table.many};
+    for (const auto &column : table.columns) {
+        const qsizetype at = std::ssize(record.columns);
+        record.columns.push_back({.id = column.first,
+                                  .title = column.second,
+                                  .text = [at](const GitopsRow &row) { return row.cells.at(at); },
+                                  .width = 168,
+                                  .isName = at == 0});
+    }
+    record.list = [rows = table.rows](const client::PageRequest &, QObject *,
+                                      const PeopleCallback<client::Page<GitopsRow>> &done) {
+        done(client::Page<GitopsRow>{.items = rows});
+    };
+    auto *dialog = new PlainDialog(parent);
+    dialog->setObjectName(u"gitopsTableDialog"_s);
+    auto *panel = new RecordPanel<GitopsRow>(u"gitopsTable"_s, title, std::move(record), dialog);
+    fillListDialog(*dialog, *panel, {}, nullptr,
+                   {.title = title, .close = tr("Returns to the ArgoCD server (Esc)")},
+                   {1120, 520});
+    addListNotices(*dialog, *panel);
+    panel->reload();
+    return dialog;
+}
+
 /// Hidden when the server has GitOps disabled.
 class IntegrationsPage final : public RecordPage<ArgocdEndpoint>
 {
@@ -259,8 +305,19 @@ private:
         std::erase_if(own,
                       [&](const GitopsAppMapping &each) { return each.endpointId != endpoint.id; });
         Section mappings{.name = u"mappings"_s, .title = tr("Mappings"), .text = all.text};
-        for (const GitopsAppMapping &mapping : own)
+        GitopsTable table{.one = tr("mapping"),
+                          .many = tr("mappings"),
+                          .columns = {{u"application"_s, tr("Application")},
+                                      {u"namespace"_s, tr("Namespace")},
+                                      {u"project"_s, tr("ArgoCD project")},
+                                      {u"secrets"_s, tr("Uses secrets")}}};
+        for (const GitopsAppMapping &mapping : own) {
             mappings.lines.push_back(lineOf(mapping));
+            table.rows.push_back({.id = mapping.id,
+                                  .cells = {mapping.applicationName, mapping.applicationNamespace,
+                                            mapping.projectName, secretsOf(mapping)}});
+        }
+        offerTable(mappings, table);
         if (all && own.empty())
             mappings.text = tr("None yet. A mapping names the secrets that an application uses. "
                                "After a change, the application is checked.");
@@ -276,6 +333,18 @@ private:
                 .details = {{tr("Last checked"), checked ? exactText(*checked) : QString()},
                             {tr("Certificate name"), endpoint.tlsServerName},
                             {tr("Added"), exactText(endpoint.createdAt)}}};
+    }
+
+    /// The table can be searched and exported.
+    void offerTable(Section &section, const GitopsTable &table)
+    {
+        if (table.rows.empty())
+            return;
+        const Callback showAll = opening([title = section.title, table](QWidget *owner) {
+            return showGitopsTable(title, table, owner);
+        });
+        section.rest = {
+            {.name = tr("Table"), .text = Sentence().addLink(tr("Show as table…"), showAll)}};
     }
 
     QString secretsOf(const GitopsAppMapping &mapping)
@@ -321,8 +390,19 @@ private:
                                        },
                                    .what = tr("Asks ArgoCD for its applications")},
                         .text = isAsked ? m_applicationText : tr("ArgoCD has not been asked yet.")};
+        GitopsTable table{.one = tr("application"),
+                          .many = tr("applications"),
+                          .columns = {{u"name"_s, tr("Application")},
+                                      {u"namespace"_s, tr("Namespace")},
+                                      {u"project"_s, tr("ArgoCD project")},
+                                      {u"cluster"_s, tr("Cluster")},
+                                      {u"health"_s, tr("Health")},
+                                      {u"sync"_s, tr("Sync")}}};
         for (const ArgocdApplication &each :
              isAsked ? m_applications : std::vector<ArgocdApplication>()) {
+            table.rows.push_back(
+                {.cells = {each.name, each.applicationNamespace, each.project,
+                           each.destinationCluster, each.healthStatus, each.syncStatus}});
             Sentence note(oneLine(each.syncStatus));
             for (const GitopsAppMapping &mapping : mappings)
                 note.addItem(isMapped(each, mapping, m_applications) ? secretsOf(mapping)
@@ -344,6 +424,7 @@ private:
                               .run = opening(dialog, tr("Application mapped.")),
                               .what = tr("Names the secrets that it uses")}}});
         }
+        offerTable(section, table);
         return section;
     }
 

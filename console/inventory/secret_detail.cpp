@@ -166,6 +166,8 @@ void SecretDetail::render()
     if (m_id.isNull())
         return renderSeveral();
     const Loaded<SecretDetails> details = loadDetails(m_id);
+    // Without the keys, the form would ask for the name of one.
+    m_rotate->setEnabled(details.value != nullptr || details.status != 0);
     if (details) {
         m_secret = *details;
     } else if (!m_rows.empty()) {
@@ -224,7 +226,8 @@ void SecretDetail::fillMenu(QMenu &menu)
         menu.addAction(tr("Look up keys\tEnter"), this, [this] { lookUpKeys(); });
     for (const QPushButton *button : {m_read, m_rotate, m_change, m_edit, m_link}) {
         if (m_view->offers(button))
-            menu.addAction(button->text(), button, &QPushButton::click);
+            menu.addAction(button->text(), button, &QPushButton::click)
+                ->setEnabled(button->isEnabled());
     }
 }
 

@@ -3,6 +3,7 @@
 #include "console/agents/agents.h"
 #include "console/agents/create_agent_dialog.h"
 #include "console/agents/discovery_watch.h"
+#include "console/agents/revoke_agent_dialog.h"
 #include "console/forms/form_dialog.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
@@ -173,30 +174,47 @@ std::vector<Column<StoreRow>> storeColumns()
                     return row.isAgent ? QString() : text(row);
                 }};
     };
+    const auto ofAgents = [](const QString &id, const QString &title,
+                             QString (*text)(const Agent &)) -> Column<StoreRow> {
+        return {.id = id, .title = title, .text = [text](const StoreRow &row) {
+                    QStringList texts;
+                    for (const Agent &agent : row.servedBy)
+                        texts.append(text(agent));
+                    return texts.join(u"; "_s);
+                }};
+    };
     const auto agentsText = [](const StoreRow &row) {
         QStringList agents;
         for (const Agent &agent : row.servedBy)
             agents.append(u"%1 (%2)"_s.arg(agent.name, agentStatusText(agent)));
         return agents.join(u", "_s);
     };
-    return {
-        ofStore(u"name"_s, tr("Store"), storeTitle),
-        {.id = u"status"_s,
-         .title = tr("Status"),
-         .text = [](const StoreRow &row) { return healthOf(row).text; }},
-        {.id = u"agents"_s, .title = tr("Agents"), .text = agentsText, .isName = true},
-        ofStore(u"secrets"_s, tr("Secrets"),
-                [](const Store &store) { return QString::number(store.secretCount); }),
-        ofStore(u"automatic"_s, tr("Discovery"), discoveryModeText),
-        ofStore(u"discovered"_s, tr("Last discovery"),
-                [](const Store &store) {
-                    return store.lastDiscoveryAt ? exactText(*store.lastDiscoveryAt) : QString();
-                }),
-        ofStore(u"note"_s, tr("Note"), [](const Store &store) {
-            return QStringList{store.trouble, store.nameNote, store.mountNote, store.discoveryNote}
-                .join(u' ')
-                .simplified();
-        })};
+    return {ofStore(u"name"_s, tr("Store"), storeTitle),
+            {.id = u"status"_s,
+             .title = tr("Status"),
+             .text = [](const StoreRow &row) { return healthOf(row).text; }},
+            {.id = u"agents"_s, .title = tr("Agents"), .text = agentsText, .isName = true},
+            ofStore(u"secrets"_s, tr("Secrets"),
+                    [](const Store &store) { return QString::number(store.secretCount); }),
+            ofStore(u"automatic"_s, tr("Discovery"), discoveryModeText),
+            ofStore(u"discovered"_s, tr("Last discovery"),
+                    [](const Store &store) {
+                        return store.lastDiscoveryAt ? exactText(*store.lastDiscoveryAt)
+                                                     : QString();
+                    }),
+            ofStore(u"note"_s, tr("Note"),
+                    [](const Store &store) {
+                        return QStringList{store.trouble, store.nameNote, store.mountNote,
+                                           store.discoveryNote}
+                            .join(u' ')
+                            .simplified();
+                    }),
+            ofAgents(u"scope"_s, tr("Serves"), agentScopeText),
+            ofAgents(u"version"_s, tr("Version"),
+                     [](const Agent &agent) { return agent.agentVersion; }),
+            ofAgents(u"last_seen"_s, tr("Last seen"), [](const Agent &agent) {
+                return agent.lastSeenAt ? exactText(*agent.lastSeenAt) : QString();
+            })};
 }
 
 namespace {
@@ -330,6 +348,24 @@ RecordAction<StoreRow> agentAdding(Session &session)
             .place = ActionPlace::Main};
 }
 
+RecordAction<StoreRow> agentRevoking(Session &session)
+{
+    return {.name = u"revokeAgent"_s,
+            .text = tr("Re&voke…"),
+            .what = tr("The agent can never connect again"),
+            .dialog =
+                [&session](const StoreRow &row, QWidget *parent) {
+                    return new RevokeAgentDialog(session, row.servedBy.front(), parent);
+                },
+            .notice = [](const StoreRow &row) { return tr("%1 was revoked.").arg(row.name); },
+            .isShown =
+                [](const StoreRow &row) {
+                    return row.isAgent && row.servedBy.front().status != api::AgentStatus::Revoked;
+                },
+            .isDangerous = true,
+            .place = ActionPlace::Menu};
+}
+
 std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
 {
     std::vector<RecordAction<StoreRow>> actions;
@@ -384,6 +420,8 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
         action.isShown = [isShown = action.isShown](const StoreRow &row) {
             return !row.isAgent && (!isShown || isShown(row));
         };
+    if (session.may(model::permissions::agentRevoke))
+        actions.push_back(agentRevoking(session));
     return actions;
 }
 

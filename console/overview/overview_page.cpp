@@ -223,9 +223,13 @@ private:
         section.text = remarks.join(u' ');
         m_attention->card().setUnfolded(true);
         m_attention->show(section);
+        const auto &coverage = m_loader.facts().coverage;
+        const QString allWell = gaps.forbidden.isEmpty() && !(coverage && coverage->isPartial)
+                                    ? tr("Nothing needs attention")
+                                    : tr("Nothing that you can see needs attention");
         m_title->setText(
             count > 0 ? counted(count, tr("thing needs attention"), tr("things need attention"))
-            : gaps.isAnswered()      ? tr("Nothing needs attention")
+            : gaps.isAnswered()      ? allWell
             : gaps.loading.isEmpty() ? tr("Not everything could be checked")
                                      : tr("Loading…"));
     }

@@ -2,6 +2,8 @@
 
 #include "shared/core/uuid_text.h"
 
+#include <QMenu>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -119,7 +121,13 @@ void ObjectPage::showCurrentRow()
         return QTimer::singleShot(0, this, &ObjectPage::selectAnother);
     m_place = panel().view().currentIndex().row();
     m_isLinkBroken = false;
-    m_shownId = panel().filter().table().rowId(row);
+    const QString id = panel().filter().table().rowId(row);
+    // An open context menu would act on another object than the one that it was opened for.
+    if (id != m_shownId) {
+        for (QMenu *menu : panel().view().findChildren<QMenu *>())
+            menu->close();
+    }
+    m_shownId = id;
     showRow(row);
 }
 

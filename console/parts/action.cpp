@@ -24,7 +24,7 @@ void ActionButton::show(const Action &action, const QString &subject)
     setObjectName(action.name);
     // The text may have a name with an ampersand.
     setText(QString(action.text).replace(u'&', u"&&"_s));
-    setToolTip(action.what);
+    setToolTip(action.what.isEmpty() ? QString() : u"<p>%1</p>"_s.arg(action.what.toHtmlEscaped()));
     setAccessibleDescription(subject);
     setTone(*this, action.isButton ? u"inline"_s : u"inlineLink"_s);
     setVisible(!action.text.isEmpty());

@@ -129,6 +129,7 @@ private:
     void fetchRows(const client::PageRequest & /*page*/, QObject *context,
                    const client::PeopleCallback<client::Page<CoverageRow>> &done)
     {
+        m_costly.noteLoad();
         fetchRules(session().apis().rules, context,
                    [=, this](const client::ApiResult<Rules> &rules) {
                        if (!rules)
@@ -137,7 +138,6 @@ private:
                            context, [=, this](const client::ApiResult<api::Coverage> &answer) {
                                if (!answer)
                                    return done(client::apiFailure(answer));
-                               m_costly.noteLoad();
                                m_rules = *rules;
                                m_forAll = policiesForAll(m_rules);
                                showGaps(*answer);

@@ -56,6 +56,9 @@ private:
 
     [[nodiscard]] bool hasOwnWorkflow(const RuleDraft &draft) const;
     [[nodiscard]] bool changesWorkflow(const RuleDraft &draft) const;
+    /// True if both the workflow and the requests that the rule decides change. Between two saves,
+    /// a mix of both versions would be live. So the policy switches to a new workflow.
+    [[nodiscard]] bool needsOneStep(const RuleDraft &draft) const;
     [[nodiscard]] Way wayOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Policy policyOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Workflow workflowOf(const RuleDraft &draft) const;
@@ -63,6 +66,8 @@ private:
     void doubt(const RuleDraft &draft, QObject *context,
                const client::PeopleCallback<Doubt<std::any>> &done);
 
+    void setSharers(int count);
+    void send() override;
     void fetch(QObject *context, const client::PeopleCallback<Version> &done) override;
     void fetchWorkflow(const client::Versioned<api::Policy> &policy, QObject *context,
                        const client::PeopleCallback<Version> &done);
@@ -75,6 +80,9 @@ private:
     void replace(const std::any &object, const QByteArray &policyTag, QObject *context,
                  const Done &done) override;
     void saveWorkflow(const RuleDraft &draft, QObject *context, const Done &done);
+    void saveRest(RuleDraft rest, const QByteArray &policyTag, QObject *context, const Done &done);
+    /// Says where the saved workflow applies while the policy is not saved.
+    [[nodiscard]] QString reachOfWorkflow() const;
     void savePolicy(const api::Policy &policy, const QByteArray &tag, QObject *context,
                     const Done &done);
 
@@ -85,6 +93,8 @@ private:
     /// nullopt: the form has only a workflow. Null: the policy is new.
     std::optional<QUuid> m_policyId;
     bool m_mayEditWorkflow;
+    /// As the server has it.
+    api::Policy m_policy;
     /// As the server has it. Without an ID, it does not exist yet.
     client::Versioned<api::Workflow> m_workflow;
     /// The other rules that use it.

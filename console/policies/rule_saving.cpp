@@ -28,6 +28,28 @@ std::optional<api::LintFinding> findingAbout(const QUuid &id, const api::DryRun 
     return std::nullopt;
 }
 
+/// Compares what saving would send, without what only the server sets.
+bool haveSameSettings(const Workflow &one, const Workflow &stored)
+{
+    const auto bodyOf = [&stored](Workflow workflow) {
+        workflow.id = stored.id;
+        workflow.source = stored.source;
+        workflow.revealTtlSeconds = api::revealTtlOf(workflow);
+        for (api::ApproverGroup &group : workflow.furtherGroups)
+            group.roleName.clear();
+        return client::trial::saving(workflow).body;
+    };
+    return bodyOf(one) == bodyOf(stored);
+}
+
+int sharersAmong(const Rules &rules, const QUuid &workflowId, const QUuid &policyId)
+{
+    return static_cast<int>(std::ranges::count_if(rules, [&](const Rule &rule) {
+        return rule.workflowId == workflowId && rule.id != policyId &&
+               (rule.isPolicy() || rule.workflow.isDefault);
+    }));
+}
+
 } // namespace
 
 bool RuleDialog::hasOwnWorkflow(const RuleDraft &draft) const
@@ -40,13 +62,15 @@ bool RuleDialog::changesWorkflow(const RuleDraft &draft) const
 {
     if (!hasOwnWorkflow(draft) || draft.policy.workflowId.isNull())
         return false;
-    const auto bodyOf = [this](Workflow workflow) {
-        workflow.id = m_workflow.value.id;
-        workflow.source = m_workflow.value.source;
-        workflow.revealTtlSeconds = api::revealTtlOf(workflow);
-        return client::trial::saving(workflow).body;
-    };
-    return bodyOf(draft) != bodyOf(m_workflow.value);
+    return !haveSameSettings(draft, m_workflow.value);
+}
+
+bool RuleDialog::needsOneStep(const RuleDraft &draft) const
+{
+    const Policy &typedPolicy = draft.policy;
+    return m_policyId && changesWorkflow(draft) && m_policy.workflowId == m_workflow.value.id &&
+           (typedPolicy.selector != m_policy.selector ||
+            typedPolicy.priority != m_policy.priority || typedPolicy.enabled != m_policy.enabled);
 }
 
 RuleDialog::Way RuleDialog::wayOf(const RuleDraft &draft) const
@@ -59,6 +83,8 @@ RuleDialog::Way RuleDialog::wayOf(const RuleDraft &draft) const
         return Way::Keep;
     if (m_sharers > 0 && !draft.isForAll.isValid())
         return Way::Undecided;
+    if (needsOneStep(draft))
+        return m_sharers > 0 && draft.isForAll.toBool() ? Way::Undecided : Way::Create;
     return m_sharers == 0 || draft.isForAll.toBool() ? Way::Replace : Way::Create;
 }
 
@@ -168,9 +194,8 @@ void RuleDialog::fetch(QObject *context, const client::PeopleCallback<Version> &
         calls().policy(*m_policyId, context, [=, this](const auto &policy) {
             if (!policy)
                 return done(client::apiFailure(policy));
-            m_sharers = static_cast<int>(std::ranges::count_if(*rules, [&](const Rule &rule) {
-                return rule.workflowId == policy->value.workflowId && rule.id != m_policyId;
-            }));
+            m_policy = policy->value;
+            setSharers(sharersAmong(*rules, m_policy.workflowId, *m_policyId));
             fetchWorkflow(*policy, context, done);
         });
     });
@@ -185,9 +210,6 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
             return done(client::apiFailure(workflow));
         const bool isFirst = m_workflow.entityTag.isEmpty();
         m_workflow = *workflow;
-        if (auto *answers = findChild<QComboBox *>(u"shared"_s))
-            answers->setPlaceholderText(
-                tr("Change all %1 rules, or only this one?").arg(m_sharers + 1));
         done(Version{.entityTag = policy.entityTag,
                      .object = RuleDraft{workflow->value, policy.value}});
         // After a conflict, the form may need other fields.
@@ -195,6 +217,39 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
         if (isFirst)
             tickUsualChannels();
     });
+}
+
+void RuleDialog::setSharers(int count)
+{
+    m_sharers = count;
+    if (auto *answers = findChild<QComboBox *>(u"shared"_s))
+        answers->setPlaceholderText(tr("Change all %1 rules, or only this one?").arg(count + 1));
+}
+
+void RuleDialog::send()
+{
+    const RuleDraft draft = typed();
+    if (needsOneStep(draft) && m_sharers > 0 && draft.isForAll.toBool())
+        return showFault(u"/shared"_s,
+                         tr("You have also changed which requests this rule decides. Save that "
+                            "separately, or change only this rule."));
+    if (!m_policyId || wayOf(draft) != Way::Replace)
+        return EditDialogBase::send();
+    // Another rule may have got the workflow since the form was opened.
+    const auto recount = [this](const client::ApiResult<Rules> &rules) {
+        if (!rules)
+            return fail(rules.error());
+        const int count = sharersAmong(*rules, m_workflow.value.id, *m_policyId);
+        if (count > m_sharers) {
+            setSharers(count);
+            RuleDraft unanswered = typed();
+            unanswered.isForAll = QVariant();
+            fillFields(unanswered);
+        }
+        EditDialogBase::send();
+    };
+    QObject *context = call().start();
+    fetchRules(calls(), context, call().ending<Rules>(recount));
 }
 
 void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QObject *context,
@@ -206,22 +261,46 @@ void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QO
     saveWorkflow(draft, context, [=, this](const client::ApiResult<void> &first) {
         if (!first || !m_policyId)
             return done(first);
-        RuleDraft rest = draft;
-        rest.policy.workflowId = m_workflow.value.id;
-        savePolicy(
-            policyOf(rest), policyTag, context, [=, this](const client::ApiResult<void> &second) {
-                if (!second) {
-                    // The next attempt goes on from here.
-                    m_names.reload(Kind::Workflows);
-                    fillFields(RuleDraft{m_workflow.value, rest.policy, rest.isForAll});
-                    m_note->show(Tone::Warning,
-                                 tr("The workflow “%1” is saved, with approvers, channels and time "
-                                    "limits. Saving the rest of the rule has failed.")
-                                     .arg(oneLine(m_workflow.value.name)));
-                }
-                done(second);
-            });
+        calls().workflow(m_workflow.value.id, context,
+                         [=, this](const client::ApiResult<client::Versioned<Workflow>> &saved) {
+                             // With the old tag, another attempt can only end in a conflict.
+                             if (saved && haveSameSettings(m_workflow.value, saved->value))
+                                 m_workflow = *saved;
+                             saveRest(draft, policyTag, context, done);
+                         });
     });
+}
+
+void RuleDialog::saveRest(RuleDraft rest, const QByteArray &policyTag, QObject *context,
+                          const Done &done)
+{
+    rest.policy.workflowId = m_workflow.value.id;
+    if (m_policy.workflowId == m_workflow.value.id)
+        rebase(RuleDraft{m_workflow.value, m_policy});
+    savePolicy(
+        policyOf(rest), policyTag, context, [=, this](const client::ApiResult<void> &answer) {
+            if (!answer) {
+                // The next attempt goes on from here.
+                m_names.reload(Kind::Workflows);
+                fillFields(RuleDraft{m_workflow.value, rest.policy, rest.isForAll});
+                m_note->show(Tone::Warning,
+                             tr("The workflow “%1” is saved, with approvers, channels and time "
+                                "limits. %2 Saving the rest of the rule has failed.")
+                                 .arg(oneLine(m_workflow.value.name), reachOfWorkflow()));
+            }
+            done(answer);
+        });
+}
+
+QString RuleDialog::reachOfWorkflow() const
+{
+    if (m_policy.workflowId != m_workflow.value.id)
+        return m_workflow.value.isDefault ? tr("It already applies to requests that no rule fits.")
+                                          : tr("It applies nowhere until the rest is saved.");
+    const QString place = oneLine(whereOf(m_policy.selector, std::cref(m_names)));
+    return m_sharers > 0 ? tr("It already applies to “%1”, and in every other rule that shares it.")
+                               .arg(place)
+                         : tr("It already applies to “%1”.").arg(place);
 }
 
 void RuleDialog::saveWorkflow(const RuleDraft &draft, QObject *context, const Done &done)

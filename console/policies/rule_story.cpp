@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <map>
 
+#include <QJsonDocument>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -67,7 +69,11 @@ std::vector<Fact> ruleDetails(const Rule &rule, const NameOf &nameOf)
          tr("%1 after an agent has read the values").arg(durationText(api::revealTtlOf(workflow)))},
         {tr("Reminds after"),
          workflow.remindAfterSeconds > 0 ? durationText(workflow.remindAfterSeconds) : QString()},
-        {tr("Changed"), exactText(std::max(rule.updatedAt, workflow.updatedAt))}};
+        {tr("Changed"), exactText(std::max(rule.updatedAt, workflow.updatedAt))},
+        {tr("JSON of the workflow"),
+         rule.isPolicy() ? QString::fromUtf8(QJsonDocument(workflow.source).toJson()).trimmed()
+                         : QString(),
+         true}};
 }
 
 Section channelsOf(const api::Workflow &workflow)

@@ -237,7 +237,11 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
-        test::press(page, u"revoke"_s);
+        QTRY_VERIFY(test::offers(page, u"revoke"_s));
+        page->activateWindow();
+        page->panel().view().setFocus();
+        QTRY_VERIFY(page->panel().view().hasFocus());
+        QTest::keyClick(&page->panel().view(), Qt::Key_Delete);
         auto *dialog = fixture.dialog<console::RevokeAgentDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         auto *typed = ConsoleFixture::child<QLineEdit>(dialog, u"name"_s);

@@ -340,6 +340,7 @@ private Q_SLOTS:
             vault.work();
             openSecret(fixture, vault.argumentOf(database));
         };
+        QTRY_VERIFY(ConsoleFixture::child<QPushButton>(page, u"rotate"_s)->isEnabled());
         press(page, u"rotate"_s);
         auto *keys = ConsoleFixture::child<QListWidget>(fixture.dialog<console::KeyChoiceDialog>(),
                                                         u"keys"_s);
@@ -366,6 +367,7 @@ private Q_SLOTS:
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
         // Without known keys, the user names the one to rotate in the form.
         for (const QString &button : {u"change"_s, u"read"_s, u"rotate"_s}) {
+            QTRY_VERIFY(ConsoleFixture::child<QPushButton>(page, button)->isEnabled());
             press(page, button);
             auto *form = fixture.dialog<console::SubmitRequestDialog>();
             QCOMPARE(ConsoleFixture::child<QLineEdit>(form, u"secret"_s)->text(), database);

@@ -1,5 +1,6 @@
 // The overview: its lines, what it says without an answer or a permission, and how often it asks.
 #include "console/overview/attention.h"
+#include "console/parts/action.h"
 #include "console/requests/inbox_page.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
@@ -109,6 +110,13 @@ private Q_SLOTS:
                     .contains(u"analytics/prod/"_s));
     }
 
+    void aNameInAToolTipStaysText()
+    {
+        console::ActionButton button(nullptr);
+        button.show({.what = u"<b>x</b>"_s}, {});
+        QCOMPARE(button.toolTip(), u"<p>&lt;b&gt;x&lt;/b&gt;</p>"_s);
+    }
+
     void aNewServerHasThreeSteps()
     {
         ConsoleFixture fixture;
@@ -146,7 +154,7 @@ private Q_SLOTS:
     {
         test::ProxiedFixture fixture;
         console::Page *page = overviewOf(fixture, u"auditor"_s);
-        QCOMPARE(verdictOf(page), u"Nothing needs attention"_s);
+        QCOMPARE(verdictOf(page), u"Nothing that you can see needs attention"_s);
         for (const char *path : {"overview", "requests", "stores", "secrets", "coverage"}) {
             fixture.proxy.spoil("GET /api/v1/"_ba + path,
                                 {.status = 500, .body = R"({"error":"internal","message":"No."})"});
@@ -155,7 +163,7 @@ private Q_SLOTS:
             test::settle(fixture.session());
             fixture.proxy.spoilNothing();
             test::press(page, u"retry"_s, u"could not be checked"_s);
-            QTRY_COMPARE(verdictOf(page), u"Nothing needs attention"_s);
+            QTRY_COMPARE(verdictOf(page), u"Nothing that you can see needs attention"_s);
         }
 
         fixture.session().signOut();

@@ -71,6 +71,31 @@ QPointer<console::EditDialogBase> formOf(ConsoleFixture &fixture, const QString 
     return form;
 }
 
+/// Makes the rule for `crm/` with a workflow of its own, and returns the ID of that.
+QString crmRuleIn(ConsoleFixture &fixture)
+{
+    QString workflow = workflowOf(fixture.broker, "careful", 2);
+    policyOf(fixture.broker, "crm", workflow, R"({"secret_ref_prefix":"crm/"})", 100);
+    return workflow;
+}
+
+void moveCrmElsewhere(ConsoleFixture &fixture)
+{
+    const QString path = u"/api/v1/policies/"_s +
+                         fixture.broker.value("SELECT id FROM policy_rules WHERE name = 'crm'");
+    QJsonObject policy = objectAt(fixture, path);
+    policy.insert(u"priority"_s, 70);
+    QCOMPARE(fixture.broker.call("PUT", path, u"admin"_s, QJsonDocument(policy).toJson()).status,
+             204);
+}
+
+QString approvalsOfCrm(ConsoleFixture &fixture)
+{
+    return fixture.broker.value(
+        "SELECT w.min_approvers::text FROM policy_rules p JOIN "
+        "workflow_definitions w ON w.id = p.workflow_id WHERE p.name = 'crm'");
+}
+
 console::PolicySimulator &simulatorOf(ConsoleFixture &fixture)
 {
     clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"testRequest"_s);
@@ -306,6 +331,102 @@ private Q_SLOTS:
         QCOMPARE(needs(), u"one:one 2:2,three:one:1,two:one:1"_s);
         change(u"Folder two/"_s, 0, u"Change all 2 rules, or only this one?"_s, 0);
         QCOMPARE(needs(), u"one:one 2:2,three:one:0,two:one:0"_s);
+    }
+
+    void aNewNameLeavesAWorkflowWithGroupsAlone()
+    {
+        test::ProxiedFixture fixture;
+        const QString role = fixture.broker.value("SELECT id FROM roles WHERE name = 'approver'");
+        const Reply made = fixture.broker.post(
+            u"/api/v1/workflows"_s, u"admin"_s,
+            R"({"name":"groups","min_approvers":1,"further_groups":[{"role_id":")" +
+                role.toLatin1() + R"(","min_approvers":1}]})");
+        QCOMPARE(made.status, 201);
+        const QString shared = made.object().value("id"_L1).toString();
+        policyOf(fixture.broker, "crm", shared, R"({"secret_ref_prefix":"crm/"})", 100);
+        policyOf(fixture.broker, "shop", shared, R"({"secret_ref_prefix":"shop/"})", 100);
+        fixture.signIn(u"admin"_s);
+        const auto form = formOf(fixture, u"Folder crm/"_s);
+        nameRule(form, u"customers"_s);
+        QVERIFY(!ConsoleFixture::child<QComboBox>(form, u"shared"_s)->isVisible());
+        clickOn(form, u"send"_s);
+        waitUntilClosed(form.data());
+        QVERIFY(fixture.proxy.requests("PUT /api/v1/workflows").empty());
+    }
+
+    void placeAndApprovalsChangeTogetherOrNotAtAll()
+    {
+        ConsoleFixture fixture;
+        crmRuleIn(fixture);
+        fixture.signIn(u"admin"_s);
+        const auto form = formOf(fixture, u"Folder crm/"_s);
+        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/dev/"_s);
+        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(0);
+        moveCrmElsewhere(fixture);
+        clickOn(form, u"send"_s);
+        QTRY_VERIFY(!form->conflict().isEmpty());
+        QCOMPARE(approvalsOfCrm(fixture), u"2"_s);
+        QVERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
+                    ->text()
+                    .contains(u"applies nowhere"_s));
+        test::settle(fixture.session());
+        clickOn(form, u"send"_s);
+        waitUntilClosed(form.data());
+        QCOMPARE(approvalsOfCrm(fixture), u"0"_s);
+    }
+
+    void theSavedHalfIsNotCalledTheChangeOfAnother()
+    {
+        ConsoleFixture fixture;
+        crmRuleIn(fixture);
+        fixture.signIn(u"admin"_s);
+        const auto form = formOf(fixture, u"Folder crm/"_s);
+        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(3);
+        moveCrmElsewhere(fixture);
+        clickOn(form, u"send"_s);
+        QTRY_VERIFY(form->conflict().contains(u"Priority: 100 → 70"_s));
+        QVERIFY2(!form->conflict().contains(u"approve"_s), qPrintable(form->conflict()));
+        QVERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
+                    ->text()
+                    .contains(u"already applies to “Folder crm/”"_s));
+    }
+
+    void theSavedHalfCanBeChangedAgain()
+    {
+        test::ProxiedFixture fixture;
+        crmRuleIn(fixture);
+        fixture.signIn(u"admin"_s);
+        const auto form = formOf(fixture, u"Folder crm/"_s);
+        fixture.proxy.spoil("PUT /api/v1/policies", {.status = 500});
+        for (const int approvals : {3, 4}) {
+            ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(approvals);
+            clickOn(form, u"send"_s);
+            QTRY_COMPARE(approvalsOfCrm(fixture), QString::number(approvals));
+            test::settle(fixture.session());
+        }
+    }
+
+    void aRuleThatSharesTheWorkflowMeanwhileIsAskedAbout()
+    {
+        ConsoleFixture fixture;
+        const QString workflow = crmRuleIn(fixture);
+        fixture.signIn(u"admin"_s);
+        const auto form = formOf(fixture, u"Folder crm/"_s);
+        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(1);
+        policyOf(fixture.broker, "shop", workflow, R"({"secret_ref_prefix":"shop/"})", 100);
+        clickOn(form, u"send"_s);
+        auto *which = ConsoleFixture::child<QComboBox>(form, u"shared"_s);
+        QTRY_VERIFY(which->isVisible());
+        QCOMPARE(which->placeholderText(), u"Change all 2 rules, or only this one?"_s);
+
+        // All rules and another place cannot be saved in one step.
+        which->setCurrentIndex(0);
+        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/dev/"_s);
+        clickOn(form, u"send"_s);
+        QVERIFY(ConsoleFixture::child<QLabel>(form, u"fault-shared"_s)
+                    ->text()
+                    .contains(u"separately"_s));
+        QCOMPARE(approvalsOfCrm(fixture), u"2"_s);
     }
 
     void aRuleThatIsHalfSavedSaysSoAndGoesOn()

@@ -103,6 +103,7 @@ public:
         Photographer::settle();
         m_photographer.shoot(u"secrets-by-key"_s);
         console::Page *page = openSecret();
+        settle(m_fixture.session());
         clickOn(page, u"rotate"_s);
         shootAndClose(u"keyChoiceDialog"_s, u"rotate"_s);
         clickOn(page, u"change"_s);
