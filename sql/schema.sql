@@ -36,6 +36,7 @@ BEGIN
     END IF;
     SELECT jsonb_build_object('live', true, 'generate', bool_or(abilities ? 'generate'), 'remove', bool_or(abilities ? 'remove'),
                               'undo', bool_or(abilities ? 'undo'), 'any_names', bool_or(abilities ? 'any_names'),
+                              'delete', bool_or(abilities ? 'delete'), 'delete any_names', bool_or(abilities ?& '{delete,any_names}'),
                               'trouble', CASE WHEN count(trouble) = count(*) THEN max(trouble) END)
     INTO live FROM sb_agents_of(store, provider, wanted) WHERE is_online HAVING count(*) > 0;
     IF live IS NOT NULL THEN
@@ -132,6 +133,11 @@ CREATE TABLE access_requests (
     version_read text,
     overwrite_newer boolean,
     replaced_dates jsonb,
+    deletes_secret boolean DEFAULT false NOT NULL,
+    restores_secret boolean DEFAULT false NOT NULL,
+    target_version text,
+    target_version_created_at timestamp with time zone,
+    has_weaker_rule boolean DEFAULT false NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -166,10 +172,10 @@ CREATE FUNCTION sb_changed_since(r access_requests, left_version text, left_at t
 BEGIN
     RETURN (
         WITH later AS (
-            SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after FROM access_requests n
-            WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND n.finished_at > left_at
+            SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after, n.deletes_secret FROM access_requests n
+            WHERE n.secret_id = ANY (same) AND n.type = 'patch' AND NOT n.restores_secret AND n.finished_at > left_at
               AND (n.status = 'executed' OR n.outcome = 'unknown')),
-        writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE),
+        writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE AND NOT deletes_secret),
         seen (version) AS (
             SELECT version_before FROM later
             UNION
@@ -258,6 +264,17 @@ CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURN
             FROM emergencies e JOIN users u ON u.id = e.user_id LEFT JOIN users v ON v.id = e.reviewer_id
             WHERE e.request_id = request.id);
     END $$;
+
+CREATE FUNCTION sb_ends_with_delete(same uuid[]) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+    RETURN (SELECT last.deletes_secret FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
+                SELECT n.deletes_secret, n.finished_at FROM access_requests n
+                WHERE n.secret_id = one.id AND n.type = 'patch' AND (n.status = 'executed' OR n.outcome = 'unknown' AND n.deletes_secret)
+                ORDER BY n.finished_at DESC LIMIT 1) AS last
+            ORDER BY last.finished_at DESC LIMIT 1);
+END $$;
 
 CREATE FUNCTION sb_folded_name(provider_type text, name text) RETURNS text
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
@@ -539,7 +556,8 @@ BEGIN
     same := coalesce(same, sb_same_secrets(s.id));
     IF s.changed_outside_at IS NOT NULL THEN
         facts := facts || jsonb_build_object('is_changed_outside', NOT EXISTS (SELECT FROM unnest(same) AS one (id) WHERE EXISTS (
-            SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.created_at > s.changed_outside_at AND n.status = 'executed' OFFSET 0)));
+            SELECT FROM access_requests n WHERE n.secret_id = one.id AND n.created_at > s.changed_outside_at AND n.status = 'executed'
+                                            AND NOT n.deletes_secret AND NOT n.restores_secret OFFSET 0)));
     END IF;
     -- A write whose result no agent has told makes the knowledge worthless.
     IF EXISTS (SELECT FROM unnest(same) AS one (id) WHERE EXISTS (
@@ -548,7 +566,8 @@ BEGIN
         RETURN facts;
     ELSIF s.missing_at IS NOT NULL THEN
         RETURN facts || jsonb_build_object('is_absent', true, 'known_at', sb_us(s.known_until),
-                                           'gone_at', CASE WHEN s.status = 'missing' THEN sb_us(s.missing_at) END);
+                                           'gone_at', CASE WHEN s.status = 'missing' THEN sb_us(s.missing_at) END,
+                                           'is_deleted', CASE WHEN s.status = 'missing' THEN sb_ends_with_delete(same) END);
     ELSIF s.key_names IS NULL THEN
         RETURN facts;
     END IF;
@@ -1121,6 +1140,15 @@ CREATE FUNCTION sb_some_approvers(request access_requests, most integer) RETURNS
         RETURN QUERY SELECT DISTINCT unnest(chosen);
     END $$;
 
+CREATE FUNCTION sb_standing_delete(secret uuid, since timestamp with time zone) RETURNS uuid
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+    RETURN (SELECT n.id FROM unnest(sb_same_secrets(secret)) AS one (id) JOIN access_requests n ON n.secret_id = one.id
+            WHERE n.deletes_secret AND n.finished_at > since AND n.status = 'executed' AND n.undone_by_id IS NULL
+            ORDER BY n.finished_at DESC LIMIT 1);
+END $$;
+
 CREATE FUNCTION sb_store_called(provider text, wanted text) RETURNS uuid
     LANGUAGE plpgsql STABLE STRICT
     AS $$ DECLARE
@@ -1417,6 +1445,7 @@ CREATE TABLE audit_events (
     metadata jsonb DEFAULT '{}'::jsonb NOT NULL,
     api_request_id text DEFAULT ''::text NOT NULL,
     occurred_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    call_uuid uuid,
     CONSTRAINT audit_events_status_check CHECK ((status = ANY (ARRAY['success'::text, 'failure'::text, 'denied'::text])))
 );
 
@@ -2528,6 +2557,8 @@ CREATE INDEX access_requests_by_secret ON access_requests USING btree (secret_id
 CREATE INDEX access_requests_by_status ON access_requests USING btree (status, created_at DESC, id DESC);
 
 CREATE INDEX access_requests_by_type ON access_requests USING btree (type, created_at DESC, id DESC);
+
+CREATE INDEX access_requests_deletes ON access_requests USING btree (secret_id, finished_at) WHERE deletes_secret;
 
 CREATE INDEX access_requests_done ON access_requests USING btree (secret_id, finished_at) WHERE ((status = 'executed'::text) OR (outcome = 'unknown'::text));
 
