@@ -196,6 +196,23 @@ int removeGrant(Session &session, const Invocation &given)
                         grant, u"removed"_s);
 }
 
+Command grantListCommand(const Subject &role)
+{
+    std::vector<Column> grantColumns = listColumnsOf<api::UserRole>(
+        {u"id", u"user_id", u"role_id", u"granted_at", u"granted_by", u"scope"});
+    grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
+    return listing(
+        {.word = u"grant"_s, .routes = grantRoutes}, u"List who holds which role, oldest first"_s,
+        grantColumns,
+        {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
+                      .route = routes::userRolesOf,
+                      .find = lookUpUser},
+                     {.option = {u"--role"_s, u"ROLE"_s, u"Only the holders of this role"_s},
+                      .parameter = contract::query_names::roleId,
+                      .find = role.find}},
+         .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}});
+}
+
 } // namespace
 
 std::vector<Command> roleCommands()
@@ -204,9 +221,6 @@ std::vector<Command> roleCommands()
                             u"Permission of the role, such as secret.request"_s, true};
     const Subject role{.word = roleName, .sample = u"approver"_s, .routes = roleRoutes};
     const Subject ownRole{.word = roleName, .sample = u"shop-approver"_s, .routes = roleRoutes};
-    std::vector<Column> grantColumns = listColumnsOf<api::UserRole>(
-        {u"id", u"user_id", u"role_id", u"granted_at", u"granted_by", u"scope"});
-    grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
     return {
         listing(role, u"List roles, oldest first"_s, roleListColumns(),
                 {.forPeople = withAbilities}),
@@ -243,16 +257,7 @@ std::vector<Command> roleCommands()
                            .method = "DELETE",
                            .route = routes::role,
                            .result = u"deleted"_s}),
-        listing(
-            {.word = u"grant"_s, .routes = grantRoutes},
-            u"List who holds which role, oldest first"_s, grantColumns,
-            {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
-                          .route = routes::userRolesOf,
-                          .find = lookUpUser},
-                         {.option = {u"--role"_s, u"ROLE"_s, u"Only the holders of this role"_s},
-                          .parameter = contract::query_names::roleId,
-                          .find = role.find}},
-             .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}}),
+        grantListCommand(role),
         {.words = {u"grant"_s, u"add"_s},
          .positionals = {holderName, roleName},
          .options = withEffectOption(

@@ -252,7 +252,7 @@ void addTypes(const QStringList &types = {u"vault"_s, u"file"_s, u"aws-sm"_s, u"
 
 #define VERIFY_SUCCESS(ending)                                                                     \
     do {                                                                                           \
-        const JobEnd verified = ending;                                                            \
+        const JobEnd &verified = ending;                                                           \
         QVERIFY2(verified.status == "succeeded"_L1, qPrintable(verified.error));                   \
     } while (false)
 

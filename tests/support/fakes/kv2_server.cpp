@@ -245,6 +245,11 @@ ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
         return describeMount(path.mid(mounts.size()) + '/');
     if (isVersion1(path))
         return answerAsVersion1(request, path);
+    return answerAsVersion2(request, path);
+}
+
+ScriptedResponse Kv2Server::answerAsVersion2(const ScriptedRequest &request, const QByteArray &path)
+{
     QByteArrayList parts = path.split('/');
     if (const QByteArray action = parts.value(1);
         request.method == "POST" && (action == "delete" || action == "undelete")) {

@@ -94,6 +94,7 @@ private:
     [[nodiscard]] ScriptedResponse describeMount(const QByteArray &mount) const;
     [[nodiscard]] bool isVersion1(const QByteArray &path) const;
     ScriptedResponse answerAsVersion1(const ScriptedRequest &request, const QByteArray &path);
+    ScriptedResponse answerAsVersion2(const ScriptedRequest &request, const QByteArray &path);
     [[nodiscard]] ScriptedResponse read(const QByteArray &path) const;
     [[nodiscard]] ScriptedResponse readVersion(const QByteArray &path, int version) const;
     [[nodiscard]] ScriptedResponse metadata(const QByteArray &path) const;
