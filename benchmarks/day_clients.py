@@ -391,8 +391,7 @@ class ConsoleInbox(Inbox):
             self.shown = first_id(self.rows) or self.shown
         if (row := self.find_shown_row()) and row != self.shown_row:
             self.shown_row = row
-            if any(row.get(member) != self.request.get(member) for member in ("id", "updated_at", "status", "approve_count", "may_decide")):
-                self.details.after_action()
+            self.details.after_action()
         elif not row and self.request.get("id") == self.shown and self.request["may_decide"]:
             self.details.after_action()
         self.emergencies.after_change()

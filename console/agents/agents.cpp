@@ -115,9 +115,10 @@ QString lastSeenText(const Agent &agent)
 {
     if (!agent.lastSeenAt)
         return tr("Created %1").arg(relativeText(agent.createdAt));
+    // The hash of the build follows the plus. The details have it.
+    const QString release = agent.agentVersion.section(u'+', 0, 0);
     return Sentence(tr("Last seen %1").arg(relativeText(*agent.lastSeenAt)))
-        .addItem(agent.agentVersion.isEmpty() ? QString()
-                                              : tr("version %1").arg(oneLine(agent.agentVersion)))
+        .addItem(release.isEmpty() ? QString() : tr("version %1").arg(oneLine(release)))
         .text;
 }
 

@@ -196,6 +196,9 @@ void CreateAgentDialog::makeTools()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing::one);
     row->addWidget(makeLabel(TextRole::Heading, tr("Configuration"), head), 1);
+    QLabel *hint = makeLabel(TextRole::Muted, tr("Copying fills in <token>."), head);
+    hint->setObjectName(u"tokenHint"_s);
+    row->addWidget(hint);
     row->addWidget(&identityButton());
     row->addWidget(copy);
     addTool(head);
@@ -261,6 +264,7 @@ void CreateAgentDialog::showConfiguration(bool hasToken)
 {
     setHeading(tr("Agent created"));
     identityButton().setVisible(!hasToken);
+    findChild<QLabel *>(u"tokenHint"_s)->setVisible(hasToken);
     // With room for the frame and a scroll bar.
     m_snippet->setFixedHeight(
         QFontMetrics(m_snippet->font()).lineSpacing() * m_snippet->blockCount() + spacing::four);
@@ -287,6 +291,8 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
         if (!answer || !answer->lastSeenAt)
             return;
         pause->stop();
+        // The agent has what it needs, so closing loses nothing.
+        setStored();
         m_state->show(Tone::Good, tr("%1 has connected.").arg(oneLine(answer->name)));
     };
     pause->callOnTimeout(this, [this, id, look, judge] {

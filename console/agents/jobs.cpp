@@ -237,6 +237,7 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
              .title = tr("Action"),
              .text = [](const Job &row) { return wordOfJobType(row.type); },
              .width = 128,
+             .rank = 1,
              .exact = [](const Job &row) { return row.type.text(); }},
             // A narrow list tells what has happened and why. The details name the others.
             text(u"requester"_s, tr("Requester"), 160, 3, &Job::requesterName),

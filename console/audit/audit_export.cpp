@@ -30,7 +30,7 @@ std::vector<Column<api::AuditEvent>> auditEventColumns()
     return {{u"occurred_at"_s, tr("When"),
              [](const Event &row) { return QString::fromLatin1(core::toTextTn(row.occurredAt)); }},
             {u"status"_s, tr("Outcome"), [](const Event &row) { return row.status.text(); }},
-            {u"action"_s, tr("Action"), &Event::action},
+            {.id = u"action"_s, .title = tr("Action"), .text = &Event::action, .isName = true},
             {u"actor_display"_s, tr("Who"),
              [](const Event &row) {
                  return row.actorDisplay.isEmpty() ? row.actor : row.actorDisplay;

@@ -261,7 +261,8 @@ std::vector<Column<AuditRow>> auditRowColumns()
                  const QString text =
                      event.text.isEmpty() ? nameOfAction(event, Stress::None).text : event.text;
                  return QString(text + u' ' + moreOfEvent(event, true)).trimmed();
-             })},
+             }),
+             .isName = true},
             {.id = u"codes"_s, .title = tr("Codes"), .text = ofAll([](const AuditEvent &event) {
                                                          return u"%1 %2 %3"_s.arg(
                                                              event.action, event.status.text(),

@@ -4,8 +4,11 @@
 
 #include <algorithm>
 
+#include <QAbstractItemView>
 #include <QCompleter>
+#include <QEvent>
 #include <QLineEdit>
+#include <QScreen>
 
 namespace sb::console {
 
@@ -14,6 +17,36 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::milliseconds choicePause(350);
+
+/// Makes the popups of its parent as wide as the longest entry, within the screen. Qt gives a popup
+/// the width of the field.
+class ChoicePopupFitter final : public QObject
+{
+public:
+    using QObject::QObject;
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() != QEvent::Show && event->type() != QEvent::Move)
+            return false;
+        const auto *field = static_cast<QComboBox *>(parent());
+        auto *popup = static_cast<QWidget *>(watched);
+        const QRect room = field->screen()->availableGeometry();
+        if (event->type() == QEvent::Show) {
+            const QFontMetrics metrics = popup->fontMetrics();
+            int longest = 0;
+            for (int at = 0; at < field->count(); ++at)
+                longest = std::max(longest, metrics.horizontalAdvance(field->itemText(at)));
+            // With room for the margins and a scroll bar.
+            popup->setMinimumWidth(std::min(longest + spacing::four, room.width()));
+        }
+        if (const int beyond = popup->geometry().right() - room.right();
+            beyond > 0 && popup->width() <= room.width())
+            popup->move(popup->x() - beyond, popup->y());
+        return false;
+    }
+};
 
 } // namespace
 
@@ -26,6 +59,9 @@ ChoiceField::ChoiceField(const QString &whenEmpty, QWidget *parent) : QComboBox(
     setMinimumContentsLength(8);
     completer()->setCompletionMode(QCompleter::PopupCompletion);
     completer()->setFilterMode(Qt::MatchContains);
+    auto *fitter = new ChoicePopupFitter(this);
+    view()->window()->installEventFilter(fitter);
+    completer()->popup()->installEventFilter(fitter);
     lineEdit()->setPlaceholderText(whenEmpty);
     m_typing.setSingleShot(true);
     m_typing.setInterval(choicePause);
@@ -35,6 +71,11 @@ ChoiceField::ChoiceField(const QString &whenEmpty, QWidget *parent) : QComboBox(
         if (itemData(index).toString().isEmpty())
             setEditText({});
         read();
+        // Shows the beginning of a long text. The completer sets the text after this signal.
+        QTimer::singleShot(0, this, [this] {
+            if (currentText() == itemText(currentIndex()))
+                lineEdit()->setCursorPosition(0);
+        });
     });
     // Completes a part of a name once the user leaves the field.
     connect(lineEdit(), &QLineEdit::editingFinished, this, [this] {

@@ -177,6 +177,9 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
         field->setAccessibleDescription(QString(box->text()).remove(u'&'));
     else if (!hint.isEmpty())
         field->setAccessibleDescription(hint);
+    // Qt tells screen readers the tool tip of every widget but a list.
+    if (field->inherits("QAbstractItemView") && field->accessibleDescription().isEmpty())
+        field->setAccessibleDescription(field->toolTip());
     // A field of several parts, such as a duration, speaks through its first one.
     if (QWidget *part = field->focusProxy(); part && part->accessibleName().isEmpty()) {
         part->setAccessibleName(field->accessibleName());
@@ -240,6 +243,9 @@ void FormDialog::addBeside(QWidget &field, QPushButton &button)
     line->addWidget(&field, 1);
     line->addWidget(&button);
     button.setAutoDefault(false);
+    // The row may be folded away already.
+    if (!m_form->isRowVisible(rowOfField(field)))
+        button.hide();
 }
 
 void FormDialog::fold(const QString &tip)

@@ -178,6 +178,9 @@ void ScopeEditor::setChoices(const QString &key,
     if (!combo)
         return;
     const api::Scope kept = value();
+    const QString problemBefore = problem();
+    // New choices are no edit, unless they give the typed text another meaning.
+    QSignalBlocker blocker(this);
     combo->clear();
     for (const auto &[text, stands] : choices)
         combo->addItem(text, stands);
@@ -187,6 +190,9 @@ void ScopeEditor::setChoices(const QString &key,
     if (at < 0)
         combo->setEditText(own == kept.end() ? QString() : own->second);
     showArrow(*combo);
+    blocker.unblock();
+    if (value() != kept || problem() != problemBefore)
+        Q_EMIT edited();
 }
 
 void ScopeEditor::setValue(const api::Scope &bounds)

@@ -41,6 +41,7 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 /// Lists all grants of the role, to search and export them.
 [[nodiscard]] QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &role,
                                    QWidget *parent = nullptr);
+[[nodiscard]] std::vector<Column<api::GroupRole>> groupRoleColumns(const NameOf &nameOf);
 /// Lists the roles of all groups, to search and export them.
 [[nodiscard]] QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent);
 

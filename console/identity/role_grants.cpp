@@ -57,24 +57,6 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
         timeColumn(u"granted"_s, tr("Granted"), 136, &UserRole::grantedAt)};
 }
 
-std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
-{
-    return {nameColumn(u"group"_s, tr("Group"), 240, &GroupRole::group),
-            {.id = u"role"_s,
-             .title = tr("Role"),
-             .text = [=](const GroupRole &row) { return nameOf(row.roleId); },
-             .width = 160},
-            {.id = u"scope"_s,
-             .title = tr("Scope"),
-             .text = [=](const GroupRole &row) { return scopeText(row.scope, nameOf); },
-             .width = 320},
-            {.id = u"granted_by"_s,
-             .title = tr("Granted by"),
-             .text = [=](const GroupRole &row) { return granterText(row.createdBy, nameOf); },
-             .width = 200},
-            timeColumn(u"granted"_s, tr("Granted"), 136, &GroupRole::createdAt)};
-}
-
 Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
@@ -302,6 +284,24 @@ QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &ro
     names.refresh(Kind::Users);
     panel->reload();
     return dialog;
+}
+
+std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
+{
+    return {nameColumn(u"group"_s, tr("Group"), 240, &GroupRole::group),
+            {.id = u"role"_s,
+             .title = tr("Role"),
+             .text = [=](const GroupRole &row) { return nameOf(row.roleId); },
+             .width = 160},
+            {.id = u"scope"_s,
+             .title = tr("Scope"),
+             .text = [=](const GroupRole &row) { return scopeText(row.scope, nameOf); },
+             .width = 320},
+            {.id = u"granted_by"_s,
+             .title = tr("Granted by"),
+             .text = [=](const GroupRole &row) { return granterText(row.createdBy, nameOf); },
+             .width = 200},
+            timeColumn(u"granted"_s, tr("Granted"), 136, &GroupRole::createdAt)};
 }
 
 QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)

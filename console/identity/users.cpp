@@ -4,6 +4,7 @@
 #include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
+#include "console/pages/name_order.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
 #include "shared/model/permission.h"
@@ -438,7 +439,8 @@ Record<User> users(const PageContext &context, NameDirectory &names)
         .row = [&names](const User &user) { return userRow(user, names); },
         .sections = std::bind_front(userStory, context),
         .names = {Kind::Roles, Kind::Projects, Kind::Grants},
-        .list = callOf(session, &BrokerApis::users, &UserApi::list),
+        .list = sortedByName<User>(callOf(session, &BrokerApis::users, &UserApi::list),
+                                   [](const User &each) { return each.name(); }),
         .creation = {.name = u"newUser"_s,
                      .text = tr("New &user…"),
                      .what = tr("For a person or a program")},

@@ -2,7 +2,9 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/request_words.h"
+#include "console/style/text_style.h"
 #include "console/tables/columns.h"
+#include "console/texts/permission_text.h"
 #include "console/texts/secret_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
@@ -19,12 +21,6 @@ using api::SecretDetails;
 using api::SecretHistoryEntry;
 
 namespace {
-
-/// For a sentence of the server that stands between dots or in a cell.
-QString withoutFullStop(const QString &sentence)
-{
-    return sentence.endsWith(u'.') ? sentence.chopped(1) : sentence;
-}
 
 QString absenceText(const SecretDetails &secret)
 {
@@ -263,6 +259,9 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
     }
     if (own.keys.empty() || secrets.size() == 1)
         section.aside = api::withLocalTimes(own.keysText);
+    // The title has the word already.
+    if (section.aside == counted(static_cast<int>(own.keys.size()), u"key"_s, u"keys"_s) + u'.')
+        section.aside = QString::number(own.keys.size());
     return section;
 }
 
@@ -285,7 +284,7 @@ TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &ope
         Sentence()
             .addItem(entry.justification.isEmpty() ? QString()
                                                    : tr("“%1”").arg(oneLine(entry.justification)))
-            .addItem(oneLine(withoutFullStop(entry.approvalText)))
+            .addItem(withoutFullStop(entry.approvalText))
             .text;
     if (entry.mayUndo)
         step.action = {.name = u"undo"_s,

@@ -332,20 +332,20 @@ private:
 
 RecordAction<StoreRow> agentAdding(Session &session)
 {
-    return {.name = u"addAgent"_s,
-            .text = tr("&Add agent…"),
-            .what = tr("Creates another agent for this store, and shows how to start it"),
-            .dialog =
-                [&session](const Store &store, QWidget *parent) {
-                    return new CreateAgentDialog(session, parent,
-                                                 CreateAgentDialog::Purpose::AnyAgent,
-                                                 {.providers = {store.providerType},
-                                                  .vaultMount = store.defaultMount,
-                                                  .clusters = {store.name}});
-                },
-            // The new agent would get a store with a name.
-            .isShown = [](const Store &store) { return !store.name.isEmpty(); },
-            .place = ActionPlace::Main};
+    return {
+        .name = u"addAgent"_s,
+        .text = tr("&Add agent…"),
+        .what = tr("Creates another agent for the selected store only, and shows how to start it"),
+        .dialog =
+            [&session](const Store &store, QWidget *parent) {
+                return new CreateAgentDialog(session, parent, CreateAgentDialog::Purpose::AnyAgent,
+                                             {.providers = {store.providerType},
+                                              .vaultMount = store.defaultMount,
+                                              .clusters = {store.name}});
+            },
+        // The new agent would get a store with a name.
+        .isShown = [](const Store &store) { return !store.name.isEmpty(); },
+        .place = ActionPlace::Main};
 }
 
 RecordAction<StoreRow> agentRevoking(Session &session)
@@ -447,7 +447,8 @@ public:
         if (session().may(model::permissions::agentMint))
             actions.push_back({.name = u"newAgent"_s,
                                .text = tr("Create a&gent…"),
-                               .what = tr("Creates an agent for any stores, with all options"),
+                               .what = tr("Creates an agent for stores that you name, with all "
+                                          "options. “Add agent…” is for the selected store"),
                                .dialog =
                                    [this](const Store &, QWidget *window) {
                                        return new CreateAgentDialog(session(), window);

@@ -70,7 +70,7 @@ public:
         column().setContentsMargins(0, 0, 0, 0);
         column().addWidget(new ReadingArea(info.title, content, this), 1);
         auto *whole = new QVBoxLayout(content);
-        whole->setContentsMargins(spacing::four, spacing::three, spacing::four, spacing::three);
+        whole->setContentsMargins(spacing::four, spacing::three, spacing::four, spacing::one);
         whole->setSpacing(spacing::two);
         m_title->setObjectName(u"verdict"_s);
         m_title->setWordWrap(true);

@@ -25,7 +25,10 @@ void ActionButton::show(const Action &action, const QString &subject)
     // The text may have a name with an ampersand.
     setText(QString(action.text).replace(u'&', u"&&"_s));
     setToolTip(action.what.isEmpty() ? QString() : u"<p>%1</p>"_s.arg(action.what.toHtmlEscaped()));
-    setAccessibleDescription(subject);
+    // A subject that the text names already tells nothing new by itself.
+    const bool isRepeated =
+        !subject.isEmpty() && action.text.contains(subject, Qt::CaseInsensitive);
+    setAccessibleDescription(isRepeated ? u"%1. %2"_s.arg(subject, action.what) : subject);
     setTone(*this, action.isButton ? u"inline"_s : u"inlineLink"_s);
     setVisible(!action.text.isEmpty());
 }

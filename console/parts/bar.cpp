@@ -27,7 +27,7 @@ void drawSegment(QPainter &painter, const QRect &place, Tone tone, qreal radius)
     QColor colour = toneColour(tone, palette);
     if (tone == Tone::Muted || tone == Tone::Neutral) {
         colour = coloursFor(palette).borderStrong;
-        colour.setAlphaF(0.6F);
+        colour.setAlphaF(isDark(palette) ? 1.0F : 0.6F);
     }
     QPainterPath shape;
     shape.addRoundedRect(place, radius, radius);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <QAbstractItemView>
 #include <QPainter>
 
 namespace sb::console {
@@ -239,6 +240,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const int above = std::max(0, option.rect.height() - heightOf(row));
     const QRect place = option.rect.adjusted(spacing::one, above, -spacing::one, -1);
     const bool isSelected = option.state.testFlag(QStyle::State_Selected);
+    const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
     painter->save();
     painter->setClipRect(option.rect);
     if (above > 0)
@@ -252,6 +254,9 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->setBrush(colours.accent);
         painter->drawRoundedRect(QRect(place.left(), place.top() + 9, 3, place.height() - 18), 1.5,
                                  1.5);
+    } else if (index.row() == 0 && view && view->hasFocus() && !view->currentIndex().isValid()) {
+        // The list has no frame that could show the focus.
+        drawSelection(*painter, place, colours.surface, true);
     } else if (option.state.testFlag(QStyle::State_MouseOver)) {
         drawSelection(*painter, place, colours.alternate, false);
     }

@@ -242,7 +242,7 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
         {.id = u"change"_s,
          .title = tr("Change"),
          .text = [](const Row &row) { return row.rules.change.text; },
-         .width = 160},
+         .width = 240},
         {.id = u"read"_s,
          .title = tr("Read"),
          .text = [](const Row &row) { return row.rules.read.text; },

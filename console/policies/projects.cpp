@@ -1,5 +1,6 @@
 // Projects, their environments, and the secrets of each environment.
 #include "console/forms/record_form.h"
+#include "console/pages/name_order.h"
 #include "console/pages/records.h"
 #include "console/policies/channels_editor.h"
 #include "console/policies/targets_editor.h"
@@ -252,7 +253,8 @@ Record<Project> projects(Session &session, NameDirectory & /*names*/)
         .searchHint = tr("Search projects"),
         .row = projectRow,
         .sections = std::bind_front(projectStory, std::ref(session)),
-        .list = callOf(session, &BrokerApis::projects, &ProjectApi::list),
+        .list = sortedByName<Project>(callOf(session, &BrokerApis::projects, &ProjectApi::list),
+                                      [](const Project &each) { return each.name; }),
         .creation = {.name = u"newProject"_s,
                      .text = tr("&Create project…"),
                      .what = tr("Groups the secrets of a product in environments"),

@@ -8,6 +8,8 @@
 #include "shared/client/usual_channels.h"
 #include "shared/model/permission.h"
 
+#include <QTimer>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -42,6 +44,21 @@ RuleDialog *workflowDialog(Session &session, NameDirectory &names, const Workflo
                           isNew ? tr("Create workflow")
                                 : tr("Edit workflow “%1”").arg(oneLine(workflow.name)),
                           isNew ? tr("&Create workflow") : tr("&Save workflow"), parent);
+}
+
+/// The server makes one dry run at a time for a user, and may still work on that of a closed form.
+void askForChannelsWhenFree(Session &session, int attempts, QObject *context,
+                            const client::PeopleCallback<QStringList> &done)
+{
+    client::askForUsualChannels(
+        session.apis().people, context, [=, &session](const client::ApiResult<QStringList> &usual) {
+            if (usual || usual.error().status != 503 ||
+                usual.error().error.retryAfterSeconds == 0 || attempts == 1)
+                return done(usual);
+            QTimer::singleShot(std::chrono::milliseconds(300), context, [=, &session] {
+                askForChannelsWhenFree(session, attempts - 1, context, done);
+            });
+        });
 }
 
 } // namespace
@@ -146,8 +163,9 @@ void RuleDialog::offerChannels()
 /// This is a dry run, which the server would refuse during that of the preview. So it comes first.
 void RuleDialog::askForChannels()
 {
+    constexpr int attempts = 6;
     // Without an answer, as from an older server, the form shows that nobody is told.
-    client::askForUsualChannels(m_session.apis().people, this, [this](const auto &usual) {
+    askForChannelsWhenFree(m_session, attempts, this, [this](const auto &usual) {
         if (!usual)
             return;
         m_usualChannels = *usual;
@@ -328,12 +346,18 @@ void RuleDialog::explainEffect()
         return hasOwnWorkflow(each) ? std::optional<Workflow>(each)
                                     : m_names.workflow(each.policy.workflowId);
     };
+    const QString usualText = sendButton().text();
     tellEffect(
         [=, this](const RuleDraft &each) {
             const NameOf nameOf = std::cref(m_names);
             const RuleEffect effect = m_policyId ? policyEffect(each.policy, chosen(each), nameOf)
                                                  : workflowEffect(each, nameOf);
-            const QUuid role = roleWithTooFew(chosen(each).value_or(Workflow()), m_names);
+            Workflow needed = chosen(each).value_or(Workflow());
+            const QUuid role = roleWithTooFew(needed, m_names);
+            // Requests can be approved even if nobody has the emergency role.
+            needed.emergencyRoleId.reset();
+            const bool canBeMet = roleWithTooFew(needed, m_names).isNull();
+            sendButton().setText(canBeMet ? usualText : tr("&Save anyway"));
             return role.isNull()
                        ? effect
                        : withHolders(effect, nameOf(role), m_names.holdersOf(role).value_or(0));

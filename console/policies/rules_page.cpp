@@ -204,10 +204,11 @@ Record<Rule> RulesPage::record()
         .one = tr("rule"),
         .many = tr("rules"),
         .empty = {.title = tr("No rules"), .detail = tr("The server refuses every request.")},
+        // Letters that the user types in the list search the first column.
         .columns =
-            {{u"position"_s, tr("Position"),
+            {{u"name"_s, tr("Name"), &Rule::name},
+             {u"position"_s, tr("Position"),
               [=](const Rule &rule) { return number(rule.position, rule.position > 0); }},
-             {u"name"_s, tr("Name"), &Rule::name},
              {u"where"_s, tr("Where"), [=](const Rule &rule) { return whereOf(rule, nameOf); }},
              {u"needs"_s, tr("Needs"), [=](const Rule &rule) { return needsOf(rule, nameOf); }},
              {u"workflow"_s, tr("Workflow"), [](const Rule &rule) { return rule.workflow.name; }},

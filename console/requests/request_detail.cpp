@@ -33,16 +33,6 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
-/// True if the row of a list tells nothing that the details lack.
-bool isAsNewAsRow(const api::AccessRequest &details, const api::AccessRequest &row)
-{
-    return details.approvals && details.id == row.id && details.updatedAt == row.updatedAt &&
-           details.status.text() == row.status.text() && details.approveCount == row.approveCount &&
-           details.commentCount == row.commentCount && details.mayDecide == row.mayDecide &&
-           details.askedValues == row.askedValues &&
-           details.isReadyToReveal() == row.isReadyToReveal();
-}
-
 QString rejectTip(bool isPending)
 {
     return isPending ? tr("Asks for a reason, and ends the request (R in the list)")
@@ -261,10 +251,8 @@ void RequestDetail::makeDetails()
 
 void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
 {
-    if (request == m_row || (m_problem.isEmpty() && isAsNewAsRow(m_request, request))) {
-        m_row = request;
+    if (request == m_row)
         return showSet(set);
-    }
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
         clear();
@@ -479,8 +467,11 @@ void RequestDetail::renderOutcome()
     std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
     if (values && m_request.accessEndsAt)
         values->end = std::min(values->end, *m_request.accessEndsAt);
-    const bool isRevealable =
-        hadValues && (!values || (values->waiting > 0 && values->end > currentTime()));
+    // The events can be older than the request, and the clock can be behind that of the server.
+    const bool hasAccessEnded = (m_request.accessEndsAt || m_request.accessRequestId) &&
+                                !api::hasRunningAccess(m_request, currentTime());
+    const bool isRevealable = hadValues && !hasAccessEnded &&
+                              (!values || (values->waiting > 0 && values->end > currentTime()));
     // The events arrive after the request.
     const bool isWaiting = isRevealable && (values || m_events.empty());
     m_revealsAgain = !isRevealable && isFinished(m_request) &&

@@ -38,6 +38,7 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
     // Without rows, a frame shows that the list has the focus.
     m_emptyState->setAttribute(Qt::WA_StyledBackground);
     m_emptyState->setProperty("role", u"emptyList"_s);
+    restyle(*m_emptyState);
     m_view->setAccessibleName(name);
     m_view->setObjectName(u"table"_s);
     m_stack->addWidget(m_view);
@@ -149,6 +150,7 @@ void TablePanel::showAsRows(const std::function<ListRow(int row)> &rowAt,
     m_view->showAsRows(rowAt);
     m_options->hide();
     m_quickFilter->setProperty("role", u"search"_s);
+    restyle(*m_quickFilter);
     m_quickFilter->setMaximumWidth(QWIDGETSIZE_MAX);
     m_quickFilter->setToolTip(tr("Shows the rows that contain all words (Ctrl+F)"));
     showPlaceholder(placeholder.isEmpty() ? tr("Search") : placeholder);

@@ -201,6 +201,10 @@ void TableView::setTable(TableFilterModel &model)
 void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
 {
     setProperty("role", u"rows"_s);
+    // Qt has styled the view as a table already. The event makes Qt measure the frame again.
+    restyle(*this);
+    QEvent restyled(QEvent::StyleChange);
+    QCoreApplication::sendEvent(this, &restyled);
     m_columnsOfRows = wantedColumns();
     m_rowAt = [this, rowAt](int row) {
         return rowAt(m_table->mapToSource(m_table->index(row, 0)).row());
@@ -554,6 +558,9 @@ void TableView::currentChanged(const QModelIndex &current, const QModelIndex &pr
 {
     QTableView::currentChanged(current, previous);
     m_hasCurrent = current.isValid();
+    // Without a current row, the first row shows the focus.
+    if (current.isValid() != previous.isValid())
+        viewport()->update();
     if (m_table && current.row() != previous.row())
         Q_EMIT currentSourceRowChanged(currentSourceRow());
 }

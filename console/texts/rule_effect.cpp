@@ -95,7 +95,9 @@ QString approvalsEffect(const api::Workflow &workflow, Access access)
         return tr("Values are %1 without anybody looking.").arg(what);
     }
     if (!workflow.allowSelfApproval)
-        return tr("Nobody approves their own request.");
+        return workflow.emergencyRoleId
+                   ? tr("Nobody approves their own request, except in an emergency.")
+                   : tr("Nobody approves their own request.");
     return letsOneActAlone(workflow)
                ? tr("Approvers can approve their own requests, so nobody else has to look.")
                : tr("One of the approvals may be the requester's.");

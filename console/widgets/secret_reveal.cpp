@@ -33,6 +33,13 @@ int columnsOf(unsigned char first)
     return first < 0xe0U ? 1 : first < 0xf0U ? 2 : 3;
 }
 
+/// An empty note takes no line.
+void setRevealNote(QLabel &note, const QString &text)
+{
+    note.setText(text);
+    note.setVisible(!text.isEmpty());
+}
+
 } // namespace
 
 SecretLines::SecretLines(QWidget *parent) : QAbstractScrollArea(parent)
@@ -169,13 +176,16 @@ SecretReveal::SecretReveal(QWidget *parent)
     buttons->setSpacing(spacing::one);
     for (QPushButton *button : {m_toggle, m_copy, m_save})
         buttons->addWidget(button);
-    buttons->addWidget(m_note, 1);
+    buttons->addStretch(1);
+    m_note->setWordWrap(true);
+    m_note->hide();
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
     column->addWidget(m_title);
     column->addWidget(m_lines);
     column->addLayout(buttons);
+    column->addWidget(m_note);
     connect(m_toggle, &QPushButton::clicked, this, [this] { setShown(!m_lines->isShown()); });
     connect(m_copy, &QPushButton::clicked, this, &SecretReveal::copy);
     connect(m_save, &QPushButton::clicked, this, &SecretReveal::save);
@@ -197,13 +207,13 @@ void SecretReveal::show(const QString &name, core::SecretBytes value)
     m_title->setText(oneLine(name));
     m_lines->show(std::move(value));
     if (m_lines->value().isEmpty())
-        m_note->setText(tr("The value is empty."));
+        setRevealNote(*m_note, tr("The value is empty."));
     else if (m_lines->isText())
-        m_note->clear();
+        setRevealNote(*m_note, {});
     else
-        m_note->setText(
-            tr("%1 of binary data, which can only be saved")
-                .arg(counted(static_cast<int>(m_lines->value().size()), tr("byte"), tr("bytes"))));
+        setRevealNote(*m_note, tr("%1 of binary data, which can only be saved")
+                                   .arg(counted(static_cast<int>(m_lines->value().size()),
+                                                tr("byte"), tr("bytes"))));
     showState();
 }
 
@@ -214,7 +224,7 @@ void SecretReveal::wipe()
         asking->reject();
     m_lines->wipe();
     m_title->clear();
-    m_note->clear();
+    setRevealNote(*m_note, {});
     showState();
 }
 
@@ -281,9 +291,9 @@ void SecretReveal::copyText(const core::SecretBytes &text, std::chrono::millisec
     const auto time =
         std::chrono::duration_cast<std::chrono::seconds>(clipboard.copy(text, atLeast));
     m_isTouched = true;
-    m_note->setText(
-        tr("Copied. The clipboard is cleared after %1.")
-            .arg(time < std::chrono::minutes(2) ? tr("%1 s").arg(time.count()) : spanText(time)));
+    setRevealNote(*m_note, tr("Copied. The clipboard is cleared after %1.")
+                               .arg(time < std::chrono::minutes(2) ? tr("%1 s").arg(time.count())
+                                                                   : spanText(time)));
     connect(&clipboard, &SecretClipboard::cleared, this, &SecretReveal::noteCleared,
             Qt::UniqueConnection);
     Q_EMIT copied();
@@ -292,7 +302,7 @@ void SecretReveal::copyText(const core::SecretBytes &text, std::chrono::millisec
 void SecretReveal::noteCleared()
 {
     if (!m_lines->value().isEmpty())
-        m_note->setText(tr("The clipboard was cleared."));
+        setRevealNote(*m_note, tr("The clipboard was cleared."));
 }
 
 void SecretReveal::save()
@@ -309,8 +319,8 @@ void SecretReveal::save()
         const auto written = core::writePrivateFile(
             path, QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
         m_isTouched = m_isTouched || written;
-        m_note->setText(written ? tr("Saved. Only you can read the file.")
-                                : tr("Not saved: %1").arg(written.error().message));
+        setRevealNote(*m_note, written ? tr("Saved. Only you can read the file.")
+                                       : tr("Not saved: %1").arg(written.error().message));
         if (written)
             Q_EMIT saved();
     });

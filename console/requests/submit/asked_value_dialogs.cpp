@@ -97,6 +97,7 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
     addRow(tr("&Key"), m_choice);
     form().addRow(m_facts);
     m_typed->setObjectName(u"value"_s);
+    m_typed->setToolTip(tr("The request does not show what you enter here"));
     addField(u"/value"_s, tr("&Value"), m_typed);
     addEffect(Tone::Info, tr("The request does not show the value. You cannot change it "
                              "afterwards, or vote on the request."));

@@ -1,0 +1,31 @@
+// Orders the rows of a Record by name.
+#pragma once
+
+#include "console/pages/record.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+/// Returns a `list` that sorts a complete answer. A list of several pages keeps the server's order,
+/// because its rows would jump with each further page.
+template <typename T>
+decltype(Record<T>::list) sortedByName(const decltype(Record<T>::list) &list,
+                                       const std::function<QString(const T &)> &nameOfRow)
+{
+    return [list, nameOfRow](const client::PageRequest &page, QObject *context,
+                             const client::PeopleCallback<client::Page<T>> &done) {
+        const bool isFirst = page.cursor.isEmpty();
+        list(page, context, [isFirst, nameOfRow, done](client::ApiResult<client::Page<T>> answer) {
+            if (answer && isFirst && answer->nextCursor.isEmpty())
+                std::stable_sort(
+                    answer->items.begin(), answer->items.end(), [&](const T &left, const T &right) {
+                        return QString::localeAwareCompare(nameOfRow(left).toCaseFolded(),
+                                                           nameOfRow(right).toCaseFolded()) < 0;
+                    });
+            done(std::move(answer));
+        });
+    };
+}
+
+} // namespace sb::console
