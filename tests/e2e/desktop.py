@@ -81,18 +81,20 @@ class Desktop:
 
     def controls(self, window=None):
         """Returns the visible controls of one or all windows as (role, name, control)."""
-        found, ahead = [], [self._atspi.get_desktop(0)]
+        found, ahead = [], [(self._atspi.get_desktop(0), False)]
         while ahead:
-            control = ahead.pop()
+            control, is_window = ahead.pop()
             try:
                 role, states = control.get_role_name(), control.get_state_set()
                 if role not in ("desktop frame", "application") and not states.contains(self._atspi.StateType.SHOWING):
                     continue
-                if window and role in WINDOWS and control.get_name() != window:
+                # The role does not tell a window: cards and the footers of dialogs are frames too.
+                if window and is_window and control.get_name() != window:
                     continue
                 found.append((role, control.get_name() or "", control))
                 if role != "table" or control.get_child_count() < 200:
-                    ahead.extend(filter(None, (control.get_child_at_index(at) for at in range(control.get_child_count()))))
+                    children = (control.get_child_at_index(at) for at in range(control.get_child_count()))
+                    ahead.extend((child, role == "application") for child in children if child)
             except self._gone:
                 continue  # The window was closed after it was listed.
         return found

@@ -2,6 +2,7 @@
 """Everyday tasks in the console by keyboard alone.
 
 Each task checks its keys and its result. The order matters: one console does them all.
+tests/console edits a role and a rule, and finds an event, by keyboard.
 """
 
 import os
@@ -49,7 +50,7 @@ class ConsoleKeys(programs.ProgramTest):
             self.write_secret(path, {"PASSWORD": "rose"})
         self.start_agent(SB_CLUSTER_NAME="eu-1")
         self.sbctl("admin", "job", "discover", "file")
-        # Until a store works and a folder is protected, an administrator does not start in the inbox.
+        # Until a store works and a folder is protected, the overview begins with the first steps.
         desktop.wait_for(lambda: SECRETS[-1] in self.sbctl("admin", "secret", "list"), "the secrets are discovered")
         self.changes = [self.sbctl_json("developer", "request", "patch", "file", path, "--value-stdin", "PASSWORD",
                                         "--justification", "rotation", typed="tulip")["id"] for path in SECRETS[:2]]
@@ -72,6 +73,7 @@ class ConsoleKeys(programs.ProgramTest):
             self.sbctl("approver", "request", "approve", request)
             self.see_the_value()
             self.see_who_may_approve_for_production()
+            self.add_an_agent()
         except BaseException:
             self.show_logs("sb-console", "sb-agent")
             raise
@@ -79,7 +81,7 @@ class ConsoleKeys(programs.ProgramTest):
 
     def start_to_inbox(self):
         keys = self.keys
-        with keys.task("First start to inbox", "Return Tab Return"):
+        with keys.task("First start to inbox", "Return Tab Return Return"):
             keys.wait_at("Server address")
             keys.type(self.url)
             keys.press("Return")
@@ -87,6 +89,9 @@ class ConsoleKeys(programs.ProgramTest):
             keys.type(self.people["admin"]["email"])
             keys.press("Tab")
             keys.type(self.people["admin"]["password"])
+            keys.press("Return")
+            # An administrator starts at the overview.
+            keys.wait_at("Open inbox")
             keys.press("Return")
             keys.wait_at("Inbox")
 
@@ -160,11 +165,49 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("Search", "Search")
             keys.type("go policies")
             keys.press("Return")
-            keys.wait_at("Policies")
+            keys.wait_at("In order")
             keys.type("prod")
             # Only for production, Zoe is one of them.
-            desktop.wait_for(lambda: self.screen.text("Can approve") == "Admin (admin), Approver (approver), Zoe (approver)",
-                             lambda: f"the approvers are on the screen, not {self.screen.text('Can approve')}")
+            desktop.wait_for(lambda: "Admin, Approver, Zoe" in self.names_on_screen(),
+                             lambda: f"the approvers are on the screen, not only {self.names_on_screen()}")
+
+    def names_on_screen(self):
+        return [name for _, name, _ in self.screen.controls() if name]
+
+    def add_an_agent(self):
+        keys = self.keys
+        secrets = f"{self.folder}/secrets"
+        with keys.task("Add an agent", "ctrl+6 alt+a Tab Return ctrl+c alt+t Escape"):
+            keys.press("ctrl+6")
+            keys.wait_at("Stores")
+            self.screen.find("Add agent", desktop.BUTTONS)
+            keys.press("alt+a")
+            keys.wait_at("Name")
+            self.screen.check_place("Add an agent to the store “eu-1”")
+            keys.type("second")
+            keys.press("Tab")
+            keys.wait_at("Directory")
+            keys.type(secrets)
+            keys.press("Return")
+            keys.wait_at("Value of Token of “second”, hidden")
+            self.screen.check_place("Agent created")
+            keys.press("ctrl+c", "alt+t")
+            self.screen.find("Close", desktop.BUTTONS, "Agent created")
+            keys.press("Escape")
+            keys.wait_at("Stores")
+        # The token is only drawn. A paste shows it to the test.
+        keys.press("ctrl+f", "ctrl+v")
+        token = desktop.wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied token")
+        self.start("sb-agent", env=self.home_of(
+            "second", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_ENROLLMENT_TOKEN=token, SB_CLUSTER_NAME="eu-1",
+            SB_IDENTITY_FILE=f"{self.folder}/second/identity.json", SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/second/agent.key",
+            SB_FILE_ROOT=secrets, SB_LOCAL_ADDR="127.0.0.1:0"))
+
+        def agents_of_stores():
+            return {store["name"]: sorted(agent["name"] for agent in store["agents"]) for store in self.sbctl_json("admin", "store", "list")}
+
+        desktop.wait_for(lambda: agents_of_stores() == {"eu-1": ["first", "second"]},
+                         lambda: f"both agents serve the store, not {agents_of_stores()}")
 
 
 if __name__ == "__main__":

@@ -123,7 +123,7 @@ class Windows(programs.ProgramTest):
         self.log_in("admin", "approver", "developer")
         self.write_secret(SECRET, {"PASSWORD": "rose"})
         self.start_agent()
-        # Until a store works and a folder is protected, an administrator does not start in the inbox.
+        # Until a store works and a folder is protected, the overview shows only the first steps.
         self.sbctl("admin", "job", "discover", "file", "--wait")
         self.sbctl("admin", "policy", "create", "kitchen", "--workflow", "standard", "--match", "secret_ref_prefix=küche/")
         self.addCleanup(desktop.Desktop().close)
@@ -277,6 +277,8 @@ class Windows(programs.ProgramTest):
         wait_for(lambda: os.path.exists(f"{self.wine.home}/AppData/Local/secret-broker/console.ini"), "the settings are where the manual says")
 
     def approve(self):
+        # An administrator starts at the overview.
+        xdotool("key", "ctrl+2", "sleep", "2")
         self.assertGreater(picture("inbox"), 0.7)
         xdotool("key", "a")
         self.wine.wait_at("Approve this request?")
@@ -381,7 +383,7 @@ class Windows(programs.ProgramTest):
             self.wine.boot()
             self.console = self.wine.start(CONSOLE)
             self.wine.wait_at("(1) Secret Broker")
-            xdotool("key", "a")
+            xdotool("key", "ctrl+2", "sleep", "2", "key", "a")
             self.wine.wait_at("Approve this request?")
             picture(f"scaled-{percent}")
             widths.append(int(re.search(r"WIDTH=(\d+)", xdotool("getactivewindow", "getwindowgeometry", "--shell")).group(1)))

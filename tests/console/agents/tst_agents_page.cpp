@@ -74,6 +74,10 @@ private Q_SLOTS:
                  2);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return state->text() == u"warehouse has connected."_s; }));
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"tokenHint"_s)->isVisible());
+        QVERIFY(dialog->secret().mapTo(dialog.data(), dialog->secret().rect().topRight()).x() <
+                dialog->width());
+        QVERIFY(dialog->close());
     }
 
     void aReplacedSecretWorksAndTheOldOneEnds()

@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
         invite->reject();
         // The goal is at most 12.
-        QCOMPARE(fields, 11);
+        QCOMPARE(fields, 12);
 
         const QByteArray acceptance = R"({"token":")" + link.mid(link.indexOf('#') + 1) +
                                       R"(","password":")" + test::BrokerFixture::password + "\"}";

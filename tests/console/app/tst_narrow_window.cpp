@@ -2,6 +2,7 @@
 // sight.
 #include "console/app/navigation_list.h"
 #include "console/pages/records.h"
+#include "console/parts/split.h"
 #include "console/policies/policy_simulator.h"
 #include "console/requests/considered_policy_columns.h"
 #include "console/requests/request_columns.h"
@@ -77,7 +78,7 @@ bool tells(const TablePage *page, const QString &fact)
 {
     const auto texts = page->findChildren<TextBlock *>();
     return std::any_of(texts.begin(), texts.end(), [&fact](const TextBlock *text) {
-        return text->accessibleName() == fact && isWhole(*text);
+        return text->toPlainText().contains(fact) && isWhole(*text);
     });
 }
 
@@ -240,10 +241,10 @@ private Q_SLOTS:
         fixture.window().resize(911, 500);
         auto *jobs = fixture.page<ObjectPage>(u"jobs"_s);
         chooseRow(jobs, u"sealed"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}) &&
-                   tells(jobs, u"Message"_s);
-        }));
+        QTRY_VERIFY(shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}));
+        // A narrow window shows the details in place of the list.
+        jobs->findChild<Split *>()->openDetail();
+        QTRY_VERIFY(tells(jobs, u"Vault is sealed."_s));
         // The result of a test stands below its form.
         auto *policies = fixture.page<ObjectPage>(u"policies"_s);
         test::clickOn(policies, u"testRequest"_s);

@@ -182,13 +182,31 @@ private Q_SLOTS:
                 }
                 return all;
             };
+            // In a split, the notice stands below the list.
+            const auto neighbours = [page] {
+                auto all = page->notices().parentWidget()->findChildren<QWidget *>(
+                    Qt::FindDirectChildrenOnly);
+                all.removeIf([page](const QWidget *part) {
+                    return !part->isVisible() || part == &page->notices();
+                });
+                return all;
+            };
+            const auto corners = [&neighbours] {
+                QList<QPoint> all;
+                for (const QWidget *part : neighbours())
+                    all.append(part->pos());
+                return all;
+            };
             const QList<QRect> before = places();
+            const QList<QPoint> cornersBefore = corners();
+            QVERIFY(!cornersBefore.isEmpty());
             page->tell({.text = u"A long notice. "_s.repeated(40)});
             QCoreApplication::processEvents();
             QVERIFY(page->notices().isVisible());
             QCOMPARE(places(), before);
-            for (const QRect &place : before)
-                QVERIFY(!place.intersects(page->notices().geometry()));
+            QCOMPARE(corners(), cornersBefore);
+            for (const QWidget *part : neighbours())
+                QVERIFY(!part->geometry().intersects(page->notices().geometry()));
             ConsoleFixture::click(ConsoleFixture::child<QToolButton>(page, u"closeNotice"_s));
             QCOMPARE(page->notice(), QString());
         }

@@ -116,8 +116,11 @@ private Q_SLOTS:
         fixture.session().signOut();
         fixture.signIn(u"developer"_s);
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
-        QVERIFY(!tabs()->isVisible());
-        for (const QString &title : {u"Overview"_s, u"Coverage"_s, u"Stores"_s, u"Jobs"_s}) {
+        // The tabs are views of the secrets. No tab leads to another page.
+        QCOMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
+        for (int at = 0; at < tabs()->count(); ++at)
+            QVERIFY(!fixture.window().page(tabs()->tabData(at).toString()));
+        for (const QString &title : {u"Overview"_s, u"By folder"_s, u"Stores"_s, u"Jobs"_s}) {
             openResult(fixture, title, u"Go: "_s + title);
             QTRY_COMPARE(fixture.window().currentPage()->info().title, title);
         }

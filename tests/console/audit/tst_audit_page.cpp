@@ -8,6 +8,7 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
+#include <QAbstractItemView>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -124,6 +125,17 @@ private Q_SLOTS:
         QTest::mouseClick(message->findChild<QPushButton *>(), Qt::LeftButton);
         QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() > expected; }));
         QCOMPARE(who->currentText(), QString());
+        for (const QString &word : {u"saw"_s, u"see"_s}) {
+            action->setValue({});
+            action->setEditText(word);
+            QVERIFY(ConsoleFixture::waitFor([&] { return action->value() == u"wrap.retrieve"_s; }));
+        }
+        const QString entry = action->itemText(action->findData(action->value()));
+        action->showPopup();
+        QVERIFY(action->view()->window()->width() > action->fontMetrics().horizontalAdvance(entry));
+        action->hidePopup();
+        // The style of rows applies without a change of the theme.
+        QCOMPARE(page->panel().view().frameWidth(), 0);
     }
 
     void oneProtectIsOneRow()

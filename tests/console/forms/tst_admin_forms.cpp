@@ -111,8 +111,10 @@ private Q_SLOTS:
         grantFromWarning(fixture, policy, u"bea"_s);
         QVERIFY(comesToSay(policy, u"Only 1 user has the role “security”."_s));
         QVERIFY(comesToSay(policy, u"needs 2 of security."_s));
+        QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Save anyway"_s);
         grantFromWarning(fixture, policy, u"zoe"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !effectIn(policy).contains(u"Only"_s); }));
+        QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Create rule"_s);
         clickOn(policy, u"send"_s);
         // No project has the environment yet.
         QVERIFY(ConsoleFixture::waitFor(

@@ -139,7 +139,12 @@ private Q_SLOTS:
             QTRY_VERIFY(file.exists());
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray content = file.readAll();
-            QVERIFY2(content.contains("Shop-Leads") && content.contains("approver"),
+            // JSON lines are the objects of the API, which name a role by its ID.
+            const QString granted =
+                name.endsWith(u".csv"_s)
+                    ? u"approver"_s
+                    : fixture.broker.value("SELECT id FROM roles WHERE name = 'approver'");
+            QVERIFY2(content.contains("Shop-Leads") && content.contains(granted.toUtf8()),
                      content.constData());
         }
         all->reject();

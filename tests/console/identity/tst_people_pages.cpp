@@ -321,9 +321,12 @@ private Q_SLOTS:
         const QString notice = noticeOfNewRobot(fixture);
         QVERIFY2(notice.startsWith(u"robot@example.org was created."_s), qPrintable(notice));
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
-        // The new user is selected.
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() >= 0; }));
+        // The new user is selected as soon as the list has that user.
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            const int row = page->panel().view().currentSourceRow();
+            return row >= 0 &&
+                   page->panel().filter().table().searchText(row).contains(u"robot@example.org"_s);
+        }));
         clickOn(page, u"grantRole"_s);
         const QPointer<console::EditDialogBase> grant =
             fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);

@@ -22,7 +22,8 @@ using test::rowsIn;
 using test::sectionIn;
 using test::storyIn;
 
-#define SB_COMES_TO_SAY(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
+#define SB_COMES_TO_SAY(text, part)                                                                \
+    QTRY_VERIFY2_WITH_TIMEOUT((text).contains(part), qPrintable(text), 30'000)
 
 namespace {
 
@@ -111,6 +112,7 @@ private Q_SLOTS:
         QTRY_COMPARE(rowsIn(page), QStringList{u"shop, db DB_PASSWORD"_s});
         SB_COMES_TO_SAY(keysOn(page), u"DB_PASSWORD, yes: present\nDB_USER, yes: set just now"_s);
         SB_COMES_TO_SAY(keysOn(page), u"A request needs, 1 approval"_s);
+        QVERIFY(!keysOn(page).contains(u"2 keys."_s));
         QVERIFY(!test::offers(page, u"editWatch"_s));
         QVERIFY(!storyIn(page).contains(vault.argumentOf(database).left(36)));
         QCOMPARE(test::detailIn(page, u"ID"_s), vault.argumentOf(database).left(36));

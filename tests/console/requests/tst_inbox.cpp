@@ -11,6 +11,7 @@
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/smtp_server.h"
 
 #include <QAccessible>
@@ -387,7 +388,8 @@ private Q_SLOTS:
         vault.work();
         QVERIFY(
             ConsoleFixture::waitFor([&] { return threadIn(inbox).contains(u"has written"_s); }));
-        QCOMPARE(
+        // The events and the status come in two replies.
+        QTRY_COMPARE(
             threadIn(inbox),
             u"developer created the request.|admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) approved.|Yes|The agent “eu-1” has written 1 value."_s);
         QCOMPARE(factIn(inbox, u"ID"_s), QString());
@@ -447,6 +449,7 @@ private Q_SLOTS:
         }
         open(u"https://sb.example.org/secrets/"_s +
              vault.argumentOf(u"shop/prod/service-2"_s).left(36));
+        test::press(fixture.window().currentPage(), u"details"_s);
         QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s), u"vault · eu-1 · kv"_s);
     }
 

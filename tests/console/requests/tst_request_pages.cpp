@@ -637,12 +637,14 @@ private Q_SLOTS:
         const auto clickOnReason = [inbox] {
             QCoreApplication::processEvents();
             for (const TextBlock *text : inbox->findChildren<TextBlock *>()) {
-                if (text->accessibleName() == "Reason"_L1)
+                // A card hides its former lines, and deletes them later.
+                if (text->isVisible() && text->accessibleName() == "Reason"_L1)
                     QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, {20, 8});
             }
         };
         clickOnReason();
         test::chooseRow(inbox, u"app/other"_s);
+        QTRY_COMPARE(test::factIn(inbox, u"Reason"_s), u"no address in this text"_s);
         clickOnReason();
         QDesktopServices::unsetUrlHandler(u"https"_s);
         QCOMPARE(m_visited, QList{ticket});

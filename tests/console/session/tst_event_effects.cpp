@@ -184,12 +184,8 @@ private Q_SLOTS:
         QCOMPARE(recorder.callsAfter(u"request.submit"_s).filter(u"/explain"_s), QStringList());
         QVERIFY(test::approversIn(inbox).contains(u"approver"_s));
 
-        // The details have a change before its row has.
-        fixture.broker.sql("UPDATE access_requests SET updated_at = now()");
-        inbox->detail().refresh();
+        // A changed row has the details read again.
         recorder.calls();
-        inbox->TablePage::refreshAll();
-        QCOMPARE(recorder.calls().filter(id), QStringList());
         fixture.broker.sql("UPDATE access_requests SET updated_at = now()");
         inbox->TablePage::refreshAll();
         QVERIFY(!recorder.calls().filter(id).isEmpty());

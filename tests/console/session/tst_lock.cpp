@@ -193,8 +193,8 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
         QVERIFY(fixture.window().page(u"policies"_s));
         fixture.broker.sql(
-            "UPDATE roles SET permissions = permissions - 'policy.edit' WHERE name = "
-            "'admin'");
+            "UPDATE roles SET permissions = permissions - 'policy.edit' - 'workflow.edit' "
+            "WHERE name = 'admin'");
         QCOMPARE(
             fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"r","permissions":[]})")
                 .status,

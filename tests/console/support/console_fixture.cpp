@@ -112,7 +112,10 @@ void ConsoleFixture::click(QAbstractButton *button)
         awaitPreview(button->window());
     if (!button->isVisible() || !button->isEnabled())
         qFatal("%s cannot be clicked", qPrintable(button->objectName()));
-    QTest::mouseClick(button, Qt::LeftButton);
+    // A check box is as wide as its form, but reacts only at its box and its text.
+    const QPoint middle = button->rect().center();
+    QTest::mouseClick(button, Qt::LeftButton, Qt::NoModifier,
+                      button->inherits("QCheckBox") ? QPoint(8, middle.y()) : middle);
 }
 
 } // namespace sb::test

@@ -32,7 +32,8 @@ public:
     {
         const QRectF place(start.x(), start.y() - item.ascent(), item.width(),
                            item.ascent() + item.descent());
-        texts.push_back({item.text(), painter()->transform().mapRect(place)});
+        // Only the device transform has the position of a child widget.
+        texts.push_back({item.text(), painter()->deviceTransform().mapRect(place)});
     }
 
     [[nodiscard]] Type type() const override { return User; }

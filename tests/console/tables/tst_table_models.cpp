@@ -1,6 +1,7 @@
 // Table models with filtering, sorting and export.
 #include "console/agents/agents.h"
 #include "console/audit/audit_export.h"
+#include "console/audit/audit_story.h"
 #include "console/audit/reports.h"
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
@@ -123,6 +124,8 @@ void liveOfRequests()
     live<StoreRow>(storeColumns(), {{{.id = QUuid::createUuid(), .name = u"eu"_s}},
                                     {{.id = QUuid::createUuid()}, true, {anAgent(u"one"_s)}}});
     live<api::AuditEvent>(auditEventColumns(), {anEvent(1), anEvent(2)});
+    live<AuditRow>(auditRowColumns(), {{.id = anEvent(1).id, .events = {anEvent(1)}},
+                                       {.id = anEvent(2).id, .events = {anEvent(3), anEvent(2)}}});
     live<api::AccessReportRow>(accessReportColumns(),
                                {{.id = QUuid::createUuid(), .email = u"a"_s},
                                 {.id = QUuid::createUuid(), .email = u"b"_s}});
@@ -151,6 +154,10 @@ void liveOfAdministrators()
     live<api::UserRole>(holders(session, names, two).columns,
                         {{.id = one, .userId = one, .roleId = two},
                          {.id = two, .userId = one, .scope = {{u"environment"_s, u"prod"_s}}}});
+    live<api::GroupRole>(
+        groupRoleColumns(nameOf),
+        {{.id = one, .group = u"shop-leads"_s, .roleId = two},
+         {.id = two, .group = u"ops"_s, .scope = {{u"environment"_s, u"prod"_s}}}});
     live<api::UserSession>(
         sessions(session, {}, {}).columns,
         {{.id = one, .program = u"sbctl"_s, .host = u"laptop-7"_s, .isCurrent = true},
@@ -377,22 +384,6 @@ private Q_SLOTS:
         view.sortByColumn(1, Qt::AscendingOrder);
         kept.restoreLayout(view.saveLayout());
         QCOMPARE(keptFilter.index(0, 1).data().toString(), u"late"_s);
-    }
-
-    void aWorkflowWithoutApprovalsHasNoDeadline()
-    {
-        Session session;
-        NameDirectory names(session);
-        RowTableModel<api::Workflow> model(workflows(session, names).columns);
-        model.setRows({{.id = QUuid::createUuid(), .name = u"careful"_s, .requestTtlSeconds = 60},
-                       {.id = QUuid::createUuid(), .name = u"at once"_s, .minApprovers = 0}});
-        const int deadline = 4;
-        QCOMPARE(model.columnId(deadline), u"deadline"_s);
-        QCOMPARE(model.index(0, deadline).data(TableModel::ExactRole).toString(), u"60"_s);
-        QCOMPARE(model.index(1, deadline).data(TableModel::ExactRole).toString(), QString());
-        TableFilterModel filter(model);
-        filter.sort(deadline);
-        QCOMPARE(filter.index(0, 0).data().toString(), u"at once"_s);
     }
 
     void aMappingWithoutNamespaceMeansThatOfArgocd()

@@ -104,6 +104,12 @@ private Q_SLOTS:
         role.furtherGroups = {{.roleId = QUuid::createUuid(), .minApprovers = 2}};
         row("a role", {}, role,
             u"needs 1 of shop and 2 of somebody. Nobody approves their own request."_s, false);
+        api::Workflow urgent = workflow(1);
+        urgent.emergencyRoleId = shop;
+        row("an emergency role", {}, urgent,
+            u"Nobody approves their own request, except in an emergency. In an emergency, one "
+            u"person with the role “shop” is enough, even the requester."_s,
+            false);
         api::Workflow disabled = workflow(1);
         disabled.enabled = false;
         row("a disabled workflow", {}, disabled,

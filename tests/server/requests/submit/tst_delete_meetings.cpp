@@ -352,6 +352,9 @@ private Q_SLOTS:
         test::ScriptedHttpServer hook(test::always(204), identity);
         test::ScriptedHttpServer chat(test::always(200), identity);
         DeletingBroker broker(test::allowReceivers);
+        // With periodic work, the server may also have asked for a discovery of the new store.
+        broker.sql("UPDATE stores SET auto_discover = false; UPDATE sync_jobs SET status = "
+                   "'expired', finished_at = now() WHERE status = 'queued'");
         test::setChannels(broker, {test::hookAt(hook), test::hookAt(chat, u"slack"_s)});
         const auto hasGot = [](const test::ScriptedHttpServer &receiver, const QByteArray &text) {
             return std::ranges::any_of(receiver.requests(),
