@@ -196,7 +196,7 @@ bool AuditPage::mayHideSteps() const
 }
 
 void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
-                          client::Page<AuditEvent> known)
+                          const client::Page<AuditEvent> &known)
 {
     client::AuditFilter filter = filterFrom(m_applied, wanted.cursor);
     filter.withoutJobSteps = m_hidesSteps && mayHideSteps();
@@ -215,7 +215,7 @@ void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, co
             answer->items.insert(answer->items.begin(), known.items.begin(), known.items.end());
             if (auto rows = pageOfRows(answer->items, !answer->nextCursor.isEmpty(), wanted))
                 return done(std::move(*rows));
-            fetchRows(wanted, caller, done, std::move(*answer));
+            fetchRows(wanted, caller, done, *answer);
         });
 }
 

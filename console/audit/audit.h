@@ -41,7 +41,7 @@ private:
     std::vector<RecordAction<AuditRow>> rowActions();
     /// Fetches events until `wanted` is whole. `known` has those that have arrived.
     void fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
-                   client::Page<api::AuditEvent> known);
+                   const client::Page<api::AuditEvent> &known);
     [[nodiscard]] Callback linkOfName(const api::AuditName &name, const QString &text);
     [[nodiscard]] std::vector<Action> linksOfEvent(const api::AuditEvent &event, bool isInRun);
     /// Fills the menu with the steps of jobs and the saved searches.

@@ -37,7 +37,8 @@ auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest 
 /// Calls `list` for each page of a short list, and gives `done` all rows as one page.
 template <typename T, typename List>
 void fetchWhole(const List &list, QObject *context,
-                const client::PeopleCallback<client::Page<T>> &done, client::Page<T> before = {})
+                const client::PeopleCallback<client::Page<T>> &done,
+                const client::Page<T> &before = {})
 {
     const client::PageRequest request{.limit = 1000, .cursor = before.nextCursor};
     list(request, context, [=](client::ApiResult<client::Page<T>> answer) {
@@ -46,7 +47,7 @@ void fetchWhole(const List &list, QObject *context,
         answer->items.insert(answer->items.begin(), before.items.begin(), before.items.end());
         if (answer->nextCursor.isEmpty())
             return done(std::move(answer));
-        fetchWhole(list, context, done, std::move(*answer));
+        fetchWhole(list, context, done, *answer);
     });
 }
 

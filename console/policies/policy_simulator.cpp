@@ -176,6 +176,7 @@ void PolicySimulator::showResult(const api::Explanation &explanation)
          {tr("In an emergency"), emergencyApproversText(explanation)},
          {tr("Agents"), agentsText(explanation.agents)}});
     std::vector<CardLine> lines;
+    lines.reserve(explanation.considered.size());
     for (const api::ConsideredPolicy &tried : explanation.considered)
         lines.push_back({.lead = oneLine(tried.name),
                          .leadRole = TextRole::Body,

@@ -50,6 +50,17 @@ int sharersAmong(const Rules &rules, const QUuid &workflowId, const QUuid &polic
     }));
 }
 
+std::optional<client::ApiError> refusedInputOf(const api::DryRun &trial)
+{
+    for (const api::DryRunResponse &answer : trial.answers) {
+        QByteArray body = QJsonDocument(answer.body).toJson();
+        if (refusesInput(answer.status))
+            return client::refusalOf(
+                {.status = answer.status, .body = core::SecretBytes::takeFrom(body)});
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 bool RuleDialog::hasOwnWorkflow(const RuleDraft &draft) const
@@ -154,12 +165,8 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
         if (tried.size() == 1 && refusesInput(trial->answers.front().status))
             return done(Found());
         // A mistake in the policy must not leave a saved workflow behind.
-        for (const api::DryRunResponse &answer : trial->answers) {
-            QByteArray body = QJsonDocument(answer.body).toJson();
-            if (refusesInput(answer.status))
-                return done(client::apiFailure(client::refusalOf(
-                    {.status = answer.status, .body = core::SecretBytes::takeFrom(body)})));
-        }
+        if (const auto refusal = refusedInputOf(*trial))
+            return done(client::apiFailure(*refusal));
         const QUuid id = m_policyId->isNull() ? QUuid(trial->answers.back().body[u"id"].toString())
                                               : *m_policyId;
         const auto finding = findingAbout(id, *trial);

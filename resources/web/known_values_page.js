@@ -34,7 +34,8 @@ function taskOf(value) {
 export function knownValuesPage() {
   const title = 'Known values';
   if (!mayReadKnownValues()) {
-    return {title, content: [heading(title), h('p', {class: 'empty'}, 'For this report, you need a role that lets you read the audit trail and see every request.')]};
+    return {title, content: [heading(title),
+      h('p', {class: 'empty'}, 'For this report, you need a role that lets you read the audit trail and see every request.')]};
   }
   const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: new URLSearchParams(location.search).get('email') ?? ''});
   const summary = h('p', {class: 'note plain', role: 'status'});

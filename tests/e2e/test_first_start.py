@@ -28,7 +28,7 @@ class FirstStart(programs.ProgramTest):
         try:
             # The console knows no server yet, so it asks for the address.
             screen.fill("Server address", self.url)
-            screen.press("Continue")
+            screen.press("Connect")
             approver = self.people["approver"]
             screen.fill("E-mail", approver["email"])
             screen.fill("Password", approver["password"])

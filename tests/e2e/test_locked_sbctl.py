@@ -203,8 +203,11 @@ class Keys(LockedTest):
                 self.assertNotIn("Value of", run.out)
 
     def test_a_locked_secret_is_neither_copied_nor_deleted(self):
-        for person, line in (("developer", "copy prod/db dev/db"), ("developer", "copy dev/db prod/db"), ("admin", "copy prod/db dev/db"),
-                             ("admin", "copy dev/db prod/db"), ("developer", "delete prod/db")):
+        for name in ("prod/old", "dev/old"):
+            site.write_secret(name, {"A": "1"})
+        site.sbctl("admin", "job", "discover", "file", "--wait")
+        for person, line in (("developer", "copy prod/old dev/old"), ("developer", "copy dev/old prod/old"), ("admin", "copy prod/old dev/old"),
+                             ("admin", "copy dev/old prod/old"), ("developer", "delete prod/old")):
             with self.subTest(person=person, line=line):
                 self.check(site.attempt(person, f"{line} --reason no"), 1, "is locked")
         self.assertEqual(site.sent("/requests") + site.sent("/read") + site.sent("/signed"), [])

@@ -86,7 +86,8 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"again"_s)->isVisible());
         test::clickOn(page, u"undo"_s);
         auto *undo = fixture.dialog<console::UndoDialog>();
-        QVERIFY2(textsOf(undo).contains(u"The deleted secret comes back"_s), qPrintable(textsOf(undo)));
+        QVERIFY2(textsOf(undo).contains(u"The deleted secret comes back"_s),
+                 qPrintable(textsOf(undo)));
         QVERIFY(!undo->findChild<console::ScheduleField *>()->isVisible());
         QTest::keyClicks(undo->focusWidget(), u"needed"_s);
         test::settle(fixture.session());
