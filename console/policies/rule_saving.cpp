@@ -175,7 +175,7 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                 .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
                             .arg(core::quoted(finding->policyName), finding->detail)});
         if (!finding || !finding->otherPolicyId)
-            return done(Found{.text = finding ? finding->detail : QString()});
+            return done(Found{.text = finding.value_or(api::LintFinding()).detail});
         calls().policy(*finding->otherPolicyId, context,
                        [=](const client::ApiResult<client::Versioned<Policy>> &other) {
                            if (!other)

@@ -99,6 +99,7 @@ private Q_SLOTS:
         for (int number = 0; number < 101; ++number)
             many.insert(u"KEY_%1"_s.arg(number), u"v"_s);
         store(u"shop/many"_s, many);
+        store(u"shop/odd"_s, {{u"A"_s, u"1"_s}, {u""_s, u"2"_s}});
         for (const char *name : {"shop/db", "shop/old", "shop/older", "shop/grows", "live/db"})
             store(QString::fromUtf8(name), m_values);
         store(u"shop/cache"_s, {{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}});
@@ -194,7 +195,6 @@ private Q_SLOTS:
             copy(u"shop/grows shop/new"_s, [&] { store(u"shop/grows"_s, stored(u"shop/many"_s)); })
                 .ending(),
             u"(?s)^2 .*101 keys.*is withdrawn"_s);
-        store(u"shop/odd"_s, {{u"A"_s, u"1"_s}, {u""_s, u"2"_s}});
         VERIFY_MATCH(copy(u"shop/odd shop/new"_s).ending(), u"(?s)^6 .*Skipped.*Name the keys"_s);
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
         carryOutNewest();
