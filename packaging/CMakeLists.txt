@@ -99,14 +99,15 @@ sb_generate(changelog.gz DEPENDS ${changelog} COMMAND gzip -9nc ${changelog})
 # The pages link to each other, so each of these packages has all of them. Only the console's page
 # goes into the console's package.
 file(GLOB page_sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
-list(REMOVE_ITEM page_sources docs/console.md)
 set(pages)
 foreach(page README.md SECURITY.md ${page_sources})
-    cmake_path(GET page FILENAME page_name)
+    string(REPLACE docs/README.md index.md page_name ${page})
+    cmake_path(GET page_name FILENAME page_name)
     sb_generate(${page_name} DEPENDS ${PROJECT_SOURCE_DIR}/${page} ${generate}/packed_page.py
         COMMAND ${Python3_EXECUTABLE} ${generate}/packed_page.py ${PROJECT_SOURCE_DIR} ${page})
     list(APPEND pages ${CMAKE_CURRENT_BINARY_DIR}/${page_name})
 endforeach()
+list(REMOVE_ITEM pages ${CMAKE_CURRENT_BINARY_DIR}/console.md)
 foreach(component IN LISTS SB_PROGRAMS)
     if(NOT component STREQUAL "console")
         install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
@@ -148,7 +149,7 @@ endif()
 
 if("console" IN_LIST SB_PROGRAMS)
     sb_package(console secret-broker-console sb-console 1)
-    install(FILES ${PROJECT_SOURCE_DIR}/docs/console.md DESTINATION share/doc/secret-broker-console COMPONENT console)
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/console.md DESTINATION share/doc/secret-broker-console COMPONENT console)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-console COMPONENT console)
     execute_process(COMMAND date --utc --date "@${epoch}" +%F OUTPUT_VARIABLE release_day OUTPUT_STRIP_TRAILING_WHITESPACE
         COMMAND_ERROR_IS_FATAL ANY)
