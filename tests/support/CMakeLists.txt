@@ -21,4 +21,5 @@ sb_add_test(tst_event_thread LIBS sb_test_peers)
 sb_add_library(sb_test_broker TEST FOLDERS broker PUBLIC sb_server_commands sb_test_peers sb_test_support)
 
 add_test(NAME test_unsteady COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_unsteady.sh)
+add_test(NAME test_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_install.sh)
 add_test(NAME test_lint COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)

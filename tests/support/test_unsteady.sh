@@ -10,6 +10,7 @@ cd "$directory"
 export CI='' GIT_CONFIG_GLOBAL=/dev/null
 
 mkdir scripts
+ln -s /bin/true scripts/install-clang
 ln -s /bin/true scripts/unpack-sk-dummy
 install() { :; }
 lint() { :; }
@@ -45,7 +46,7 @@ add_sample guard invariant
 add_sample slowish slow
 add_sample lengthy long
 all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_equal_bytes test_debian13
-    test_windows test_windows_new)
+    test_debian_testing test_windows test_windows_new)
 for name in "${all_only[@]}"; do
     add_sample "$name" all-only
 done
@@ -146,10 +147,10 @@ check --all 0
 change docs/access.md
 check --all 0 release:{plain,guard,slowish,lengthy,test_windows_new,test_trial}
 change tests/web/tst_page.cpp
-check "--all ports" 0 release:test_debian13
+check "--all ports" 0 release:{test_debian13,test_debian_testing}
 check "--all code" 0 {release,asan}:{plain,guard,slowish,lengthy} tsan:plain release:{tst_racers_1000,test_windows_new}
 change shared/core/text.cpp
-check "--all ports" 0 release:{test_released_packages,test_bundle,test_equal_bytes,test_debian13,test_windows}
+check "--all ports" 0 release:{test_released_packages,test_bundle,test_equal_bytes,test_debian13,test_debian_testing,test_windows}
 
 echo "a note counts only for a clean tree and all tests of the stage"
 change server/main.cpp

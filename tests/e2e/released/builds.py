@@ -40,6 +40,8 @@ def pack(source, preset, target):
     build = f"{source}/build/{preset}"
     # A release may need libraries that today's sources do not, such as Qt Charts.
     must_run(f"{source}/scripts/install-packages")
+    # The presets of 0.3.0 to 0.5.0 name this version.
+    must_run(f"{SOURCE}/scripts/install-packages", "clang-22")
     must_run("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
     must_run("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
     must_run("cmake", "--build", build, "--target", "package_files")

@@ -1,0 +1,50 @@
+#!/bin/bash
+# Tests what the scripts install, and which compiler the presets choose. apt and the compilers are imitations, so nothing is installed.
+set -euo pipefail
+
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+bin=$(mktemp -d)
+trap 'rm -rf "$bin"' EXIT
+for program in cat cmake dirname env fold mktemp rm sed sort tail; do
+    ln -s "$(command -v "$program")" "$bin"
+done
+
+imitate() { # PROGRAM SCRIPT
+    printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
+    chmod +x "$bin/$1"
+}
+
+# The command must succeed, and its output must match.
+says() { # PATTERN COMMAND…
+    local output
+    if ! output=$(PATH=$bin "${@:2}" 2>&1) || ! [[ $output =~ $1 ]]; then
+        printf '%s\n' "line ${BASH_LINENO[0]}: no success with “$1” in:" "$output"
+        exit 1
+    fi
+}
+
+echo "a system without apt learns what is needed"
+says 'has no apt.*qt6-httpserver-dev.*postgresql' "$root/scripts/install-packages"
+says 'has no apt.*xvfb' "$root/scripts/install-packages" xvfb
+says 'or else g\+\+.*compiler-rt' "$root/scripts/install-clang" --sanitizers
+
+echo "the newest Clang of the archive is installed"
+imitate id 'echo 0'
+imitate dpkg-query 'exit 1'
+imitate apt-get 'exit 0'
+imitate apt-cache 'printf "%s\n" clang-9 clang-21 clang-tidy-23 clang-23-doc clang-19'
+says 'installing 1 Debian packages: clang-21$' "$root/scripts/install-clang"
+says ': clang-21 libclang-rt-21-dev llvm-21$' "$root/scripts/install-clang" --sanitizers
+imitate apt-cache 'echo clang-format'
+says 'or else g\+\+$' "$root/scripts/install-clang"
+
+echo "the presets take the newest installed Clang, and otherwise leave the choice to CMake"
+# shellcheck disable=SC2016
+printf 'include(%s)\nmessage("<${CMAKE_CXX_COMPILER}>")\n' "$root/cmake/newest_clang.cmake" >"$bin/choose.cmake"
+unset CXX
+imitate clang++-14 ''
+says '<>' cmake -P "$bin/choose.cmake"
+imitate clang++-19 ''
+imitate clang++-21 ''
+says '/clang\+\+-21>' cmake -P "$bin/choose.cmake"
+CXX=g++ says '<>' cmake -P "$bin/choose.cmake"
