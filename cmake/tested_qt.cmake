@@ -1,5 +1,5 @@
-# Later versions of Qt HTTP Server compile without a warning, but close idle connections and frame responses in other ways.
-if(Qt6_VERSION VERSION_GREATER_EQUAL 6.9)
-    message(FATAL_ERROR "sb-server needs Qt 6.4 to 6.8, but this is Qt ${Qt6_VERSION}. "
-        "To build only the other programs, add -DSB_PROGRAMS='agent;cli;console'.")
+# A later Qt HTTP Server can compile without a warning, and yet close connections or frame responses in other ways.
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.12)
+    message(WARNING "sb-server is tested with Qt 6.4, 6.8 and 6.11, but this is Qt ${Qt6_VERSION}. "
+        "Run scripts/test --with-long before you use this build.")
 endif()

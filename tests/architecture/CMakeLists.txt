@@ -3,5 +3,5 @@ foreach(test tst_configuration_docs tst_file_sizes tst_include_edges tst_migrati
 endforeach()
 sb_add_test(tst_error_codes LIBS sb_server_platform SOURCES source_tree.cpp)
 
-add_test(NAME test_untested_qt COMMAND ${CMAKE_COMMAND} -DQt6_VERSION=6.9.0 -P ${PROJECT_SOURCE_DIR}/cmake/tested_qt.cmake)
-set_tests_properties(test_untested_qt PROPERTIES PASS_REGULAR_EXPRESSION "CMake Error.*needs Qt 6.4 to 6.8")
+add_test(NAME test_untested_qt COMMAND ${CMAKE_COMMAND} -DQt6_VERSION=6.12.0 -P ${PROJECT_SOURCE_DIR}/cmake/tested_qt.cmake)
+set_tests_properties(test_untested_qt PROPERTIES PASS_REGULAR_EXPRESSION "CMake Warning.*is tested with Qt" FAIL_REGULAR_EXPRESSION "CMake Error")

@@ -101,8 +101,12 @@ def tarball(suite):
     with tempfile.TemporaryDirectory(dir=CACHE) as tree:
         # Other users than root need access to the root directory of the tree.
         os.chmod(tree, 0o755)
-        told("debootstrap", "--variant=minbase", suite, tree, mirror_of_this_machine())
+        told("debootstrap", "--variant=minbase", "--force-check-gpg", suite, tree, mirror_of_this_machine())
         start_no_services(tree)
+        if suite == "testing":
+            # The index of testing is valid for a week, and a mirror can be older. apt still checks its signature.
+            with open(f"{tree}/etc/apt/apt.conf.d/old-index", "w", encoding="ascii") as setting:
+                setting.write('Acquire::Check-Valid-Until "false";\n')
         in_tree(tree, f"apt-get update && apt-get install --yes --no-install-recommends {' '.join(BASE_PACKAGES)} && "
                       f"systemctl mask {' '.join(MASKED)}")
         os.remove(f"{tree}/usr/sbin/policy-rc.d")

@@ -1,60 +1,6 @@
 #!/usr/bin/env python3
-"""The sources work on Debian 13 with its own compilers, Qt and PostgreSQL.
+"""The sources work on Debian 13."""
 
-In a clean tree they build without warnings and pass the fast tests. The resulting packages can be
-installed there, and lead to a first request on a clean machine.
-"""
+import other_debian
 
-import glob
-import os
-import shutil
-import sys
-import tempfile
-import unittest
-
-from debian_machine import CACHE, SOURCE, in_tree, release_here, start_no_services, tarball, told
-from trial_steps import try_out
-
-SUITE = "trixie"
-PLACE = "/usr/src/secret-broker"
-
-
-class Debian13(unittest.TestCase):
-    def setUp(self):
-        source = tarball(SUITE)
-        self.tree = tempfile.mkdtemp(prefix=f"{SUITE}-", dir=CACHE)
-        self.addCleanup(shutil.rmtree, self.tree)
-        told("tar", "--extract", "--directory", self.tree, "--file", source)
-        start_no_services(self.tree)
-        shutil.copytree(SOURCE, f"{self.tree}{PLACE}", ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
-
-    def run_there(self, script):
-        said = in_tree(self.tree, script)
-        print(said, file=sys.stderr, flush=True)
-        return said
-
-    def pass_tests(self, options):
-        said = self.run_there(f"{PLACE}/scripts/test {options}")
-        self.assertIn("== passed after", said)
-        self.assertEqual([line for line in said.splitlines() if "passed at the second try only" in line], [])
-
-    def test_it_builds_passes_and_packs(self):
-        # The build treats warnings as errors, so it has none.
-        self.pass_tests("--fast")
-        # Qt's HTTP server differs much between the versions.
-        self.pass_tests("-- -R tst_http_abuse")
-        self.run_there(f"{PLACE}/scripts/package /root/packages")
-        self.run_there("apt-get install --yes --no-install-recommends /root/packages/*_debian13_*.deb")
-        for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
-            self.assertRegex(self.run_there(f"QT_QPA_PLATFORM=offscreen /usr/bin/{program} --version"), rf"^{program} \d")
-        try_out(self, SUITE, glob.glob(f"{self.tree}/root/packages/*.deb"))
-
-
-if __name__ == "__main__":
-    if os.geteuid() != 0:
-        print("needs root, for a tree of its own")
-        sys.exit(77)
-    if release_here() == SUITE:
-        print("this machine is one: scripts/test tells the same")
-        sys.exit(77)
-    unittest.main(verbosity=2)
+other_debian.main("trixie", "debian13")

@@ -1,0 +1,65 @@
+"""Builds, tests and packs the sources on another release of Debian, with its own compilers, Qt and PostgreSQL.
+
+In a clean tree they build without warnings and pass the fast tests. The resulting packages can be
+installed there, and lead to a first request on a clean machine.
+"""
+
+import glob
+import os
+import shutil
+import sys
+import tempfile
+import unittest
+
+from debian_machine import CACHE, SOURCE, in_tree, release_here, start_no_services, tarball, told
+from trial_steps import try_out
+
+PLACE = "/usr/src/secret-broker"
+
+
+class OtherDebian(unittest.TestCase):
+    suite = ""
+    # How the names of the packages show the release, as a pattern of the shell.
+    label = ""
+
+    def setUp(self):
+        source = tarball(self.suite)
+        self.tree = tempfile.mkdtemp(prefix=f"{self.suite}-", dir=CACHE)
+        self.addCleanup(shutil.rmtree, self.tree)
+        told("tar", "--extract", "--directory", self.tree, "--file", source)
+        start_no_services(self.tree)
+        shutil.copytree(SOURCE, f"{self.tree}{PLACE}", ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
+
+    def run_there(self, script):
+        said = in_tree(self.tree, script)
+        print(said, file=sys.stderr, flush=True)
+        return said
+
+    def pass_tests(self, options):
+        said = self.run_there(f"{PLACE}/scripts/test {options}")
+        self.assertIn("== passed after", said)
+        self.assertEqual([line for line in said.splitlines() if "passed at the second try only" in line], [])
+
+    def test_it_builds_passes_and_packs(self):
+        # The tarball can be older than the archive.
+        self.run_there("apt-get update && apt-get dist-upgrade --yes")
+        # The build treats warnings as errors, so it has none.
+        self.pass_tests("--fast")
+        # Qt's HTTP server differs much between the versions.
+        self.pass_tests("-- -R '^tst_(http_abuse|http_load|http_stream|waiting_claims)$'")
+        self.run_there(f"{PLACE}/scripts/package /root/packages")
+        self.run_there(f"apt-get install --yes --no-install-recommends /root/packages/*_{self.label}_*.deb")
+        for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
+            self.assertRegex(self.run_there(f"QT_QPA_PLATFORM=offscreen /usr/bin/{program} --version"), rf"^{program} \d")
+        try_out(self, self.suite, glob.glob(f"{self.tree}/root/packages/*.deb"))
+
+
+def main(suite, label):
+    if os.geteuid() != 0:
+        print("needs root, for a tree of its own")
+        sys.exit(77)
+    if release_here() == suite:
+        print("this machine is one: scripts/test tells the same")
+        sys.exit(77)
+    OtherDebian.suite, OtherDebian.label = suite, label
+    unittest.main(module=__name__, verbosity=2)

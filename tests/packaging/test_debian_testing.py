@@ -1,0 +1,6 @@
+#!/usr/bin/env python3
+"""The sources work on Debian testing, which has the newest Qt, compilers and PostgreSQL."""
+
+import other_debian
+
+other_debian.main("testing", "debian-*")
