@@ -18,7 +18,7 @@ imitate() { # PROGRAM SCRIPT
 says() { # PATTERN COMMAND…
     local output
     if ! output=$(PATH=$bin "${@:2}" 2>&1) || ! [[ $output =~ $1 ]]; then
-        printf '%s\n' "line ${BASH_LINENO[0]}: no success with “$1” in:" "$output"
+        printf '%s\n' "line ${BASH_LINENO[0]}: no success with <$1> in:" "$output"
         exit 1
     fi
 }
