@@ -5,7 +5,8 @@
 
 namespace sb::handlers {
 
-/// A call that belongs to running work. It has a reserved share of the queue and no rate limit.
+/// A call that belongs to a job or other work in progress. Such a call has a reserved share of the
+/// queue and no rate limit.
 inline const http::Route agentWork{.auth = http::AuthClass::Agent,
                                    .workerPool = http::WorkerPool::Reserved,
                                    .overRate = http::OverRate::Serve};

@@ -103,7 +103,7 @@ Result<InvitedAgent> AgentEnrollment::invite(const domain::CallContext &call,
     if (!agent)
         return failure(agent);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<InvitedAgent>> {
-        // Nobody learns this secret. The agent replaces it.
+        // Nobody learns this secret. The agent replaces the secret with its own when it enrols.
         auto event = create(tx, *agent, crypto::makeAgentSecret(m_random));
         if (!event)
             return failure(event);
@@ -150,8 +150,8 @@ Result<void> AgentEnrollment::renew(const domain::CallContext &call, QByteArrayV
             // The agent repeats a call whose answer was lost.
             if (current == secretHash)
                 return MaybeAudited<bool>{};
-            // Somebody may have replaced this secret because it was stolen. A thief must not get
-            // the next one.
+            // An administrator may have replaced `usedSecret` because that secret was stolen. The
+            // thief must not be able to set the next secret.
             if (current != crypto::hashAgentSecret(usedSecret))
                 return failure(
                     {.code = ErrorCode::WrongState,

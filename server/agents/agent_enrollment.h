@@ -30,7 +30,8 @@ struct InvitedAgent
 {
     QUuid id = {};
     QString name = {};
-    /// Returned only once. Works once.
+    /// The enrolment token. The server returns the token only once, and accepts it for only one
+    /// secret.
     core::SecretBytes token = {};
     core::Timestamp expiresAt = {};
 };
@@ -38,7 +39,8 @@ struct InvitedAgent
 class AgentEnrollment
 {
 public:
-    /// `failedAttempts` counts the calls with a wrong token. It must outlive this object.
+    /// `failedAttempts` counts the calls with a wrong token. `failedAttempts` must outlive this
+    /// object.
     AgentEnrollment(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
                     const FailedAttempts *failedAttempts = nullptr)
         : m_unitOfWork(unitOfWork), m_random(random), m_failedAttempts(failedAttempts)
@@ -52,13 +54,13 @@ public:
     /// Creates an agent like `mint`, with a token in place of a secret.
     [[nodiscard]] core::Result<InvitedAgent>
     invite(const domain::CallContext &call, const api::Agent &agent, int validSeconds) const;
-    /// Gives the agent of the token the secret with this hash. An agent may repeat the call with
-    /// the same secret. Returns AgentAuthRejected for any other token that is unknown, used or
-    /// expired.
+    /// Sets the first secret of the agent that `token` belongs to. The agent may repeat the call
+    /// with the same `secretHash`. Otherwise returns AgentAuthRejected for a token that is unknown,
+    /// used or expired.
     [[nodiscard]] core::Result<storage::EnrolledAgent> enroll(const domain::CallContext &call,
                                                               const QByteArray &token,
                                                               const QByteArray &secretHash) const;
-    /// Sets the next secret of the calling agent, which has made it. The old one stays valid for a
+    /// Sets a new secret that the calling agent has made itself. The old secret stays valid for a
     /// day. The call may be repeated. Returns WrongState if `usedSecret`, with which the agent
     /// calls, was already replaced.
     [[nodiscard]] core::Result<void> renew(const domain::CallContext &call,
@@ -70,7 +72,7 @@ public:
                                                      const QUuid &agentId, int graceSeconds) const;
 
 private:
-    /// Creates the agent within `tx`. Returns the event for it.
+    /// Creates the agent within `tx`. Returns the audit event.
     [[nodiscard]] core::Result<AuditEvent> create(storage::Transaction &tx, const api::Agent &agent,
                                                   const core::SecretBytes &secret) const;
 

@@ -57,7 +57,8 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
         return failure(ErrorCode::InvalidField, u"must be an X25519 key of 32 bytes"_s,
                        u"/public_key"_s);
     const auto set = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // Otherwise whoever has the old secret could keep the agent from reading its values.
+        // An old secret cannot replace a key that was set with the current secret. Otherwise a
+        // thief of the old secret could keep the agent from decrypting its values.
         if (!storage::agents::setPublicKey(tx, call.actor.id, key,
                                            crypto::hashAgentSecret(usedSecret)))
             return failure({.code = ErrorCode::AgentAuthRejected,

@@ -19,9 +19,10 @@ public:
     /// Returns NotFound for an unknown ID.
     [[nodiscard]] core::Result<api::Agent> get(const QUuid &id) const;
 
-    /// Stores the X25519 key of the calling agent. Returns InvalidField unless it has 32 bytes.
-    /// Every call is audited, even without a change. `usedSecret` is what the agent has called
-    /// with. Returns AgentAuthRejected if the agent has meanwhile set another key with a newer one.
+    /// Stores the X25519 key of the calling agent. Returns InvalidField unless the key has 32
+    /// bytes. Every call is audited, even without a change. `usedSecret` is the secret with which
+    /// the agent has called. Returns AgentAuthRejected if the agent has meanwhile set another key
+    /// with a newer secret.
     [[nodiscard]] core::Result<void> setPublicKey(const domain::CallContext &call,
                                                   const QByteArray &key,
                                                   QByteArrayView usedSecret) const;

@@ -36,8 +36,8 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);
-    // An agent can work with a mount that no request may name, such as `team/data`. It must stay
-    // online, so its mount counts as unknown.
+    // An agent can work with a mount that no request may name, such as `team/data`. Such an agent
+    // must stay online, so its mount counts as unknown.
     if (!domain::validateMountPath(mount).isEmpty())
         mount.clear();
     if (const auto read = reader.finish(); !read)
@@ -76,10 +76,11 @@ QStringList abilitiesFrom(ObjectReader &reader)
     QStringList words{u"versions"_s, u"generate"_s};
     if (told.contains(words[0]))
         words << api::deleteAbility.toString();
-    // The later abilities build on the first two.
+    // `remove`, `undo` and `orders` build on `versions` and `generate`.
     if (told.contains(words[0]) && told.contains(words[1]))
         words << u"remove"_s << u"undo"_s << u"orders"_s;
-    // Jobs and warnings that ask for this ability do not also ask for these two.
+    // A job or warning that asks for `any_names` does not also ask for `remove` and `undo`. So
+    // `any_names` counts only together with both.
     if (words.contains(u"undo"_s) && told.contains(u"remove"_s) && told.contains(u"undo"_s))
         words << api::anyNamesAbility.toString();
     words << u"inspect"_s << u"discover_unnamed"_s;

@@ -17,8 +17,8 @@
 
 namespace sb::storage {
 
-/// Providers and clusters in an agent's scope, after resolving aliases such as `cluster` and
-/// `clusters`. nullopt if the scope does not restrict them.
+/// The store types and store names in an agent's scope, whichever key the scope uses for them, such
+/// as `cluster` or `clusters`. nullopt if the scope sets no limit.
 struct AgentScopeColumns
 {
     std::optional<QStringList> providers = {};
@@ -35,10 +35,10 @@ struct EnrolledAgent
 
 struct Heartbeat
 {
-    /// Unset keeps the known one.
+    /// If unset, the stored version of the agent stays.
     std::optional<QString> version = {};
-    /// Objects as in docs/agent-protocol.md, each with the `trouble` of a store that does not work.
-    /// Older agents report none.
+    /// The agent's stores as in docs/agent-protocol.md. A store that does not work has the member
+    /// `trouble`. Unset for older agents, which report no stores.
     std::optional<QJsonArray> stores = {};
     QStringList abilities = {};
 };
@@ -48,7 +48,7 @@ struct AgentMatches
 {
     /// Agents that serve the store and are not revoked.
     int matching = 0;
-    /// Matching agents with a heartbeat in the last five minutes.
+    /// Matching agents that are online (sb_is_online).
     int live = 0;
 };
 
@@ -57,7 +57,7 @@ struct IssuedDek
 {
     /// Keyed fingerprint of the wrapped key.
     QByteArray fingerprint = {};
-    /// Key of the KMS that unwraps it.
+    /// Key of the KMS that unwraps the data key.
     QString kmsKeyId = {};
     /// Common prefix of all data keys wrapped with this key version. See
     /// crypto::Kms::generationMark.
@@ -69,8 +69,8 @@ namespace agents {
 /// Returns false if the name is taken.
 [[nodiscard]] bool insert(Transaction &tx, const api::Agent &agent,
                           const AgentScopeColumns &columns, const QByteArray &secretHash);
-/// Lets an agent that insert() has just created replace its secret once, with the token of this
-/// hash. Returns until when.
+/// Lets an agent that insert() has just created replace its secret once, by showing the token with
+/// this hash. Returns when the token expires.
 [[nodiscard]] core::Timestamp allowEnrollment(Transaction &tx, const QUuid &id,
                                               const QByteArray &tokenHash, int validSeconds);
 /// Removes agents with this name whose token has expired unused, so that the name is free.
@@ -83,7 +83,7 @@ namespace agents {
                                                   const QByteArray &secretHash);
 [[nodiscard]] std::optional<api::Agent> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<api::Agent> findForUpdate(Transaction &tx, const QUuid &id);
-/// Empty without a key.
+/// Returns an empty array if the agent has no public key.
 [[nodiscard]] QByteArray publicKeyOf(Transaction &tx, const QUuid &id);
 /// Oldest first, keyset (created_at, id).
 [[nodiscard]] domain::Page<api::Agent> list(Transaction &tx, const domain::PageRequest &page);
@@ -91,7 +91,8 @@ namespace agents {
 /// another key with its current secret.
 [[nodiscard]] bool setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
                                 const QByteArray &usedSecretHash);
-/// The agent has replaced its secret itself, and keeps its key.
+/// Marks the public key as set with the current secret, so that an older secret cannot replace the
+/// key. For an agent that has renewed its secret itself.
 void keepPublicKey(Transaction &tx, const QUuid &id);
 /// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns false
 /// if the agent is revoked or unknown.
@@ -107,8 +108,8 @@ rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int
 /// Counts the agents that would get the job of the request.
 [[nodiscard]] AgentMatches countMatching(Transaction &tx, const api::AccessRequest &request);
 [[nodiscard]] api::AgentStats countByStatus(Transaction &tx);
-/// Marks active agents as stale that were last seen, or created and never seen, more than
-/// `seconds` ago. Returns their ids.
+/// Marks active agents as stale that were last seen, or created and never seen, more than `seconds`
+/// ago. Skips agents that have yet to enrol. Returns the ids of the marked agents.
 [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds);
 /// Revokes agents whose enrolment token has expired unused. Returns their ids.
 [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx);
@@ -119,12 +120,13 @@ enum class DekUse { Spent, Unknown, Now };
 struct DekSpending
 {
     DekUse use = DekUse::Unknown;
-    /// For `Now`: key of the KMS that unwraps the data key. Empty if it was not recorded.
+    /// For `Now`: key of the KMS that unwraps the data key. Empty if the key of the KMS was not
+    /// recorded.
     QString kmsKeyId = {};
 };
 
-/// Marks the key as used if it belongs to this agent, is valid and unused. The row lock decides
-/// between concurrent posts.
+/// Marks the data key as used, if that key was issued to this agent, is valid and is unused. The
+/// row lock decides between concurrent calls.
 [[nodiscard]] DekSpending spendDek(Transaction &tx, const QByteArray &fingerprint,
                                    const QUuid &agentId);
 

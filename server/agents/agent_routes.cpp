@@ -102,7 +102,7 @@ void addAgentEnrollmentRoutes(Routes &routes, const services::AgentEnrollment &e
         return secretResponse(json, invited.id, 201);
     });
 
-    // The token in the body is the proof.
+    // This route needs no login, because the token in the body authenticates the agent.
     routes.post(
         paths::agentEnroll, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
         [&](const Request &request) {

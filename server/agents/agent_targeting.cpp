@@ -117,7 +117,7 @@ AgentScope agentScopeFromStored(const QJsonObject &scope)
             list = entries;
             continue;
         }
-        // Both aliases of a key are present: only values in both lists count.
+        // The scope has two spellings of one key. Only values in both lists count.
         list->removeIf([&](const QString &entry) { return !entries.contains(entry); });
     }
     return read;

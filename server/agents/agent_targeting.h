@@ -12,7 +12,8 @@
 
 namespace sb::domain {
 
-/// An agent's scope with its aliases resolved. nullopt: the scope does not limit this key.
+/// An agent's scope, whichever spelling its keys have, such as `cluster` or `clusters`. A member is
+/// nullopt if the scope does not limit that member.
 struct AgentScope
 {
     std::optional<QStringList> providers = {};
@@ -21,7 +22,7 @@ struct AgentScope
     bool operator==(const AgentScope &) const = default;
 };
 
-/// The agent that a job requires. nullopt: any.
+/// What a job requires of its agent. A member that is nullopt allows any agent.
 struct JobTarget
 {
     std::optional<QString> provider = {};

@@ -10,9 +10,10 @@
 
 namespace sb::handlers {
 
-/// Returns the id of the claim, nullopt without the header, or 400 invalid_header if it is no UUID.
+/// Returns the id of the claim, or nullopt without the header. Fails with 400 invalid_header if the
+/// header is no UUID.
 [[nodiscard]] core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request);
-/// Same for routes that require the header.
+/// Like claimIdOf, but also fails with 400 invalid_header if the header is missing.
 [[nodiscard]] core::Result<QUuid> requiredClaimIdOf(const http::Request &request);
 
 /// Returns how long the client is willing to wait: 0 to 30 s. An unreadable preference is ignored

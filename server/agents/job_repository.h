@@ -18,7 +18,7 @@
 
 namespace sb::storage {
 
-/// What a discovery that repeats is for.
+/// The target of a repeating discovery, and the conditions for its next job.
 struct Schedule
 {
     QString target = {};
@@ -39,9 +39,10 @@ struct Claimer
     QStringList exceptProviders = {};
     /// Providers whose patches are skipped.
     QStringList exceptPatchesOf = {};
-    /// The agent's stores, with their pauses. Unset: those of its last heartbeat, if it has any.
+    /// The stores that the claim reports, each with its member `paused`. If unset, the stores of
+    /// the agent's last heartbeat count.
     std::optional<QJsonArray> stores = {};
-    /// Words of docs/agent-protocol.md.
+    /// What the agent can do, in the words of docs/agent-protocol.md.
     QStringList abilities = {};
 };
 
@@ -49,9 +50,11 @@ struct Claimer
 struct WriteRecord
 {
     QString version = {};
-    /// Whether there is a secret to change. Otherwise the agent creates it. Unset: unknown.
+    /// True if the secret exists, false if the agent will create the secret. Unset if the agent
+    /// does not say.
     std::optional<bool> exists = {};
-    /// Empty if the agent has none.
+    /// The mark by which an agent can later recognise this write in the store. Empty if the agent
+    /// sends no mark.
     QString mark = {};
 };
 
@@ -69,8 +72,9 @@ namespace jobs {
 /// Inserts a queued discovery with the id, scopes, payload and correlation id of `job`. The job of
 /// a request is inserted with its approval (requests::approveAtQuorum).
 void insert(Transaction &tx, const api::Job &job);
-/// Same for a discovery that repeats. Inserts nothing while a job for the target is queued or
-/// claimed. Returns whether the job was inserted. The database decides between two servers.
+/// Like `insert`, for a discovery that repeats. Inserts nothing while a job for the target is
+/// queued or claimed. Returns whether the job was inserted. The database decides between two
+/// servers.
 [[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule);
 
 [[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id);
@@ -85,36 +89,28 @@ void insert(Transaction &tx, const api::Job &job);
 [[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
                                           const domain::PageRequest &page);
 
-/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job
-/// must meet these conditions:
-/// - It is queued, or claimed with a lapsed lease and attempts left.
-/// - The agent serves its store, and can do what it asks for. The payload of the result has the
-///   agent's name for that store.
-/// - For a patch: no other patch of its secret is claimed, and none that became due earlier waits.
-///   That one would overwrite this change later. Patches for the same time go by their approval.
-/// - For a read: the patches of its secret that became due earlier have ended, or no agent can take
-///   the next of them. The job then remembers that it has passed a change.
-/// - Its request is approved and not overdue, and the requester is not disabled.
-/// Of two concurrent claims for one secret, one fails with a unique violation (StorageError)
-/// and can be repeated. The values of the request are kept for at least the time that its workflow
-/// allows for claimed jobs.
+/// Claims the oldest job that the agent may run, by the numbered rules in job_repository.cpp. The
+/// payload of the result has the agent's name for the job's store. Of two concurrent claims for
+/// patches of one secret, one fails with a unique violation (StorageError) and can be repeated.
 [[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
-/// Returns the agents whose store has a job that is due or a lapsed claim, and those who may take
-/// such a job without a store. `claim` may still give them nothing.
+/// Returns the agents to wake for jobs that are due or whose lease has lapsed: the agents of the
+/// job's store, or for a job without a store, the agents that may take the job. `claim` may still
+/// give these agents nothing.
 [[nodiscard]] QSet<QUuid> agentsToWake(Transaction &tx);
-/// Returns the request's job and locks it, if `agentId` holds a live lease. If `claimId` is
+/// Returns the request's job and locks the job, if `agentId` holds a live lease. If `claimId` is
 /// given, the lease must belong to that claim.
 [[nodiscard]] std::optional<api::Job>
 findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
                              const std::optional<QUuid> &claimId);
 enum class Lock { None, Row };
-/// The same for the request of a wrap.
+/// Like findLeasedByRequestForUpdate, for the request that the wrap belongs to. Locks the job only
+/// with Lock::Row.
 [[nodiscard]] std::optional<api::Job> findLeasedByWrap(Transaction &tx, const QUuid &wrapId,
                                                        const QUuid &agentId,
                                                        const std::optional<QUuid> &claimId,
                                                        Lock lock);
-/// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the
-/// claim. Returns the new end, or nullopt if the claim is not live or cannot be extended.
+/// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the claim.
+/// Returns the end of the lease, which never moves back. Returns nullopt if the claim is not live.
 [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
                                                    const QUuid &agentId, const QUuid &claimId,
                                                    int leaseSeconds, int maxSeconds);
@@ -129,28 +125,30 @@ enum class Recorded {
     /// Nothing is recorded.
     Deleted,
 };
-/// Stores what an agent records before it writes, like a use of the claim.
+/// Stores what an agent records before it writes. Counts the claim as an attempt, like `markUsed`.
 [[nodiscard]] Recorded recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                    const QUuid &claimId, const WriteRecord &record);
-/// The agent of the present claim reports that the job has written nothing.
+/// Removes the record of a write, because the agent of the present claim has reported that the job
+/// has written nothing.
 void settleWrite(Transaction &tx, const QUuid &jobId);
 /// Returns nullopt if no agent can have written the values of the job. Otherwise returns the
-/// version of the secret before that, which is empty if no agent has recorded it.
+/// version that the secret had before that write, or an empty text if no agent has recorded the
+/// version.
 [[nodiscard]] std::optional<QString> versionIfWritten(Transaction &tx, const QUuid &jobId);
 
 enum class Claim { Forget, KeepClaimer };
-/// Returns the job to the queue with the given counters. With `KeepClaimer`, the agent may
-/// still complete it until another agent claims it.
+/// Returns the job to the queue with the given counters. With `KeepClaimer`, the last agent may
+/// still complete the job until another agent claims the job.
 void requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims, Claim claim);
-/// Delays a job after `requeue`, because its secret store has a problem. `note` describes it.
-/// No agent can claim the job for `pauseSeconds`.
+/// Delays a job after `requeue`, because its secret store has a problem. `note` describes the
+/// problem. No agent can claim the job for `pauseSeconds`.
 void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note);
 /// Ends a live job. `text` is the error of a failed job, otherwise its note. Returns false if
 /// the job was not live.
 [[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
                           const QString &text);
-/// Ends the live job of an expired or withdrawn request with the status `expired`. Returns
-/// whether there was one.
+/// Ends the live job of an expired or withdrawn request with the status `expired`. Returns whether
+/// the request had a live job.
 bool expireByRequest(Transaction &tx, const QUuid &requestId);
 
 /// Lists jobs with a lapsed lease, oldest lease first. The rows are not locked.

@@ -17,7 +17,7 @@ struct ClaimLimits
 {
     /// Claims in which the agent fetched or posted a value (SB_JOB_MAX_ATTEMPTS).
     int maxAttempts = 3;
-    /// Claims in which the agent did neither.
+    /// Claims in which the agent neither fetched nor posted a value.
     int maxIdleClaims = 10;
 };
 
@@ -34,7 +34,8 @@ struct LapseVerdict
 };
 
 /// Decides what happens to a job that its agent released, for example on shutdown. The release does
-/// not count as an attempt, even if the agent had fetched a value. It counts as an idle claim.
+/// not count as an attempt, even if the agent had fetched a value. The release counts as an idle
+/// claim.
 LapseVerdict afterRelease(const api::Job &job, const ClaimLimits &limits);
 
 /// Returns the seconds before any agent may claim a job after its `troubles`-th release for a store
@@ -47,7 +48,7 @@ int pauseAfterTrouble(int troubles);
 LapseVerdict afterStoreTrouble(const api::Job &job);
 
 /// Decides what happens to a job whose lease expired. `job.attempts` already includes the current
-/// claim if it was used. `job.idleClaims` does not include it.
+/// claim if that claim was used. `job.idleClaims` never includes the current claim.
 LapseVerdict afterLapse(const api::Job &job, const ClaimLimits &limits);
 
 bool isLive(api::JobStatus status);
@@ -59,8 +60,9 @@ enum class Completion {
 };
 
 /// Checks that the agent may complete the job. The last claimer may do so even after its lease
-/// expired, until another agent claims the job. It may also repeat the same result. Fails with 409
-/// claim_lost for other agents and for a different result. `outcome` is Succeeded or Failed.
+/// expired, until another agent claims the job. The last claimer may also repeat the same result.
+/// Fails with 409 claim_lost for other agents and for a different result. `outcome` is Succeeded or
+/// Failed.
 core::Result<Completion> checkMayComplete(const api::Job &job, const QUuid &agentId,
                                           const std::optional<QUuid> &claimId,
                                           api::JobStatus outcome);

@@ -25,14 +25,16 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
         return {StoreHealth::Offline, u"None of its agents is online."_s};
     if (!store.trouble.isEmpty())
         return {StoreHealth::Failing, store.trouble};
-    // Some agents may not list, on purpose. Then the secrets of requests show that the store works.
+    // Some agents lack the right to list, on purpose. If no automatic discovery runs, a secret that
+    // a request has reached shows that the store works, despite a failed discovery.
     const bool isListed = store.autoDiscover && facts.canBeDiscovered;
     if (store.discoveryNote.startsWith(failedDiscoveryNote({})) &&
         (isListed || store.secretCount == 0))
         return {StoreHealth::Failing, store.discoveryNote};
     if (store.secretCount > 0)
         return {StoreHealth::Working, foundSecretsText(store)};
-    // With a note, the agent has seen nothing because it may not look.
+    // The discovery has found no secret. If it has left a note, the cause is that the agent lacks
+    // the right to list.
     if (facts.isDiscovered)
         return {store.discoveryNote.isEmpty() ? StoreHealth::Working : StoreHealth::Failing,
                 foundSecretsText(store)};

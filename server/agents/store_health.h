@@ -1,17 +1,18 @@
-// Whether a store works. An online agent does not show that: its mount or its rights may be wrong.
+// Whether a store works. An online agent is no proof, because the agent's mount or rights may be
+// wrong.
 #pragma once
 
 #include "shared/api/store.h"
 
 namespace sb::domain {
 
-/// What the health needs besides the members of the store.
+/// What `judgeHealth` needs besides the members of api::Store.
 struct HealthFacts
 {
     bool hasOnlineAgent = false;
     /// A discovery has succeeded since the store got its default mount.
     bool isDiscovered = false;
-    /// It has a name, or an agent that can list a store without one.
+    /// The store has a name, or has an agent that can list a store without a name.
     bool canBeDiscovered = true;
 };
 

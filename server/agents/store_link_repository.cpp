@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The requests `r` that show what types agent `a` has, if neither its scope nor a report does.
+/// The approved requests `r` without a store that agent `a` might serve. Their types stand in for
+/// the agent's store types, if neither the agent's scope nor a report gives these types.
 const QString requestsForAgent = uR"(
     access_requests r WHERE a.linked_stores IS NULL AND a.scope_providers IS NULL AND r.store_id IS NULL AND r.status = 'approved'
                         AND (r.cluster_name IS NULL OR r.cluster_name = ANY (a.scope_clusters)))"_s;
@@ -35,7 +36,8 @@ LinkState store_links::check(Transaction &tx, const QUuid &agentId,
                (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced
         FROM (SELECT) AS one LEFT JOIN agents a
             ON a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores)"_s;
-    // Only for older agents, so the others need not pay for its tables.
+    // Only agents whose store types are unknown need this query. As a statement of its own, the
+    // query costs the other agents nothing.
     static const QString findNews = uR"(
         SELECT FROM agents a
         WHERE a.id = ? AND (EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) OR EXISTS (SELECT FROM %1)))"_s
@@ -115,8 +117,9 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
 api::Store store_links::addStore(Transaction &tx, const QString &providerType, const QString &name,
                                  bool autoDiscover)
 {
-    // A store that comes back has its secrets already. Voters must not take a request for the store
-    // without a name for one of the new store.
+    // `unnamed`: an open request for the store without a name may carry the new store's name. The
+    // request loses that name, so that voters do not expect the request to reach the new store.
+    // `adopted` skips a forgotten store that comes back, because that store still has its secrets.
     static const QString addRow = uR"(
         WITH added AS (
             INSERT INTO stores AS s (id, provider_type, name, auto_discover, created_at) VALUES (:id, ?, ?, ?, clock_timestamp())

@@ -31,7 +31,9 @@ bool isNameInScope(const AgentScope &scope, const QString &name)
     return !scope.clusters || scope.clusters->contains(name);
 }
 
-/// Returns the only store of its type, if it has no name and may be getting that of `link`.
+/// Returns the store without a name that may get the name in `link`, or null. That store must be
+/// the only one of its type, and the agent must have served it. Each other agent of the store must
+/// still serve it, under that name or under no name.
 const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStore> &known,
                               const QUuid &agentId)
 {
@@ -50,12 +52,13 @@ const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStor
     return std::ranges::all_of(only->servers, mayAgree) ? &*only : nullptr;
 }
 
-/// A reported store, and the known one that it would be. `store` is null for a new one.
+/// A store that the agent reports, and the known store that the report means. `store` is null if
+/// the report means a new store.
 struct WantedLink
 {
     StoreLink link = {};
     const KnownStore *store = nullptr;
-    /// The agent's tie to `store`, also an ended one.
+    /// The agent's present or former link to `store`. Null if the agent has never served `store`.
     const StoreServer *own = nullptr;
 };
 
@@ -73,7 +76,8 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
                               return one.agentId == agent.id || one.meantName == link.meantName;
                           });
     }
-    // A name that no store has stays with the store that the agent has served under that name.
+    // If no store has the reported name, the name means the store that the agent has already served
+    // under that name.
     for (const KnownStore &each : known) {
         const StoreServer *own = serverOf(each, agent.id);
         if (!store && own && each.providerType == reported.providerType &&
@@ -88,8 +92,9 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
     return {.link = link, .store = store, .own = serverOf(*store, agent.id)};
 }
 
-/// Whether the agent reports two names of one store, and so has two stores. Today's name then keeps
-/// the store, or else the one that the agent has used so far.
+/// Whether `one` loses its store to another entry of the same report. An agent that reports two
+/// names of one store really has two stores. The entry with the store's present name keeps the
+/// store, or else the entry with the name that the agent has used so far.
 bool isDisplaced(const WantedLink &one, const std::vector<WantedLink> &wanted)
 {
     const QString &name = one.link.reported.name;
@@ -100,14 +105,16 @@ bool isDisplaced(const WantedLink &one, const std::vector<WantedLink> &wanted)
            });
 }
 
-/// Returns the names of the agent's stores of this type that it does not report now.
+/// Returns the names of the stores of this type that the agent serves or has served, but does not
+/// report now.
 QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
                           const std::vector<WantedLink> &wanted,
                           const std::vector<KnownStore> &known)
 {
     QStringList names;
     for (const KnownStore &store : known) {
-        // An agent that has sent no stores has got the one without a name for lack of knowledge.
+        // While an agent sends no `stores`, its link to the store without a name is only a guess.
+        // So the agent's first report may leave that store out.
         const bool isCertain = agent.hasSentStores || (agent.sendsStores && !store.name.isEmpty());
         if (isCertain && store.providerType == type && serverOf(store, agent.id) &&
             std::ranges::count(wanted, &store, &WantedLink::store) == 0)
@@ -116,7 +123,7 @@ QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
     return names;
 }
 
-/// Returns why the agent does not get the store. Empty: it does.
+/// Returns why the agent does not get the store, or an empty text if the agent gets the store.
 QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
                       const std::vector<WantedLink> &wanted, const std::vector<KnownStore> &known)
 {
@@ -127,8 +134,9 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
                            (one.store && !one.own && one.store->isReportedByName)))
         return wrongNameNote(type, name, {one.link.meantName});
     const QStringList had = storesLeftOut(agent, type, wanted, known);
-    // An agent may have left the store without a name for a named one, in an earlier version. If it
-    // then loses its name, going back would put the named store under other rules.
+    // Under an earlier version of the server, an agent may have moved from the store without a name
+    // to a named store. If that agent stops reporting the name, it must not get its former store
+    // back: the named store would come under the former store's rules.
     const bool goesBack = name.isEmpty() && agent.typesNeedingName.contains(type) && one.own &&
                           !one.own->isServing && !had.isEmpty();
     if (one.own && !goesBack)
@@ -203,7 +211,8 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
         if (!agent.scope.providers || agent.scope.providers->contains(type))
             wanted.push_back(wantedLinkOf(agent, store, isOnlyOne, known));
     }
-    // A store that the agent reports by name wins against the one that its scope names.
+    // If two entries mean one store, the entry that reports the name wins against the entry that
+    // takes the name from the agent's scope.
     std::ranges::stable_partition(
         wanted, [](const WantedLink &one) { return one.link.meantName == one.link.reported.name; });
     StoreLinks result;
@@ -213,7 +222,8 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
         if (!store.mayBeNew && (!one.store || one.store->isForgotten))
             continue;
         const QString refusal = linkRefusalOf(agent, one, wanted, known);
-        // Otherwise a refused machine would get the store by leaving out its name, or by waiting.
+        // From now on, the agent must report a name for this type. Otherwise a refused agent would
+        // get the store by leaving out the name, or by waiting.
         if (agent.sendsStores && (!store.name.isEmpty() || !refusal.isEmpty()))
             agent.typesNeedingName.append(store.providerType);
         if (!refusal.isEmpty()) {

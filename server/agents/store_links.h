@@ -1,8 +1,9 @@
 // Decides which stores an agent serves. Nothing else ties an agent to a store.
 //
-// An agent keeps its stores. It gets a further store only by a name in its scope, and only while it
-// reports all stores of that type that it has ever had. Under any other name, the machine may reach
-// another store than the one whose rules apply.
+// An agent keeps the stores that it has served. The agent gets a further store only under a name
+// that its scope allows, and only while it reports all stores of that type that it has ever served.
+// Under any other name, the agent's machine may reach another store than the store whose rules
+// apply.
 #pragma once
 
 #include "server/agents/agent_targeting.h"
@@ -20,9 +21,10 @@ struct ReportedStore
     QString providerType = {};
     /// Empty for a store without a name.
     QString name = {};
-    /// A name in the agent's scope that no store has means this store.
+    /// If the agent's scope has a name that no store has, requests for that name go to this store.
     bool takesScope = false;
-    /// False if it is only a guess that the agent has a store of this type.
+    /// False if the server only guesses that the agent has a store of this type. A guess creates no
+    /// store.
     bool mayBeNew = true;
 };
 
@@ -30,11 +32,12 @@ struct ReportedStore
 struct StoreServer
 {
     QUuid agentId = {};
-    /// The name under which it has last served the store.
+    /// The name that the agent has last reported for the store.
     QString reportedName = {};
-    /// The same, unless the store has got its name from the agent's scope.
+    /// Equals `reportedName`, unless the agent reports no name and its scope has exactly one name.
+    /// Then this is the name in the scope.
     QString meantName = {};
-    /// It reports the store, and is not revoked.
+    /// The agent still serves the store, and is not revoked.
     bool isServing = false;
 };
 
@@ -45,9 +48,10 @@ struct KnownStore
     QString name = {};
     QStringList aliases = {};
     bool isForgotten = false;
-    /// An agent serves it now, and reports a name for it.
+    /// An agent serves the store now, and reports a name for the store.
     bool isReportedByName = false;
-    /// For a store with a name, only the agent in question.
+    /// For a store without a name: all its present and former agents. For a named store: at most
+    /// the agent whose report is being taken.
     std::vector<StoreServer> servers = {};
 };
 
@@ -55,11 +59,12 @@ struct ReportingAgent
 {
     QUuid id = {};
     AgentScope scope = {};
-    /// The types for which its scope no longer stands in for a missing name.
+    /// The store types for which the agent must report a name. For these types, the only name in
+    /// the agent's scope no longer replaces a missing name.
     QStringList typesNeedingName = {};
-    /// Otherwise its stores are only implied.
+    /// The agent sends `stores`. Otherwise `impliedStores` has guessed the agent's stores.
     bool sendsStores = false;
-    /// It has sent `stores` in an earlier call.
+    /// The agent has sent `stores` in an earlier call.
     bool hasSentStores = false;
 };
 
@@ -69,14 +74,15 @@ struct StoreLink
     QString meantName = {};
     /// Unset for a new store.
     std::optional<QUuid> storeId = {};
-    /// The store has had no name, and all its agents now agree on `meantName`.
+    /// The store has no name and gets `meantName`, because all its agents now agree on that name.
     bool namesStore = false;
 };
 
 struct StoreLinks
 {
     std::vector<StoreLink> links = {};
-    /// Why the agent gets no jobs of a store that it reports, or which name it should report.
+    /// Why the agent gets no jobs of a store that it reports, or which name the agent should
+    /// report.
     QString note = {};
     QStringList typesNeedingName = {};
     /// False if the result depends on what other agents or an administrator do next.
@@ -86,9 +92,10 @@ struct StoreLinks
 /// Reads the `stores` of a heartbeat or claim. Leaves out types that the server does not know.
 [[nodiscard]] std::vector<ReportedStore> reportedStoresFrom(const QJsonArray &stores);
 
-/// Returns what an agent that sends no `stores` counts as reporting: the stores that its scope
-/// names, else those that it has listed, else the one without a name. `listed` may have the store
-/// of a new listing. `workedTypes` are the types that it has listed or is about to get a job for.
+/// Guesses the stores of an agent that sends no `stores`. For each type, these are the stores that
+/// the agent's scope names, else the stores that the agent serves or has just listed, else the
+/// store without a name. `listed` is the store of a listing that has just arrived. `workedTypes`
+/// are the types that the agent has just listed or is about to get a job for.
 [[nodiscard]] std::vector<ReportedStore>
 impliedStores(const QUuid &agentId, const AgentScope &scope, const std::vector<KnownStore> &known,
               const QStringList &workedTypes, const std::optional<ReportedStore> &listed);

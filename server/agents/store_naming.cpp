@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Follows the word “store”.
+/// Returns the words that follow “the store” in a sentence: the quoted name, or “without a name”.
 QString calledText(const QString &name)
 {
     return name.isEmpty() ? u"without a name"_s : core::quoted(name);

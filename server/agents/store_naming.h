@@ -7,11 +7,13 @@ namespace sb::domain {
 
 struct NamingFacts
 {
-    /// It has no agents, and a policy, target or grant uses one of its names.
+    /// The store has no agents, and a policy, target or grant uses one of the store's names.
     bool isInRules = false;
-    /// It has no agents, and may live on as another store of its type.
+    /// The store has no agents, and another store of its type may be the same store under a new
+    /// name.
     bool mayHaveSuccessor = false;
-    /// It has no name, and policies or targets for its type have these, which no store has.
+    /// Only for a store without a name: the store names that policies or targets for its type use,
+    /// but that no store has.
     QStringList unknownNames = {};
 };
 
@@ -21,7 +23,8 @@ struct NamingFacts
 /// Returns the note of an agent that takes jobs for any name, while rules name stores.
 [[nodiscard]] QString anyNameNote();
 
-// Notes of an agent that reports a store of `type` as `name`. `store` is today's name of a store.
+// The following functions return the note for an agent that reports a store of `type` as `name`.
+// `store` is the name that the store in question has on the server today.
 
 /// The agent gets no jobs, because it is the agent of the stores `expected`.
 [[nodiscard]] QString wrongNameNote(const QString &type, const QString &name,
@@ -29,7 +32,7 @@ struct NamingFacts
 /// The agent gets no jobs, because `name` is an alias of a store that the agent has never served.
 [[nodiscard]] QString foreignAliasNote(const QString &type, const QString &name,
                                        const QString &store);
-/// The agent gets no jobs, because it reports `store` under another name, too.
+/// The agent gets no jobs, because the agent also reports `store` under another name.
 [[nodiscard]] QString displacedNameNote(const QString &type, const QString &name,
                                         const QString &store);
 /// The agent serves `store`, although no store has `name`.

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Adds the store of the link, brings it back or names it, if the link asks for that.
+/// Adds the link's store if the store is new, or brings a forgotten store back. With `namesStore`,
+/// gives the store its name.
 std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink &link,
                                      const std::vector<domain::KnownStore> &known,
                                      bool autoDiscover)
@@ -84,7 +85,8 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
 
     std::vector<AuditEvent> events;
     for (domain::StoreLink &link : links.links) {
-        // Whoever starts the discoveries of an older agent also decides about the next.
+        // A new store gets automatic discoveries only if the agent sends `stores`. For an older
+        // agent, people keep deciding when a discovery runs.
         for (AuditEvent &event : prepareStore(tx, link, known, sent.has_value()))
             events.push_back(std::move(event));
     }

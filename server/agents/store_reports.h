@@ -10,22 +10,23 @@
 
 namespace sb::services {
 
-/// Returns an event about the store that also has its type and name.
+/// Returns an audit event about the store, with the store's type and name in the metadata.
 [[nodiscard]] AuditEvent storeEvent(const QString &action, const api::Store &store,
                                     QJsonObject metadata = {});
 
-/// Returns the `stores` of a heartbeat or claim without what changes with their health.
+/// Returns the `stores` of a heartbeat or claim without the members `trouble` and `paused`.
 [[nodiscard]] std::optional<QJsonArray> withoutHealth(const std::optional<QJsonArray> &stores);
 
-/// Ties the agent to its stores, and adds or names them. `stores` comes from `withoutHealth`. If it
-/// is unset, those of an earlier call count. `listed` is the store of a listing, which counts only
-/// for an agent that has never sent any.
+/// Links the agent to its stores, and adds or names stores where needed. `stores` comes from
+/// `withoutHealth`. If `stores` is unset, the agent's last report counts. `listed` is the store of
+/// a listing, and counts only for an agent that has never sent `stores`.
 [[nodiscard]] std::vector<AuditEvent>
 takeReportedStores(storage::Transaction &tx, const QUuid &agentId,
                    const std::optional<QJsonArray> &stores,
                    const std::optional<domain::ReportedStore> &listed = {});
 
-/// The first default mount of a store moves no rights, so it needs no confirmation.
+/// Gives each store without a default mount the mount that all its agents report. A first default
+/// mount moves no rights from another mount, so no administrator has to confirm it.
 [[nodiscard]] std::vector<AuditEvent> acceptFirstMounts(storage::Transaction &tx);
 
 } // namespace sb::services

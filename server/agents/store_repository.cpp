@@ -14,15 +14,16 @@ namespace {
 
 const QString storeColumns = columnsOf<api::Store>(u"s"_s);
 
-/// StoreRow::lastFound of the store `s`. Unlike a count of its secrets, it is cheap enough for each
-/// sweep.
+/// StoreRow::lastFound of the store `s`. Unlike a count of the store's secrets, this subquery is
+/// cheap enough for each sweep.
 const QString lastFoundColumn = uR"(
     (SELECT (j.result ->> 'found')::integer FROM sync_jobs j
      WHERE j.discover_target = 'store:' || s.id
        AND (j.status IN ('succeeded', 'failed') OR j.status = 'expired' AND j.store_troubles > 0)
      ORDER BY j.created_at DESC LIMIT 1) AS last_found )"_s;
 
-/// An agent does not say for how long its store has had trouble, so only online ones count.
+/// The stores `s`, each with a summary of its agents. Only online agents count for `trouble`,
+/// because the last report of an offline agent may be outdated.
 const QString storesWithAgents = uR"(
     stores s LEFT JOIN LATERAL (
         SELECT sa.store_id, count(*) AS agent_count,
@@ -100,7 +101,8 @@ std::vector<api::Store> stores::listOtherMountsOf(Transaction &tx, const QUuid &
 
 std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
 {
-    // The EXISTS spares the look at all agents once each store has its mount.
+    // Once each store has its default mount, the EXISTS keeps PostgreSQL from reading the reports
+    // of all agents.
     static const QString acceptMounts = uR"(
         UPDATE stores s SET default_mount = agreed.mount, default_mount_since = now()
         FROM (SELECT store_id, min(report ->> 'default_mount') AS mount FROM served_stores GROUP BY store_id
@@ -165,8 +167,8 @@ std::vector<StoreRow> stores::listAll(Transaction &tx)
 
 QMap<QString, int> stores::countByHealth(Transaction &tx)
 {
-    // The health only asks whether there is a secret. For EXISTS, PostgreSQL would expect an early
-    // match, and read the whole table for an empty store.
+    // `judgeHealth` only needs to know whether a store has any secret. With EXISTS, PostgreSQL
+    // would expect an early match, and read the whole table for an empty store.
     static const QString listStores = uR"(
         SELECT served.*, (SELECT (x.store_id = s.id)::integer FROM secrets x WHERE x.status = 'present' AND x.store_id >= s.id
                           ORDER BY x.store_id LIMIT 1) AS secret_count, )"_s +

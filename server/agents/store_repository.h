@@ -18,26 +18,28 @@ namespace sb::storage {
 /// A store with what all its agents report.
 struct StoreRow : api::Store
 {
-    /// Each default mount once. The empty text stands for agents that report none.
+    /// The default mounts that the store's agents report, each once. The empty text stands for
+    /// agents that report none.
     QStringList agentMounts = {};
-    /// It has a name, or an agent that can list a store without one.
+    /// The store has a name, or has an agent that can list a store without a name.
     bool canBeDiscovered = true;
-    /// The rows of sb_store_locks, by agent. Empty if none has a lock file.
+    /// The rows of sb_store_locks, by agent. Empty if no agent of the store has a lock file.
     QJsonObject locks = {};
-    /// Secrets that its last automatic discovery has found. 0 if that has failed.
+    /// How many secrets the store's last automatic discovery has found. 0 if that discovery has
+    /// failed.
     int lastFound = 0;
     domain::NamingFacts naming = {};
 };
 
-/// A store with automatic discoveries, of which none waits or runs.
+/// A store that has automatic discoveries switched on, and no such discovery queued or running.
 struct IdleStore
 {
     QUuid id = {};
     std::optional<int> ownIntervalSeconds = {};
     /// As in StoreRow.
     int lastFound = 0;
-    /// Since the last one was queued. Unset if there was none for its default mount, or if no agent
-    /// has taken it.
+    /// Time since the last automatic discovery was queued. Unset if there was none, if that
+    /// discovery was for another default mount, or if it has expired before any agent tried it.
     std::optional<std::chrono::milliseconds> idleFor = {};
 };
 
@@ -45,19 +47,21 @@ struct IdleStore
 struct DueStore
 {
     api::Store store = {};
-    /// An online agent that can list it.
+    /// An online agent that can list the store.
     QUuid agentId = {};
 };
 
 namespace stores {
 
-/// Returns the stores for which the agent reports another default mount than the one that counts.
-/// Each has the agent's as `reportedMount`.
+/// Returns the stores for which the agent reports another default mount than the server has stored.
+/// `reportedMount` of each store is the mount that the agent reports.
 [[nodiscard]] std::vector<api::Store> listOtherMountsOf(Transaction &tx, const QUuid &agentId);
-/// Gives each store without a default mount the one that all its agents report. Returns them.
+/// Gives each store without a default mount the mount that all its agents report. Returns the
+/// stores that have got a mount.
 [[nodiscard]] std::vector<api::Store> acceptFirstMounts(Transaction &tx);
 
-/// Whoever changes many secrets of a store locks it first, so that two of them cannot deadlock.
+/// Locks the store's row. A transaction that changes many secrets of a store calls this first, so
+/// that two such transactions cannot deadlock.
 [[nodiscard]] std::optional<api::Store> lock(Transaction &tx, const QUuid &id);
 
 /// Also finds a forgotten store.
@@ -67,7 +71,8 @@ namespace stores {
                                           bool withForgotten = false);
 /// Oldest first, without forgotten ones.
 [[nodiscard]] std::vector<StoreRow> listAll(Transaction &tx);
-/// By the word of the health, without forgotten stores. Unlike `listAll`, it counts no secrets.
+/// Counts the stores for each word of api::StoreHealth, without forgotten stores. Unlike `listAll`,
+/// this function counts no secrets.
 [[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
 [[nodiscard]] std::vector<IdleStore> listIdle(Transaction &tx);
 /// Returns those of the stores `ids` that an agent can list now, at most one for each agent.
@@ -78,7 +83,8 @@ void setDiscovery(Transaction &tx, const QUuid &id, bool isOn, std::optional<int
 void setDefaultMount(Transaction &tx, const QUuid &id, const QString &mount);
 /// Records the end of a discovery.
 void noteDiscovery(Transaction &tx, const QUuid &id, bool hasSucceeded, const QString &note);
-/// Hides the store. It keeps its names.
+/// Marks the store as forgotten, which hides the store from lists. The store keeps its name and
+/// aliases.
 void forget(Transaction &tx, const QUuid &id);
 
 } // namespace stores

@@ -13,8 +13,9 @@ bool store_upgrade::isDone(Transaction &tx)
 
 std::vector<NameAfterUpgrade> store_upgrade::listNames(Transaction &tx)
 {
-    // A name has reached the stores without a name, and those of agents with it in their scope. A
-    // store without a name may now be any other whose agent is as old.
+    // Before the upgrade, a request with a name could reach a store without a name, or the store of
+    // an agent with that name in its scope. A store without a name that no agent serves now may be
+    // the same as any store whose agent already existed when the row without a name was created.
     static const QString listAll = uR"(
         WITH used AS (
             SELECT provider_type, name FROM store_rules

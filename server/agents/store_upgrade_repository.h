@@ -1,5 +1,5 @@
-// What migrations have made of the names of stores, and of their agents. Only true right after
-// them.
+// What the migrations have decided about the names of stores, and about the stores of agents. The
+// results are only true right after the migrations.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -8,13 +8,14 @@
 
 namespace sb::storage {
 
-/// A name that has meant another store, or may have. Empty names are those of stores without one.
+/// Before the upgrade, requests for `name` have reached `store`, or may have. An empty text stands
+/// for the store without a name.
 struct NameAfterUpgrade
 {
     QString providerType = {};
     QString name = {};
     QString store = {};
-    /// Otherwise requests for the name wait.
+    /// `name` is now an alias of `store`. Otherwise requests for `name` wait.
     bool isAlias = false;
 };
 
@@ -22,7 +23,8 @@ namespace store_upgrade {
 
 [[nodiscard]] bool isDone(Transaction &tx);
 [[nodiscard]] std::vector<NameAfterUpgrade> listNames(Transaction &tx);
-/// Counts the executed requests that name no store, and have got none.
+/// Counts the executed requests that name no store, and to which the migrations could not give a
+/// store.
 [[nodiscard]] qint64 countWithoutStore(Transaction &tx);
 /// Returns the name and the note of each agent that has lost a store and has not reported since.
 [[nodiscard]] QStringList listEndedTies(Transaction &tx);

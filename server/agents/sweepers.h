@@ -5,8 +5,9 @@
 
 namespace sb::sweepers {
 
-/// Marks agents as stale when they have sent no heartbeat for a while. For agents that never sent
-/// one, the time counts from their creation.
+/// Marks agents as stale that have sent no heartbeat for `staleAfter`. For an agent that has never
+/// sent a heartbeat, the time counts from the agent's creation. Also revokes agents whose enrolment
+/// token has expired unused.
 void addAgentSweepers(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                       std::chrono::seconds staleAfter, std::chrono::milliseconds interval);
 

@@ -65,7 +65,8 @@ void MetricsCollector::collect()
 {
     try {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
-        // After a failure, the totals are still due. So the age of the figures shows it.
+        // If the totals cannot be read, they stay due, and no figure is renewed until they can. So
+        // the metric sb_database_figures_age_seconds also shows a failure of the totals.
         if (const auto now = std::chrono::steady_clock::now(); now >= m_totalsDueAt) {
             m_totals = storage::stats::readTotals(tx);
             m_totalsDueAt = now + m_totalsInterval;

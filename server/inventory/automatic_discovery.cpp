@@ -27,8 +27,9 @@ constexpr std::size_t perListing = 60;
 /// Its agent may be gone. A new job can go to another.
 constexpr auto maxWait = 10min;
 
-/// Only some agents can list a store without a name. So such a job is for one that is known to. A
-/// place with the name of a secret gets an inspection.
+/// Only some agents can list a store without a name. So the job for such a store goes to `agentId`,
+/// which must be one of these agents. If `place` has the path of a secret, the job is an
+/// inspection.
 api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUuid &agentId,
                      const QString &knownVersion = {})
 {

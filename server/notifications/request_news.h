@@ -23,7 +23,8 @@ struct News
     QString next = {};
     bool isProduction = false;
     std::vector<Line> facts = {};
-    /// Those of a mail about one request. They stand above its link. Others are among `facts`.
+    /// Warnings that a mail about one request shows above its link. Other messages have their
+    /// warnings among `facts`.
     std::vector<ToldWarning> warnings = {};
 };
 

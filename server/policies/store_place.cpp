@@ -40,7 +40,7 @@ bool missesTarget(const ScopeTarget &bare, const std::vector<EnvironmentClaim> &
     });
 }
 
-bool missesPolicy(const ScopeTarget &bare, const api::Policy &policy)
+bool missesStoreNameOfPolicy(const ScopeTarget &bare, const api::Policy &policy)
 {
     return policy.selector.contains(clusterKey) &&
            !bare.storeNames.contains(policy.selector.at(clusterKey));

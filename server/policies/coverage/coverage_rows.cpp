@@ -80,11 +80,13 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceWays &ways)
     return row;
 }
 
-/// By prefix. A class with the rules of its parent has no row of its own.
+/// Returns the rows by their prefixes. A PathClass with the same rules as its parent class counts
+/// in the parent's row.
 std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleStore &store,
                                             const SecretArea &area)
 {
-    // Beyond that, a folder that looks like production marks the row around it.
+    // A folder that looks like production gets a row of its own, up to this number of rows. After
+    // that, the enclosing row is marked instead.
     constexpr std::size_t maxRowsForHints = 2000;
     const bool isProduction =
         api::endOfProduction(store.name + u'/' + area.mount.value_or(QString())) > 0;
@@ -126,15 +128,16 @@ void addCoverageRows(const RuleIndex &index, const RuleStore &store, const Secre
         if (row.looksLikeProduction)
             row.note = (u"Looks like production. "_s + row.note).trimmed();
     }
-    // “Everything else” follows what it leaves out.
+    // The row “(everything else)” goes last, after the rows of the folders that it excludes.
     if (rows.contains(QString())) {
         const auto first = all.end() - std::ssize(rows);
         std::rotate(first, first + 1, all.end());
     }
 }
 
-/// A policy for the whole default mount looks like one for the store, because discoveries list no
-/// other mount by themselves. Empty if the other mounts have no weaker rules.
+/// Returns a warning if the other mounts of the store have weaker rules than the default mount,
+/// else an empty text. Automatic discoveries list only the default mount, so a policy for that
+/// mount seems to cover the whole store.
 QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleStore &store)
 {
     if (!store.defaultMount)
@@ -170,7 +173,8 @@ QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
     return gaps;
 }
 
-/// Counts the secrets of each folder, and under the empty text all of them.
+/// Counts the secrets below each folder. The entry for the empty text counts all secrets of the
+/// area.
 QHash<QString, int> folderCounts(const SecretArea &area, bool hasSlashes)
 {
     QHash<QString, int> counts;
@@ -226,7 +230,7 @@ std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &ch
             return other.place == check.place && other.state == check.state &&
                    other.correction == check.correction;
         });
-        // A finding of the lint belongs to one policy.
+        // The check of a policy is never dropped, because the lint reports each policy by itself.
         if (same == told.end() || check.kind == api::RuleKind::Policy)
             told.push_back(check);
         else
@@ -266,7 +270,8 @@ api::FolderList foldersOf(const RuleSet &rules, const std::vector<SecretArea> &s
                           const Caller &caller, const QString &search, std::size_t limit)
 {
     const RuleIndex index(rules, rules, caller);
-    // Those that look like production have `false`, and so come first.
+    // The first part of the key is false for folders that look like production, so these folders
+    // come first.
     std::map<std::pair<bool, QString>, api::SecretFolder> sorted;
     for (const SecretArea &area : secrets) {
         const auto store = std::ranges::find(rules.stores, area.storeId, &RuleStore::id);

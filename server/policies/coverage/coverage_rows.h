@@ -5,16 +5,17 @@
 
 namespace sb::domain {
 
-/// Only such a caller learns that a rule covers nothing.
+/// Whether the caller may list every secret. Only such a caller learns that a rule covers no
+/// secret.
 [[nodiscard]] bool listsAllSecrets(const Caller &caller);
 
-/// Returns the secrets that the caller may list. Everything that a caller learns is worked out from
-/// these alone, so no answer depends on the others.
+/// Returns the secrets that the caller may list. Every answer to the caller is worked out from
+/// these secrets alone, so no answer reveals another secret.
 [[nodiscard]] std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rules,
                                                       std::vector<SecretArea> secrets);
 
-/// One wrong path is often in a policy, a target and a grant. The first check then names the
-/// others.
+/// One wrong path is often in a policy, a target and a grant. Drops the checks of targets and
+/// grants that repeat an earlier check, and names their rules in the text of the earlier check.
 [[nodiscard]] std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &checks);
 
 /// `secrets` are those that the caller may list.

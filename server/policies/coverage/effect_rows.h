@@ -5,8 +5,9 @@
 
 namespace sb::domain {
 
-/// `secrets` are those that the caller may list, in the stores of `before`. Leaves `paths` empty.
-/// `keptRules` names no requests, and is not yet among the lines.
+/// `secrets` are the secrets that the caller may list, with the stores that they have in `before`.
+/// In the result, `paths` is empty. `keptRules` is a general sentence without IDs of requests, and
+/// is not yet among `lines`.
 [[nodiscard]] api::Effect effectOf(const RuleSet &before, const RuleSet &after,
                                    const std::vector<SecretArea> &secrets, const Caller &caller);
 

@@ -31,7 +31,8 @@ ScopeTarget placeUnder(const RuleSet &rules, const RuleIndex &index, const Scope
     return index.withOwner(std::move(place));
 }
 
-/// An access reveals nothing more once its secret has another environment.
+/// Whether the secret now has another environment. A timed access reveals no more values after such
+/// a move.
 bool endsAccess(const ScopeTarget &submitted, const ScopeTarget &now)
 {
     return submitted.projectId != now.projectId || submitted.environment != now.environment ||

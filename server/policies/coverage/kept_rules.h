@@ -1,4 +1,5 @@
-// A request keeps the workflow of its submission, so a stricter rule does not reach it.
+// A request keeps the workflow of its submission, so a stricter rule does not apply to open
+// requests.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -12,12 +13,12 @@ struct OpenRequest
     QUuid id = {};
     api::RequestType type = api::RequestType::Patch;
     bool isRunningAccess = false;
-    /// As at the submission.
+    /// The place that the request got at its submission.
     ScopeTarget place = {};
 };
 
-/// Names the requests that would get stricter rules from the change if they were new. Empty if
-/// there are none.
+/// Returns a sentence that names the open requests which would get stricter rules if they were
+/// submitted after the change. Empty if there are no such requests.
 [[nodiscard]] QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
                                         const std::vector<OpenRequest> &requests);
 

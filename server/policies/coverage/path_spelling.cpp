@@ -53,8 +53,8 @@ QStringList editsAt(SortedPaths sorted, const QString &typed, qsizetype at, bool
     const QString start = typed.first(at);
     const QChar own = typed[at];
     const QString end = typed.sliced(at + 1);
-    // Without its last letter, or with another one, almost any prefix would match something. And
-    // without its slash, a folder would cover its neighbours.
+    // Almost any prefix would match some path if its last letter were dropped or replaced. And a
+    // folder without its closing slash would also cover the folders whose names begin alike.
     const bool isFixed =
         own.isDigit() || (end.isEmpty() && (own.isLetter() || (own == u'/' && withFolders)));
     QStringList edits;
@@ -76,14 +76,15 @@ QString withOneEdit(SortedPaths sorted, const QString &plain, bool withFolders)
         return {};
     if (QString known = inKnownCase(sorted, plain); !known.isEmpty())
         return known;
-    // A slash behind the whole name of a secret.
+    // The text may be the whole path of a secret, followed by a slash.
     if (plain.endsWith(u'/') && std::binary_search(sorted.begin(), sorted.end(), plain.chopped(1)))
         return plain.chopped(1);
 
     qsizetype matching = 0;
     while (matching + 1 < plain.size() && !pathsBelow(sorted, plain.first(matching + 1)).empty())
         ++matching;
-    // The wrong letter is the first that no path has, unless it leads a short way into another one.
+    // The wrong letter is usually the first one that no path has at that position. But a wrong
+    // letter can match another path by chance, so the two letters before are tried, too.
     for (qsizetype at = matching; at >= std::max<qsizetype>(0, matching - 2); --at) {
         for (const QString &edit : editsAt(sorted, plain, at, withFolders)) {
             if (!edit.isEmpty() && !pathsBelow(sorted, edit).empty())

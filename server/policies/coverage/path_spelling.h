@@ -10,9 +10,10 @@ namespace sb::domain {
 /// Whether names in this type of store can have a slash.
 [[nodiscard]] bool hasFolders(const QString &providerType);
 
-/// Returns a prefix of some of the paths that is near to `typed`, or an empty text. Near is another
-/// letter case, one wrong letter, a star or a space at the end, or backslashes. Another digit is
-/// not: `team-8/` is no mistake because `team-7/` exists.
+/// Returns a text that is near to `typed` and begins at least one of the sorted paths, or an empty
+/// text. Near means that `typed` has another letter case, one wrong letter, a star or a space at
+/// the end, or backslashes. Another digit is not near: that `team-7/` exists does not make
+/// `team-8/` a mistake.
 [[nodiscard]] QString respelledPrefix(std::span<const QString> sorted, const QString &typed,
                                       bool withFolders);
 

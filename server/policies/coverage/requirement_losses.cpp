@@ -38,7 +38,7 @@ QStringList lostVotes(const Workflow &before, const Workflow &after, bool isRead
     if (!keepsApprovals(before, after))
         losses.append(
             u"needs %1 instead of %2"_s.arg(api::needsText(after), api::needsText(before)));
-    // The rest makes no difference where nobody has to approve.
+    // The following settings make no difference if one of the workflows needs no approval.
     if (api::approvalsNeeded(before) == 0 || api::approvalsNeeded(after) == 0)
         return losses;
     if (after.allowSelfApproval && !before.allowSelfApproval)
@@ -61,7 +61,8 @@ QStringList lossesOf(const Workflow &before, const Workflow &after, api::Request
         return {};
     const bool isRead = type == api::RequestType::Read;
     QStringList losses = lostVotes(before, after, isRead);
-    // Voters need the login, and so does a reveal.
+    // A fresh login is needed to vote and to reveal. So the setting does not matter for a change
+    // without approvers.
     const bool neededLogin =
         before.freshLoginSeconds > 0 && (isRead || api::approvalsNeeded(before) > 0);
     if (neededLogin &&

@@ -13,7 +13,8 @@ void sortPaths(std::vector<QString> &paths)
 
 std::span<const QString> pathsBelow(std::span<const QString> sorted, const QString &prefix)
 {
-    // Each rule is tried on each store, and most have nothing near its prefix.
+    // A quick exit: each rule is tried on each store, and in most stores no path is near the rule's
+    // prefix.
     if (sorted.empty() || sorted.back() < prefix ||
         QStringView(sorted.front()).left(prefix.size()) > prefix)
         return {};
@@ -27,7 +28,7 @@ std::vector<PathClass> classesOf(QStringList prefixes, std::span<const QString> 
 {
     prefixes.sort();
     std::vector<PathClass> classes(1);
-    // `at` is the last class that is sorted before the text.
+    // Returns the class of `text`. `at` is the last class whose prefix does not sort after `text`.
     const auto classOf = [&](const QString &text, std::size_t at) {
         while (at > 0 && !text.startsWith(classes[at].prefix))
             at = classes[at].parent;

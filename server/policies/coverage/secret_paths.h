@@ -16,12 +16,14 @@ void sortPaths(std::vector<QString> &paths);
 [[nodiscard]] std::span<const QString> pathsBelow(std::span<const QString> sorted,
                                                   const QString &prefix);
 
-/// The paths that begin with one prefix, and with no longer one. No rule with one of these prefixes
-/// can tell them apart, or from the prefix itself.
+/// The paths that begin with one of the rules' prefixes, and with no longer one. Each rule treats
+/// all paths of a class like the prefix itself, so one look at the prefix decides for the whole
+/// class.
 struct PathClass
 {
     QString prefix = {};
-    /// The position of the class with the next shorter prefix, which stands before this one.
+    /// The position of the class with the longest prefix that begins this class's prefix. A parent
+    /// stands before its children.
     std::size_t parent = 0;
     std::vector<QString> paths = {};
 };

@@ -35,7 +35,8 @@ QString whyNoDelete(const DeleteFacts &secret)
     return {};
 }
 
-/// Lacks the emergency role, which no delete has and every restore keeps.
+/// Returns the requirements by which a delete and its restore are compared. The emergency role is
+/// left out: a delete never has that role, so a restore that has it would always look weaker.
 api::Workflow requirementsIn(const Snapshot &rules)
 {
     return {.minApprovers = rules.minApprovers,
@@ -96,7 +97,8 @@ void bindRestore(AccessRequest &restore, const AccessRequest &deletion)
     restore.hasWeakerRule =
         !lossesOf(requirementsIn(deletion.snapshot), requirementsIn(today), RequestType::Patch)
              .isEmpty();
-    // Rules are often removed together with a retired service. Its values must not return unseen.
+    // Rules are often removed together with a retired service. The service's secret must not come
+    // back without an approval.
     if (restore.hasWeakerRule && approvesItself(today)) {
         today.minApprovers = 1;
         today.allowSelfApproval = deletion.snapshot.allowSelfApproval;

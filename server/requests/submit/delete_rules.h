@@ -26,12 +26,16 @@ struct DeleteFacts
     bool hasAbleAgent = false;
 };
 
-/// Returns WrongState with the reason and the way out.
+/// Returns WrongState if the secret cannot be deleted. The message says why, and what to do
+/// instead.
 [[nodiscard]] core::Result<void> checkCanBeDeleted(const DeleteFacts &secret);
 
-/// Binds a new delete to the version that its voters will see. The snapshot has today's rules.
+/// Binds a new delete to the version that its voters will see, and removes the emergency role from
+/// its snapshot. The snapshot must already have today's workflow.
 void bindDelete(AccessRequest &request, const KnownVersion &version);
-/// The same for a new restore of `deletion`.
+/// Binds a new restore to the version that `deletion` has deleted. The snapshot of the restore must
+/// already have today's workflow. If that workflow is weaker than the workflow of `deletion`, the
+/// restore needs at least one approval.
 void bindRestore(AccessRequest &restore, const AccessRequest &deletion);
 
 /// Returns the version that an agent has deleted, or may have deleted.

@@ -42,15 +42,16 @@ bool hasSameOwner(const AccessRequest &request, const ScopeTarget &place,
                   const storage::SecretContext &context)
 {
     const auto *claim = domain::winningClaim(context.claims, place.location);
-    // A target shows the name that its store has today. Before a merge, it may have had another.
+    // A target has today's name of its store, which a merge may have changed. So comparing the
+    // claims of both places is enough only if the winning target names no store.
     if ((!claim || !claim->target.clusterName) &&
         claim == domain::winningClaim(context.claims, domain::placeOf(request).location))
         return true;
     return isOwnerOfRequest(claim, request);
 }
 
-/// A request keeps the rules of its submission. So a change of the policies since then counts only
-/// if it has to do with the store.
+/// A request keeps the workflow of its submission. So the place may have another workflow today,
+/// but only if the former place has that workflow too, and no rule names the new store.
 bool hasSameWorkflow(Transaction &tx, const AccessRequest &request, const ScopeTarget &place)
 {
     const auto rules = storage::workflows::listWithPolicies(tx);
@@ -80,8 +81,10 @@ bool fitsTodaysRules(Transaction &tx, const AccessRequest &request, const ScopeT
            domain::checkMayRequest(*requester, place).has_value();
 }
 
-/// With a name of the store, or none, each grant that has covered the former place also covers this
-/// one. `isStoreOfSecret`: the store is known without the name in the request.
+/// Returns the place of the request in its store, or the reason why the request must fail. If the
+/// request names that store or no store, grants need no new check: each grant that has covered the
+/// former place also covers the new place. `isStoreOfSecret`: the store comes from the secret's
+/// row, not from the name in the request.
 Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
                                 const storage::SecretContext &context, bool isStoreOfSecret)
 {
@@ -95,7 +98,7 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     const NamedSecret named{.location = seen.location,
                             .owner = {.projectId = seen.projectId, .environment = seen.environment},
                             .type = request.type};
-    if (missesItsRule(tx, named, place, context))
+    if (missesStoreNameOfRule(tx, named, place, context))
         return failure(core::ErrorCode::ClusterAmbiguous,
                        u"The store of this request is known now, and has no name. A policy or "
                        "target for the secret names a store that does not exist. Nothing was "
@@ -112,8 +115,9 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     if (!hasSameWorkflow(tx, request, place))
         return unplaceable(u"The store of this request is known now, and there another workflow "
                            "applies."_s);
-    // A name can mean a store that does not have it, but only while no rule uses the name. The
-    // request may owe its environment, workflow or grant to such a rule that is gone now.
+    // The name in a request can mean a store with another name, but only while no rule uses the
+    // request's name (sb_store_called). Such a rule may have existed at the submission, and have
+    // given the request its environment, workflow or grant.
     if (!isStoreOfSecret && request.clusterName &&
         !place.storeNames.contains(*request.clusterName) &&
         !fitsTodaysRules(tx, request, place, context))
@@ -135,8 +139,8 @@ AuditEvent placeAt(Transaction &tx, AccessRequest request, const ScopeTarget &pl
                         {{u"store_id"_s, core::toText(place.storeId.value())}});
 }
 
-/// Returns nullopt if the request or the stores have changed since it was listed, or if it can no
-/// longer be stopped.
+/// Returns nullopt if the request or the stores have changed since the request was listed, or if
+/// the request can no longer be stopped.
 std::optional<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
 {
     // A rename or merge would not see the place that the request gets here.

@@ -1,5 +1,6 @@
-// Gives a request its store if it had none at its submission, or if its store was merged. Its
-// voters have then seen another place, so the new one must make no difference to its rules.
+// Gives a request its store if the request had none at its submission, or if its store was merged.
+// The voters have then seen another place. So the request fails unless the new place has the same
+// environment and workflow.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -9,8 +10,9 @@
 
 namespace sb::services {
 
-/// Places or fails each open request for which there are stores now, each in its own transaction.
-/// With `status`, only such requests. Returns their number.
+/// Places or fails each open request without a store whose type has stores now, each in its own
+/// transaction. With `status`, only requests in that status. Returns how many requests were placed
+/// or have failed.
 int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                          const std::optional<domain::RequestStatus> &status);
 

@@ -21,7 +21,7 @@ using storage::Transaction;
 
 namespace {
 
-/// Lists show so much of an ID. A shorter text is more likely a word, such as `cafe`.
+/// Lists show this many characters of an ID. A shorter text is more likely a word, such as `cafe`.
 constexpr qsizetype minSecretIdLength = 8;
 
 std::vector<PlacedSecret> listableAmong(Transaction &tx, const domain::Caller &caller,
@@ -49,7 +49,7 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
         return listableAmong(tx, caller, storage::secret_names::findPresent(tx, readings));
     };
     std::vector<PlacedSecret> secrets;
-    // Vault encodes nothing in the names that it prints.
+    // Vault prints `MOUNT/PATH` without any escaping, so the path is read as it stands.
     if (api::hasMounts(target.providerType))
         secrets = present(api::readTypedPath({.path = target.effectiveRef}).withMount);
     const auto parts = api::readSecretName(target.effectiveRef);
@@ -175,7 +175,8 @@ private:
         return severalReadings(others);
     }
 
-    /// No secret that the caller may list has the path. It may begin with a mount, then.
+    /// For a path at which the caller may list no present secret. The path may then begin with a
+    /// mount, as names in Vault do.
     Result<api::ResolvedSecret> withVaultReadings(const api::NameParts &parts,
                                                   const std::vector<api::NamedStore> &stores,
                                                   const std::vector<PlaceInStore> &literal) const
@@ -190,7 +191,7 @@ private:
             std::vector<PlaceInStore> places = placesOf(reading, stores);
             bool fits = false;
             for (const PlaceInStore &one : places) {
-                // Who may not list cannot be told whether the secret is there.
+                // A caller who may not list the place must not learn whether the secret exists.
                 const bool isBlind = !mayList(one.place);
                 if (isBlind ? one.place.isDefaultMount && mayUse(one.place)
                             : one.candidate.holding == domain::Holding::Has) {
@@ -217,7 +218,8 @@ private:
 
     Result<api::ResolvedSecret> chosenAmong(const std::vector<PlaceInStore> &places) const
     {
-        // The name alone says this place, so the answer tells nothing about the store's content.
+        // With one possible place, the answer follows from the name alone, and tells nothing about
+        // the store's content.
         if (places.size() == 1)
             return resolvedIn(places.front());
         std::vector<const PlaceInStore *> usable;

@@ -10,8 +10,8 @@ namespace sb::services {
 /// `text` may also be Vault's name of a secret, or at least 8 characters of its ID. Returns
 /// InvalidTarget, ClusterAmbiguous if several readings fit, or NotFound.
 ///
-/// Like a submission, it chooses among the stores in which the caller may use the secret. All else
-/// depends only on secrets that the caller may list.
+/// Like a submission, this function chooses among the stores in which the caller may request or
+/// list the secret. Apart from that, the result depends only on secrets that the caller may list.
 [[nodiscard]] core::Result<api::ResolvedSecret> resolveSecretName(const UnitOfWork &unitOfWork,
                                                                   const domain::CallContext &call,
                                                                   const QString &text);

@@ -11,8 +11,8 @@ namespace sb::storage {
 
 namespace placements {
 
-/// Lists those for which there are stores now, oldest first, without those whose job an agent
-/// holds. The rows are not locked.
+/// Lists the open requests without a store that can be placed or failed now, oldest first. Leaves
+/// out requests whose job an agent holds. The rows are not locked.
 [[nodiscard]] std::vector<QUuid> list(Transaction &tx,
                                       const std::optional<domain::RequestStatus> &status);
 /// Returns the store that the secret of the request has, if any.

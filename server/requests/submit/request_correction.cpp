@@ -30,7 +30,8 @@ namespace {
 /// For the audit trail, a correction is a withdrawal and a submission.
 const QString withdrawalAction = u"request.cancel"_s;
 
-/// To keep such a key is to ask for it again.
+/// Whether somebody has yet to enter the value of the key. A correction that keeps such a key asks
+/// for the value again.
 bool waitsForKey(const AccessRequest &request, const QString &key)
 {
     return std::any_of(
@@ -65,14 +66,15 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
     const auto corrected = findCorrectable(tx, call, submission.correctsId.value());
     if (!corrected)
         return failure(corrected);
-    // The wraps of a read are what an agent has found in the store.
+    // The wraps of a read hold values from the store, which a correction must not keep.
     const auto stored = corrected->isPatch() ? storage::wraps::listByRequest(tx, corrected->id)
                                              : std::vector<SecretWrap>();
     std::vector<SecretWrap> kept;
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
-        // Its sealed bytes would become the value.
+        // The values of a signed request are sealed for the agent. If one were kept, the agent
+        // would write the sealed bytes as the value.
         if (corrected->isSigned())
             return failure(core::ErrorCode::InvalidValue,
                            lock::notPossibleText.arg(u"Keeping a value"_s), value.pointer);
@@ -128,8 +130,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
-        // Whoever holds the requester's login need not know the value, and could otherwise send it
-        // to a secret that they can read.
+        // Somebody with the requester's login may not know the kept value. Without this check, that
+        // person could send the value to a secret that they can read.
         if (keptKeys.isEmpty() && storage::secret_identity::mainIdOf(
                                       tx, corrected->secretId.value()) != correction.secretId)
             return failure(core::ErrorCode::InvalidValue,

@@ -26,8 +26,9 @@ public:
     [[nodiscard]] core::Result<std::vector<SubmittedValue>>
     openKept(const domain::CallContext &call, const Submission &submission) const;
 
-    /// Withdraws the corrected request in the transaction that then stores `correction`. Checks
-    /// everything again under the lock, and that kept values stay at their secret.
+    /// Withdraws the corrected request in the transaction that then stores `correction`. Locks the
+    /// corrected request, and checks again that the caller may correct it. Refuses kept values if
+    /// `correction` is for another secret.
     [[nodiscard]] core::Result<AuditEvent> withdraw(storage::Transaction &tx,
                                                     const domain::CallContext &call,
                                                     const Submission &submission,

@@ -35,7 +35,8 @@ Result<void> completeDelete(storage::Transaction &tx, const domain::Caller &call
             domain::bindRestore(request, *deletion);
         return may;
     }
-    // The answer tells whether the secret exists, and its version.
+    // The answer to a delete reveals whether the secret exists, and its version. So the caller
+    // needs secret.list.
     if (!domain::mayListSecret(caller, found.place))
         return auditedRefusal(
             {.code = core::ErrorCode::MissingPermission,

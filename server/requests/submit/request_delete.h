@@ -1,4 +1,4 @@
-// What the submission of a delete or of a restore adds to that of any change.
+// The steps that the submission of a delete or restore needs beyond the steps of any change.
 #pragma once
 
 #include "server/inventory/secret_state.h"

@@ -91,7 +91,8 @@ void warnOfRefusal(const QString &code, const QString &refusal, api::RequestPrev
     preview.warningTexts.prepend(domain::withDoubledBraces(refusal));
 }
 
-/// The submission would be refused, but only after its values have been entered and sent.
+/// Warns if the lock files allow no such request. Otherwise the requester would learn that only
+/// after entering and sending the values.
 void warnOfLocks(const SecretPlace &found, api::RequestType type, api::RequestPreview &preview)
 {
     const auto allowed = domain::checkIsInLocks(found.locks, found.place.location, type);
@@ -209,7 +210,8 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
         preview.value.isLocked = found->isLocked;
         const auto named =
             draft.projectId || draft.environment ? namedPlace(tx, call.actor, *sent, draft) : found;
-        // No workflow applies to a request that would be refused. Its keys are still worth a look.
+        // A request with a wrong project or environment would be refused, so the preview shows no
+        // workflow. The preview still shows the keys.
         if (named)
             addRules(tx, named->place, draft.type, preview.value);
         return preview;

@@ -6,8 +6,8 @@
 
 namespace sb::services {
 
-/// Also asks an agent for the keys, if the secret has a row. Returns the errors of a submission
-/// about its place, and MissingPermission unless secret.list covers the secret.
+/// Also asks an agent for the names of the keys, if the secret has a row. Returns the errors of
+/// findPlace, and MissingPermission unless the caller has secret.list for the secret.
 [[nodiscard]] core::Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                                                const domain::CallContext &call,
                                                                const api::PlacedDraft &draft);

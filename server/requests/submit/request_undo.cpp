@@ -68,8 +68,8 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.clusterName = undone->clusterName;
         undo.projectId = undone->projectId;
         undo.environment = undone->environment;
-        // The environment is gone, or another one has claimed the secret. Then the rules are those
-        // of any request for it.
+        // The environment of the undone request may be gone, or another environment may have
+        // claimed the secret. The undo then gets the rules of any new request for the secret.
         if (!m_submission.resolve(tx, undo)) {
             undo.projectId.reset();
             undo.environment.reset();

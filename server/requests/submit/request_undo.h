@@ -1,5 +1,6 @@
-// Asks for the keys of an executed patch as they were before it. The undo is a request like any
-// other, without values: an agent takes them from the version that the patch has replaced.
+// Requests that the keys of an executed patch get their earlier values back. The undo is a request
+// like any other, but has no values: an agent takes the values from the version that the patch has
+// replaced.
 #pragma once
 
 #include "server/requests/submit/request_submission.h"
@@ -18,8 +19,8 @@ public:
     [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
                                                          const QUuid &id) const;
 
-    /// Of `wanted`, only the justification, the time, the corrected request and `overwriteNewer`
-    /// count. Returns the errors of `preview` and of RequestSubmission::submit.
+    /// Reads only `justification`, `notBefore`, `correctsId` and `overwriteNewer` of `wanted`.
+    /// Returns the errors of `preview` and of RequestSubmission::submit.
     [[nodiscard]] core::Result<domain::AccessRequest>
     submit(const domain::CallContext &call, const QUuid &id,
            const api::AccessRequest &wanted) const;

@@ -1,4 +1,5 @@
-// What is the same for the new values of a request, whoever enters them.
+// Encrypts, limits and audits the new values of a request, whether the requester or somebody else
+// enters the values.
 #pragma once
 
 #include "server/platform/crypto/kms.h"
@@ -8,15 +9,16 @@
 
 namespace sb::services {
 
-/// The Retry-After for a value without room.
+/// The Retry-After of the response when `hasRoomFor` refuses a value.
 inline constexpr int secondsUntilRoom = 60;
 
-/// Encrypts a value for its key and request. Returns Unavailable when the KMS is.
+/// Encrypts a value for its key and request. Returns Unavailable when the KMS is unavailable.
 [[nodiscard]] core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &requestId,
                                                          const QString &keyName,
                                                          const core::SecretBytes &value);
 
-/// Limits what one requester stores to 64 MiB, so that nobody can fill the database for all.
+/// Limits the stored values of one requester to 64 MiB, so that nobody can fill the database. Up to
+/// 64 KiB of new values always have room.
 [[nodiscard]] bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes);
 
 [[nodiscard]] AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds);

@@ -34,7 +34,7 @@ const QString selectStores = uR"(
 const QString matchesSecret =
     u"t.provider_type = :provider AND starts_with(:ref, t.secret_ref_prefix)"_s;
 
-/// The same in a form that an index supports.
+/// The condition `matchesSecret` in a form that can use an index.
 const QString matchesSecretByIndex = uR"(
     t.provider_type = :provider AND t.secret_ref_prefix = ANY (ARRAY(SELECT left(:ref, size) FROM generate_series(0, length(:ref)) AS size)))"_s;
 

@@ -18,7 +18,7 @@ namespace sb::storage {
 struct EnvironmentFacts
 {
     api::Word<api::EnvironmentType> type = api::EnvironmentType::Prod;
-    /// The environment claims any location.
+    /// The environment has at least one target, for whatever secret.
     bool hasTargets = false;
 };
 
@@ -31,7 +31,7 @@ struct ProjectFacts
 
 using domain::StoreFacts;
 
-/// A row with the secret's name, in any store and mount.
+/// A row of the table secrets with the same store type and path, in any store and mount.
 struct NamesakeRow
 {
     QUuid id = {};
@@ -39,7 +39,7 @@ struct NamesakeRow
     QString clusterName = {};
     std::optional<QString> kvMount = {};
     bool isPresent = false;
-    /// It is present or missing.
+    /// An agent has reported the secret as present or as missing.
     bool wasSeen = false;
 };
 
@@ -48,11 +48,11 @@ struct FirstPlace
 {
     std::optional<QUuid> storeId = {};
     bool isStoreForgotten = false;
-    /// As the request shows it.
+    /// The name of the store in the earlier request.
     std::optional<QString> clusterName = {};
-    /// That name still means the store.
+    /// `clusterName` still means the store `storeId`.
     bool isNameCurrent = false;
-    /// Only if the request has left the mount out.
+    /// The mount of the secret. Set only if the earlier request has named no mount.
     std::optional<QString> kvMount = {};
 };
 
@@ -60,11 +60,11 @@ struct SecretContext
 {
     /// The store with the ID or name that was asked for.
     std::optional<StoreFacts> meant = {};
-    /// Without that: all stores of the type, oldest first.
+    /// Only if `meant` is unset: all stores of the type that are not forgotten, oldest first.
     std::vector<StoreFacts> stores = {};
     std::vector<NamesakeRow> rows = {};
-    /// Names in the policies and targets for this type that no store has. Only read if a store
-    /// without a name may be meant.
+    /// Store names that policies and targets for this type use, but that no store has. Filled only
+    /// if `meant` or one of `stores` has no name.
     QStringList unknownNames = {};
     bool hasInspector = false;
     /// Some agent has a lock file, for whatever store.
@@ -72,11 +72,11 @@ struct SecretContext
     /// The targets of the provider whose prefix matches the reference. environment_match.h checks
     /// the other conditions.
     std::vector<domain::EnvironmentClaim> claims = {};
-    /// The projects of the claims, and the named one if it exists.
+    /// The projects of the claims, and the project that the request names, if that project exists.
     QHash<QUuid, ProjectFacts> projects = {};
 };
 
-/// With `storeId`, the name in the location does not count.
+/// With `storeId`, the store's name in `location` is ignored.
 [[nodiscard]] SecretContext findSecretContext(Transaction &tx, const domain::Location &location,
                                               const std::optional<QUuid> &storeId,
                                               const std::optional<QUuid> &namedProject);

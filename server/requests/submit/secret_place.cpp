@@ -48,8 +48,8 @@ Result<ScopeTarget> withOwner(const NamedSecret &named, ScopeTarget place,
     if (owner->environment) {
         const storage::EnvironmentFacts environment = environments.value(*owner->environment);
         owner->environmentType = environment.type;
-        // An environment that claims locations accepts only these. Otherwise its grants and rules
-        // could be used for any other location.
+        // An environment with targets accepts only the secrets that its targets claim. Otherwise a
+        // requester could use the environment's grants and rules for any other secret.
         if (!place.isOwned && environment.hasTargets)
             return failure(ErrorCode::EnvironmentMismatch,
                            u"This secret does not belong to this environment."_s,
@@ -61,7 +61,7 @@ Result<ScopeTarget> withOwner(const NamedSecret &named, ScopeTarget place,
     return place;
 }
 
-/// Returns the places that the caller covers, of all that a request for `bare` may mean.
+/// Returns the places that a request for `bare` may mean, and for which `isCovered` holds.
 std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &bare,
                                    const SecretContext &context, const Coverage &isCovered)
 {
@@ -83,7 +83,8 @@ std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &
     return places;
 }
 
-/// As coveredAt, but a named project or environment counts only where a request may name it.
+/// Like coveredAt, but ignores the project and environment of the request if `withOwner` refuses
+/// the request at `bare`.
 std::vector<ScopeTarget> requestableAt(const NamedSecret &named, const ScopeTarget &bare,
                                        const SecretContext &context, const Coverage &isCovered)
 {
@@ -140,7 +141,8 @@ domain::StoreCandidate candidateOf(const StoreFacts &store, const Location &sent
             .isUsual = &store == &context.stores.front() && store.name.isEmpty()};
 }
 
-/// The answer depends only on stores that the caller covers, so it tells nothing about the others.
+/// Chooses the store of a request that names none. Among several stores, only those count in which
+/// the caller may request the secret. So the answer tells nothing about the other stores.
 Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
                                 const SecretContext &context, const Coverage &isCovered)
 {
@@ -154,7 +156,8 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
     candidates.reserve(covered.size());
     for (const StoreFacts *store : covered) {
         candidates.push_back(candidateOf(*store, sent, context));
-        // The caller may cover only a place with a name or mount that this one lacks.
+        // The caller's grants may cover the secret only under a store name or mount that `bare`
+        // lacks. The choice must then not reveal whether this store has the secret.
         const ScopeTarget bare = placeIn(*store, sent);
         if (requestableAt(named, bare, context, isCovered).front().location != bare.location)
             candidates.back().holding = domain::Holding::NotKnown;
@@ -188,7 +191,8 @@ QString candidatesIn(const std::vector<ScopeTarget> &places, std::optional<QStri
     return core::alternatives(names.mid(0, maxNamed));
 }
 
-/// Ends each detail about a store or mount that an environment needs with those of `places`.
+/// For an error that asks for a store or mount: adds the stores or mounts of `places` to each
+/// detail, as suggestions.
 core::Failure withCandidates(core::Error error, const std::vector<ScopeTarget> &places)
 {
     for (core::ErrorDetail &fault : error.details) {
@@ -206,7 +210,8 @@ struct Given
 {
     Location sent = {};
     std::optional<QUuid> storeId = {};
-    /// The request must stay in the store of its first one, which has none and names none.
+    /// The request must go to the store of the earlier request, but the earlier request has no
+    /// store and names none.
     bool isLost = false;
     bool isNameOutdated = false;
 };
@@ -259,8 +264,10 @@ Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
     return chosenPlace(named, given.sent, context, isCovered);
 }
 
-/// Scripts pass an empty variable as the name. So it may mean a named store, but only the only one
-/// of a type that has never had a store without a name.
+/// Whether the request asks for the store without a name, and must be refused because there is
+/// none. Scripts pass an empty variable as the store's name. So an empty name may mean a named
+/// store, but only if that store is the only one of its type, and the type has never had a store
+/// without a name.
 bool missesUnnamedStore(storage::Transaction &tx, const NamedSecret &named,
                         const SecretContext &context)
 {
@@ -308,8 +315,8 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
     return places;
 }
 
-bool missesItsRule(storage::Transaction &tx, const NamedSecret &named, const ScopeTarget &bare,
-                   const SecretContext &context)
+bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
+                           const ScopeTarget &bare, const SecretContext &context)
 {
     if (!bare.storeId || bare.location.clusterName || context.unknownNames.isEmpty())
         return false;
@@ -322,7 +329,7 @@ bool missesItsRule(storage::Transaction &tx, const NamedSecret &named, const Sco
     auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, *place);
     const auto policy =
         domain::resolvePolicy(std::move(policies), workflows, *place, named.type).policy;
-    return policy && domain::missesPolicy(bare, *policy);
+    return policy && domain::missesStoreNameOfPolicy(bare, *policy);
 }
 
 Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named,
@@ -348,7 +355,7 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
         return failure(ErrorCode::ClusterAmbiguous,
                        u"This type has no store without a name. Name the store."_s,
                        u"/cluster_name"_s);
-    if (missesItsRule(tx, named, *bare, context))
+    if (missesStoreNameOfRule(tx, named, *bare, context))
         return failure(ErrorCode::ClusterAmbiguous,
                        u"A policy or target for this secret names a store that does not exist, and "
                        "the store of this request has no name. An administrator must give it that "
@@ -370,7 +377,7 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
 
 QUuid secretAt(storage::Transaction &tx, const SecretPlace &found)
 {
-    // No secret has that many rows.
+    // A limit for `completePlaces` that the rows of one path never reach.
     constexpr int allRows = 1000;
     const Location &location = found.place.location;
     const bool hasMoved = found.hasProvisionalRows && storage::secret_identity::completePlaces(

@@ -1,4 +1,5 @@
-// Turns what a request says about its secret into the whole place, and that into the secret's row.
+// Completes what a request says about its secret to a place with store, mount and environment. Then
+// finds the secret's row for that place.
 #pragma once
 
 #include "server/locks/store_locks.h"
@@ -18,17 +19,19 @@ struct SecretPlace
     std::optional<QUuid> secretId = {};
     /// An agent has listed, read or written the secret. It may be missing now.
     bool wasSeen = false;
-    /// The secret has rows that lack their mount.
+    /// The store has a row with the secret's path whose mount is not known yet.
     bool hasProvisionalRows = false;
-    /// Any online agent can tell the keys of secrets.
+    /// At least one online agent, of whatever store, can report the keys of a secret.
     bool hasInspector = false;
     /// An agent has reported that the secret needs signed orders.
     bool isLocked = false;
-    /// With only the places of the secret.
+    /// The lock files of the store's agents, with only the entries that cover this secret.
     domain::StoreLocks locks = {};
-    /// The name that was sent is that of an earlier request, and no longer means its store.
+    /// The request has the store name of an earlier request, and that name no longer means the
+    /// earlier request's store.
     bool isNameOutdated = false;
-    /// If no store has the name that was sent: the quoted names of those that the caller may use.
+    /// If the name that was sent means no store: the quoted names of the stores in which the caller
+    /// may request the secret.
     QStringList otherStores = {};
 };
 
@@ -38,12 +41,15 @@ struct NamedSecret
     /// As it was sent.
     domain::Location location = {};
     domain::ProjectEnvironment owner = {};
-    /// An undo, a repeat reveal and kept values stay at the secret of this request.
+    /// The earlier request of an undo, of a repeat reveal, or of a correction that keeps values.
+    /// The new request takes the store and mount from there, unless it names others.
     std::optional<QUuid> firstRequestId = {};
-    /// It is an undo or a repeat reveal, which cannot go anywhere else.
+    /// The request is an undo or a repeat reveal, and so must go to the store of the earlier
+    /// request.
     bool needsFirstStore = false;
     bool wantsUnnamedStore = false;
-    /// An order names the store as this agent does.
+    /// The agent that the order is for. The order has the name that this agent reports for the
+    /// store, which may not be the store's name on the server.
     std::optional<QUuid> orderAgentId = {};
     api::RequestType type = api::RequestType::Patch;
 };
@@ -51,17 +57,17 @@ struct NamedSecret
 /// Finds the store, fills in its default mount, and finds the environment. Returns
 /// ClusterAmbiguous, EnvironmentMismatch or InvalidValue.
 ///
-/// These errors reveal which secrets exist and who owns them. So it returns MissingPermission
-/// without a text unless `isCovered` holds for a place that the request may mean, and names only
-/// such places.
+/// These errors reveal which secrets exist and who owns them. So the function returns
+/// MissingPermission without a text, unless `isCovered` holds for a place that the request may
+/// mean. An error names only places for which `isCovered` holds.
 [[nodiscard]] core::Result<SecretPlace>
 findPlace(storage::Transaction &tx, const NamedSecret &named,
           const std::function<bool(const domain::ScopeTarget &)> &isCovered);
 
-/// The secret with some path in one store.
+/// The place that one path has in one store, whether or not a secret exists there.
 struct PlaceInStore
 {
-    /// With the environment that claims it.
+    /// Includes the environment that claims the place.
     domain::ScopeTarget place = {};
     domain::StoreCandidate candidate = {};
     bool isOnlyOfType = false;
@@ -76,11 +82,12 @@ struct PlaceInStore
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
 
-/// Whether a policy or target would decide about the secret if its store, which has no name, had
-/// one that no store has. Whoever wrote that rule may have meant this store.
-[[nodiscard]] bool missesItsRule(storage::Transaction &tx, const NamedSecret &named,
-                                 const domain::ScopeTarget &bare,
-                                 const storage::SecretContext &context);
+/// Whether the store of `bare` has no name, and a policy or target would decide about the secret if
+/// the store had one of `context.unknownNames`. The author of that rule may have meant this store,
+/// so the request must not get other rules.
+[[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
+                                         const domain::ScopeTarget &bare,
+                                         const storage::SecretContext &context);
 
 /// Returns the ID of the secret, and adds its row if there is none.
 [[nodiscard]] QUuid secretAt(storage::Transaction &tx, const SecretPlace &found);

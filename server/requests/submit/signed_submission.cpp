@@ -41,7 +41,8 @@ Result<std::vector<SubmittedValue>> valuesOfOrder(const lock::Order &order,
     return sealed;
 }
 
-/// The agent would refuse the order, or keep it waiting.
+/// Refuses an order that has ended or is from the future. The agent would refuse such an order, or
+/// keep it waiting.
 Result<void> checkOrderTime(const lock::Order &order, core::Timestamp now)
 {
     constexpr std::int64_t maxSkewSeconds = 300;

@@ -14,13 +14,15 @@ public:
         : m_unitOfWork(unitOfWork), m_submission(submission), m_undo(undo)
     {}
 
-    /// `sent` has the order, one signature, the sealed values, and what an order does not say.
-    /// Returns InvalidValue, NotInLock, and the errors of the other two services.
+    /// `sent` has the order, one signature, the sealed values, and the members that are no part of
+    /// an order, such as `dueAt`. Returns InvalidValue, NotInLock, and the errors of
+    /// RequestSubmission and RequestUndo.
     [[nodiscard]] core::Result<domain::AccessRequest> submit(const domain::CallContext &call,
                                                              Submission sent) const;
 
 private:
-    /// Adds what the request of an undo takes from the undone one.
+    /// Copies the versions, keys, project and environment of the undone request to `undo`. Returns
+    /// InvalidValue unless `order` undoes the order of that request.
     [[nodiscard]] core::Result<void> addUndone(const domain::CallContext &call,
                                                const lock::Order &order, Submission &undo) const;
 

@@ -1,4 +1,4 @@
-// Chooses the store of a request that names none, once, at its submission.
+// Chooses the store for a request that names no store. The choice is made once, at the submission.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,8 @@
 namespace sb::domain {
 
 enum class Holding {
-    /// An agent has listed, read or written the secret there, and it is not missing.
+    /// An agent has listed, read or written the secret in this store, and the secret is not
+    /// missing.
     Has,
     /// A complete listing has lacked the secret, and the store has never had it.
     NeverHad,
@@ -20,8 +21,8 @@ enum class Holding {
 struct StoreCandidate
 {
     Holding holding = Holding::NotKnown;
-    /// It has no name, and is the oldest of its type. Requests without a name have always gone
-    /// there.
+    /// The store has no name, and is the oldest of its type. Requests that name no store have
+    /// always gone to this store.
     bool isUsual = false;
 };
 
@@ -29,18 +30,20 @@ struct StoreCandidate
 /// or nullopt if the request must name it.
 [[nodiscard]] std::optional<std::size_t> chooseStore(const std::vector<StoreCandidate> &stores);
 
-/// The same for a name that does not say the type of its store either.
+/// A StoreCandidate for a secret's name that gives neither the store nor the store's type.
 struct TypedCandidate
 {
     QString providerType = {};
     StoreCandidate store = {};
     bool isOnlyOfType = false;
-    /// A target of an environment covers the path there.
+    /// A target of an environment covers the path in this store.
     bool isClaimed = false;
 };
 
-/// A type is out of the question if all its stores have never had the secret, and another type has
-/// the secret or the only targets for it. The rules for one type decide once only that is left.
+/// Like chooseStore, but among stores of several types. A type drops out if none of its stores has
+/// ever had the secret, while another type has the secret or only other types have targets for the
+/// path. Returns nullopt unless exactly one type is left. chooseStore decides if that type has
+/// several stores.
 [[nodiscard]] std::optional<std::size_t>
 chooseStoreOfAnyType(const std::vector<TypedCandidate> &stores);
 

@@ -1,4 +1,5 @@
-// Rules for the times that a request names: when its change is written, and when it is due again.
+// Rules for the times that a request names: when the change is written, and when the secret is due
+// for its next change.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -8,7 +9,8 @@
 
 namespace sb::domain {
 
-/// The server stores the values until then.
+/// How far ahead `not_before` may be. The server must store the values of the change until that
+/// time.
 constexpr qint64 maxDaysAhead = 30;
 
 /// Fails with 422 invalid_value at `/not_before`.
@@ -18,8 +20,8 @@ core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Times
 /// change.
 core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now);
 
-/// A change that nobody approves rests on the requester's grant alone, so its time must come before
-/// the grant ends. Fails with 422 invalid_value at `/not_before`.
+/// A change without approvers rests on the requester's grant alone. So `not_before` must come
+/// before the end of that grant. Fails with 422 invalid_value at `/not_before`.
 core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &requester);
 
 } // namespace sb::domain

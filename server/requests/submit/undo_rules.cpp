@@ -46,7 +46,8 @@ QString whyNoUndo(const AccessRequest &request)
     if (!api::factsOf(request.targetProviderType).keepsVersions)
         return u"A store of the type “%1” keeps no earlier versions, so the change cannot be "
                "undone. Request the previous values instead."_s.arg(request.targetProviderType);
-    // In the clouds, no version says that there was no secret. Vault has the version 0 for that.
+    // In a cloud store, an empty `versionBefore` means that the secret did not exist. Vault has the
+    // version 0 for that, so there an empty text means that no version was recorded.
     if (request.versionAfter.isEmpty() ||
         (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
         return u"The agent has recorded no version for this change, so it cannot be undone. "
@@ -85,10 +86,12 @@ QJsonObject undoneOf(const AccessRequest &request)
 
 bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer)
 {
-    // The agent of a locked secret never does.
+    // The agent of a locked secret never overwrites newer values, so a signed undo must not promise
+    // that.
     if (newer == NewerValues::Unknown || undo.isSigned())
         return false;
-    // Clients up to version 0.4.0 do not say what the requester has seen.
+    // Clients up to version 0.4.0 do not send `overwrite_newer`. Their undo overwrites only if
+    // somebody is warned: the requester by a failed undo, or the approvers.
     return undo.overwriteNewer.value_or(newer == NewerValues::Reported ||
                                         !approvesItself(undo.snapshot));
 }

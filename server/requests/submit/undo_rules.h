@@ -8,22 +8,25 @@
 namespace sb::domain {
 
 /// Returns MissingPermission if the actor may not request the secret, and WrongState with the
-/// reason if nobody can undo the request. The actor must be able to see it.
+/// reason if nobody can undo the request. Call this function only if the actor may see the request.
 [[nodiscard]] core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor);
 
-/// Returns AccessRequest::undone for the undo of this request, which must allow one.
+/// Returns AccessRequest::undone for the undo of `request`. `request` must have passed
+/// checkMayUndo.
 [[nodiscard]] QJsonObject undoneOf(const AccessRequest &request);
 
 /// What the server knows of values that are newer than a change.
 enum class NewerValues {
     Unknown,
     Known,
-    /// An undo has failed because of them, and has told its requester to request it again.
+    /// An earlier undo has failed because of the newer values, and has told its requester to
+    /// request the undo again.
     Reported
 };
 
-/// Returns AccessRequest::overwriteNewer for a new undo, in which that member is what the requester
-/// has sent. It is settled at the submission, so that no voter can have missed the warning.
+/// Decides whether a new undo may overwrite values that are newer than the undone change.
+/// `undo.overwriteNewer` is what the requester has sent. The submission decides this once, so that
+/// every voter sees the warning.
 [[nodiscard]] bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer);
 
 } // namespace sb::domain
