@@ -1,43 +1,43 @@
 #include "server/platform/http/api_server.h"
 
 #include "server/platform/http/client_connection.h"
+#include "server/platform/http/error_mapping.h"
+
+#include <algorithm>
 
 #include <QHttpServerRequest>
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
 #include <QHttpHeaders>
 #endif
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+#include <QHttpServerConfiguration>
+#endif
 
 namespace sb::http {
 
-namespace {
-
-using Status = QHttpServerResponder::StatusCode;
-
-#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-
-QHttpHeaders asQt(const Headers &headers)
+QByteArray headBytes(int status, const Headers &headers)
 {
-    QHttpHeaders made;
+    QByteArray bytes =
+        "HTTP/1.1 " + QByteArray::number(status) + ' ' + reasonPhrase(status) + "\r\n";
     for (const auto &[name, value] : headers)
-        made.append(name, value);
-    return made;
+        bytes += name + ": " + value + "\r\n";
+    return bytes + "\r\n";
 }
 
-/// Makes Qt write no body and no Content-Length.
-class NoBody final : public QIODevice
+ApiServer::ApiServer([[maybe_unused]] std::chrono::milliseconds idle)
 {
-public:
-    [[nodiscard]] bool isSequential() const override { return true; }
-
-protected:
-    qint64 readData(char *, qint64) override { return 0; }
-
-    qint64 writeData(const char *, qint64) override { return -1; }
-};
-
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    QHttpServerConfiguration settings;
+    // By default, Qt closes an idle connection after 15 s. It tells clients this time in a header.
+    settings.setKeepAliveTimeout(std::chrono::ceil<std::chrono::seconds>(idle));
+#if QT_VERSION >= QT_VERSION_CHECK(6, 11, 0)
+    // ClientConnection limits a body by its route, and explains the refusal. Qt's limits for a head
+    // are above those in limits.h.
+    settings.setMaximumBodySize(-1);
 #endif
-
-} // namespace
+    setConfiguration(settings);
+#endif
+}
 
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
 
@@ -47,15 +47,28 @@ bool ApiServer::handleRequest(const QHttpServerRequest &request, QHttpServerResp
     return true;
 }
 
-void ApiServer::write(QHttpServerResponder &responder, int status, const Headers &headers,
-                      const QByteArray &body)
+void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int status,
+                      Headers headers, const QByteArray &body)
 {
-    responder.write(body, asQt(headers), Status(status));
+    // Newer versions of Qt go by the request alone. They would contradict this header with
+    // `Connection: keep-alive`, or close the socket before the client has stopped sending.
+    if (std::ranges::count(headers, Headers::value_type("Connection", "close")) > 0) {
+        headers.emplace_back("Content-Length", QByteArray::number(body.size()));
+        socket.write(headBytes(status, headers));
+        socket.write(body);
+        return;
+    }
+    QHttpHeaders qtHeaders;
+    for (const auto &[name, value] : headers)
+        qtHeaders.append(name, value);
+    responder.write(body, qtHeaders, QHttpServerResponder::StatusCode(status));
 }
 
-void ApiServer::writeHead(QHttpServerResponder &responder, int status, const Headers &headers)
+// Each function of the responder also frames a body, with a length or with chunks.
+void ApiServer::writeHead(QHttpServerResponder &, QIODevice &socket, int status,
+                          const Headers &headers)
 {
-    responder.write(new NoBody, asQt(headers), Status(status));
+    socket.write(headBytes(status, headers));
 }
 
 #else
@@ -66,18 +79,18 @@ bool ApiServer::handleRequest(const QHttpServerRequest &request, QTcpSocket *soc
     return true;
 }
 
-void ApiServer::write(QHttpServerResponder &responder, int status, const Headers &headers,
-                      const QByteArray &body)
+void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int status,
+                      Headers headers, const QByteArray &body)
 {
-    Headers all = headers;
-    all.emplace_back("Content-Length", QByteArray::number(body.size()));
-    writeHead(responder, status, all);
+    headers.emplace_back("Content-Length", QByteArray::number(body.size()));
+    writeHead(responder, socket, status, headers);
     responder.writeBody(body);
 }
 
-void ApiServer::writeHead(QHttpServerResponder &responder, int status, const Headers &headers)
+void ApiServer::writeHead(QHttpServerResponder &responder, QIODevice &, int status,
+                          const Headers &headers)
 {
-    responder.writeStatusLine(Status(status));
+    responder.writeStatusLine(QHttpServerResponder::StatusCode(status));
     for (const auto &[name, value] : headers)
         responder.writeHeader(name, value);
     // Ends the head.

@@ -1,7 +1,8 @@
 // Qt's HTTP server. It reads every request that its ClientConnection let through, and writes the
-// response. No other code depends on the version of Qt.
+// response. No other code of the server depends on the version of Qt.
 #pragma once
 
+#include <chrono>
 #include <utility>
 #include <vector>
 
@@ -13,17 +14,24 @@ namespace sb::http {
 
 using Headers = std::vector<std::pair<QByteArray, QByteArray>>;
 
+/// Returns the status line and the headers, for a response that Qt's server cannot write.
+[[nodiscard]] QByteArray headBytes(int status, const Headers &headers);
+
 class ApiServer final : public QAbstractHttpServer
 {
 public:
     /// From 6.8 on, Qt sends `100 Continue` itself.
     static constexpr bool sendsContinue = QT_VERSION >= QT_VERSION_CHECK(6, 8, 0);
 
+    /// `idle` is how long a ClientConnection waits for the next request.
+    explicit ApiServer(std::chrono::milliseconds idle);
+
     /// Writes a complete response. Adds its Content-Length.
-    static void write(QHttpServerResponder &responder, int status, const Headers &headers,
-                      const QByteArray &body);
+    static void write(QHttpServerResponder &responder, QIODevice &socket, int status,
+                      Headers headers, const QByteArray &body);
     /// Writes status and headers only.
-    static void writeHead(QHttpServerResponder &responder, int status, const Headers &headers);
+    static void writeHead(QHttpServerResponder &responder, QIODevice &socket, int status,
+                          const Headers &headers);
 
 protected:
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)

@@ -452,8 +452,7 @@ void ClientConnection::checkDeadlines(Clock::time_point now)
     if (m_state == State::Handshake) {
         isLate = age > limits.handshake;
     } else if (m_state == State::Head) {
-        const auto idle = m_server.m_options.isBehindProxy ? limits.idleBehindProxy : limits.idle;
-        isLate = age > (m_call.headSize == 0 && m_hasBegun ? idle : limits.head);
+        isLate = age > (m_call.headSize == 0 && m_hasBegun ? m_server.idleTimeout() : limits.head);
     } else if (m_state == State::AwaitingRoom && age > limits.bodyRoom) {
         refuse({.code = ErrorCode::Unavailable,
                 .message = u"The server is receiving too many large bodies. Try again."_s,

@@ -59,12 +59,9 @@ Headers headersOf(const Response &response, const Request &request, bool keepAli
 /// Returns a complete response for a request that Qt's server has not read.
 QByteArray refusalBytes(const Response &response, const Request &request)
 {
-    QByteArray bytes = "HTTP/1.1 " + QByteArray::number(response.status) + ' ' +
-                       reasonPhrase(response.status) + "\r\n";
-    for (const auto &[name, value] : headersOf(response, request, false))
-        bytes += name + ": " + value + "\r\n";
-    return bytes + "Content-Length: " + QByteArray::number(response.body.size()) + "\r\n\r\n" +
-           response.body;
+    Headers headers = headersOf(response, request, false);
+    headers.emplace_back("Content-Length", QByteArray::number(response.body.size()));
+    return headBytes(response.status, headers) + response.body;
 }
 
 /// Chooses whether closing the socket resets the connection, also if the process is killed.
@@ -122,12 +119,13 @@ void ClientConnection::respond(Response response)
     if (response.secretBody && !isHead) {
         m_call.secret = response.body.leftJustified(minShared, ' ');
         headers.emplace_back("Content-Length", QByteArray::number(m_call.secret.size()));
-        ApiServer::writeHead(*m_responder, response.status, headers);
+        ApiServer::writeHead(*m_responder, m_socket, response.status, headers);
         m_socket.write(m_call.secret);
     } else if (isStream || isHead || !hasContent) {
-        ApiServer::writeHead(*m_responder, response.status, headers);
+        ApiServer::writeHead(*m_responder, m_socket, response.status, headers);
     } else {
-        ApiServer::write(*m_responder, response.status, headers, response.body);
+        ApiServer::write(*m_responder, m_socket, response.status, std::move(headers),
+                         response.body);
     }
     if (!isStream || isHead) {
         log(response.status, m_socket.bytesToWrite() - before);

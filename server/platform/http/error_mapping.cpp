@@ -28,6 +28,11 @@ KnownStatus statusThat(const std::function<bool(const KnownStatus &)> &isWanted)
 {
     using enum ErrorCode;
     static const std::vector<KnownStatus> known{
+        {200, "OK", {}},
+        {201, "Created", {}},
+        {204, "No Content", {}},
+        {303, "See Other", {}},
+        {304, "Not Modified", {}},
         {308, "Permanent Redirect", {}},
         {400,
          "Bad Request",

@@ -10,7 +10,6 @@
 namespace sb::http {
 
 [[nodiscard]] int statusOf(core::ErrorCode code);
-/// For statuses of errors, and 308.
 [[nodiscard]] QByteArray reasonPhrase(int status);
 
 /// Returns an `application/problem+json` response (RFC 9457) with code, message, request id and

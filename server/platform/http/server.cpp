@@ -23,7 +23,8 @@ constexpr int backlog = 4096;
 } // namespace
 
 Server::Server(ServerOptions options, const RouteTable &routes)
-    : m_options(std::move(options)), m_router(routes), m_bodies(m_options.limits),
+    : m_options(std::move(options)), m_router(routes), m_qtServer(idleTimeout()),
+      m_bodies(m_options.limits),
       m_dispatcher(m_options.workers, m_options.translate, m_options.onThreadEnd)
 {
     connect(&m_sweep, &QTimer::timeout, this, [this] {
@@ -58,6 +59,11 @@ QString Server::url() const
     url.setHost(serverAddress().toString());
     url.setPort(serverPort());
     return url.toString();
+}
+
+Milliseconds Server::idleTimeout() const
+{
+    return m_options.isBehindProxy ? m_options.limits.idleBehindProxy : m_options.limits.idle;
 }
 
 void Server::incomingConnection(qintptr descriptor)

@@ -112,6 +112,7 @@ protected:
 private:
     friend class ClientConnection;
 
+    [[nodiscard]] Milliseconds idleTimeout() const;
     void startHandshake(QSslSocket *socket, ClientConnection *connection);
     void forget(ClientConnection *connection);
     void finishDrain();

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void bodies_data();
     void bodies();
     void onlyTheFirstOfAPipelineRuns();
+    void responsesTellTheTruthAboutTheConnection();
     void webSocketsAreRefused();
     void noContentHasNoBody();
     void exceptionTellsNothing();
@@ -222,6 +223,20 @@ void TestHttpServer::onlyTheFirstOfAPipelineRuns()
     QCOMPARE(apart.count("HTTP/1.1 200 OK"), 1);
     QVERIFY(hasHeader(apart, "Connection: close"));
     QCOMPARE(fixture.handled.load(), 2);
+}
+
+/// Newer versions of Qt add headers about the connection.
+void TestHttpServer::responsesTellTheTruthAboutTheConnection()
+{
+    const HttpFixture fixture;
+    const QByteArray request = "GET /static HTTP/1.1\r\nHost: a\r\n\r\n";
+    const QByteArray kept = ask(fixture, request).toLower();
+    QVERIFY2(!kept.contains("close"), kept.constData());
+    QCOMPARE(kept.count("timeout="), kept.count("timeout=75\r\n"));
+    // The server closes after a pipeline, although the client has not asked for that.
+    const QByteArray closed = ask(fixture, request + request).toLower();
+    QVERIFY2(closed.contains("\r\nconnection: close\r\n"), closed.constData());
+    QVERIFY2(!closed.contains("keep-alive"), closed.constData());
 }
 
 void TestHttpServer::webSocketsAreRefused()
