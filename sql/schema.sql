@@ -1,17 +1,26 @@
 -- The schema after all migrations, for reading. Do not edit it: add a migration, and run scripts/schema.
 
+-- When a timed access ends or has ended. `first_id` is the request that has asked for the access. NULL until the first reveal starts
+-- the access.
+-- Last changed in 0069_access_for_hours.sql.
 CREATE FUNCTION sb_access_end(first_id uuid) RETURNS timestamp with time zone
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
         RETURN (SELECT a.ends_at FROM request_accesses a WHERE a.request_id = first_id);
     END $$;
 
+-- Whether a timed access runs at this moment. `first_id` is the request that has asked for the access. NULL until the first reveal
+-- starts the access. False once the access has expired or was stopped.
+-- Last changed in 0069_access_for_hours.sql.
 CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
         RETURN (SELECT NOT a.is_stopped AND a.ends_at > clock_timestamp() FROM request_accesses a WHERE a.request_id = first_id);
     END $$;
 
+-- The agents that serve a store, online or not, with the trouble that each agent reports for the store. `provider` is the store's type.
+-- Leaves out revoked agents, and agents whose last heartbeat has paused all jobs of the store.
+-- Last changed in 0119_agents_online.sql.
 CREATE FUNCTION sb_agents_at(store uuid, provider text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
@@ -22,6 +31,11 @@ CREATE FUNCTION sb_agents_at(store uuid, provider text) RETURNS TABLE(id uuid, a
     WHERE l.store_id = store AND l.is_current AND a.status <> 'revoked' AND coalesce(told.report ->> 'paused', 'patches') = 'patches'
 $$;
 
+-- Sums up sb_agents_of as a JSON object, for the warnings of a request.
+-- If an agent is online, `live` is true. With `in_detail`, further members say which abilities at least one online agent has. `trouble`
+-- is then set if every online agent reports trouble with the store.
+-- If no agent is online, `unserved` says whether agents exist, but none for this request.
+-- Last changed in 0121_deletes_and_restores.sql.
 CREATE FUNCTION sb_agents_for(store uuid, provider text, wanted text, in_detail boolean) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -46,6 +60,9 @@ BEGIN
                                           AND NOT EXISTS (SELECT FROM sb_agents_of(store, provider, wanted)));
 END $$;
 
+-- The agents that could carry out a request, online or not: the sb_agents_at of the request's store. While the request has no `store`,
+-- the function takes the store that the name `wanted` means, and adds the agents that sb_serves_unknown_store allows.
+-- Last changed in 0119_agents_online.sql.
 CREATE FUNCTION sb_agents_of(store uuid, provider text, wanted text) RETURNS TABLE(id uuid, abilities jsonb, is_online boolean, last_seen_at timestamp with time zone, trouble text)
     LANGUAGE sql STABLE ROWS 2
     AS $$
@@ -146,6 +163,8 @@ CREATE TABLE access_requests (
 ALTER TABLE ONLY access_requests ALTER COLUMN effective_ref SET (n_distinct=-0.1);
 ALTER TABLE ONLY access_requests ALTER COLUMN secret_id SET (n_distinct=-0.1);
 
+-- All users who may vote on the request (sb_may_vote), including those who have voted.
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_all_voters(request access_requests) RETURNS SETOF uuid
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -155,6 +174,10 @@ CREATE FUNCTION sb_all_voters(request access_requests) RETURNS SETOF uuid
         WHERE sb_may_vote(request, h.user_id);
     END $$;
 
+-- One number for each approval of the request: the groups for which the approval counts, as a sum of the flags of sb_groups.
+-- 0 is an approval that does not count. For a pending request, the voters' rights of now decide. Afterwards, the result is what
+-- sb_keep_which_votes_counted has recorded.
+-- Last changed in 0065_approver_groups.sql.
 CREATE FUNCTION sb_approvals(request access_requests) RETURNS integer[]
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -164,6 +187,12 @@ CREATE FUNCTION sb_approvals(request access_requests) RETURNS integer[]
             FROM approvals a WHERE a.request_id = request.id AND a.decision = 'approve');
     END $$;
 
+-- Whether the keys of the request `r` may have changed since a change has left the secret with `left_version` at `left_at`. An undo
+-- would then overwrite newer values. True in each of these cases:
+-- 1. A later change has or may have written one of the keys. A change of the whole value has every key.
+-- 2. An agent has since seen another version, which no later change has written. Deletes and restores write no version.
+-- 3. An undo of the same change has failed because the agent has found newer values.
+-- Last changed in 0121_deletes_and_restores.sql.
 CREATE FUNCTION sb_changed_since(r access_requests, left_version text, left_at timestamp with time zone) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path TO '$user', 'public'
@@ -193,6 +222,8 @@ BEGIN
                          AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
 END $$;
 
+-- When the request was decided, or NULL. Of two changes of a secret that become due at the same time, the one approved first runs first.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_decided_at(request uuid) RETURNS timestamp with time zone
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -241,6 +272,12 @@ CREATE TABLE secrets (
     CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
 );
 
+-- When the secret should get a new value. NULL if the secret is not present, is marked as never due, or has none of these dates:
+-- 1. The date that was set for this secret.
+-- 2. The expiry in the store. Google deletes a secret at its expiry, so there an earlier date by age comes first.
+-- 3. The date by age: `max_age` seconds after the last change, or else after the secret was first seen. 0 and NULL mean no limit.
+-- The first of these dates counts. `max_age` comes from the watch of the secret's environment. The same rule as domain::dueOf.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE FUNCTION sb_due_at(s secrets, max_age bigint) RETURNS timestamp with time zone
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $$
@@ -249,6 +286,9 @@ CREATE FUNCTION sb_due_at(s secrets, max_age bigint) RETURNS timestamp with time
                  least(s.expires_at_source, coalesce(s.changed_at, s.first_seen_at) + nullif(max_age, 0) * interval '1 second')) END
 $$;
 
+-- The emergency of a request as JSON for the API, or NULL without an emergency. While the review is open, `reviewers` names up to
+-- `most_named` people who may close the review.
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
@@ -265,6 +305,9 @@ CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURN
             WHERE e.request_id = request.id);
     END $$;
 
+-- Whether a request has or may have deleted the secret, and no request has changed or restored the secret since. `same` is the secret's
+-- sb_same_secrets. NULL if no request has changed or deleted the secret.
+-- Last changed in 0121_deletes_and_restores.sql.
 CREATE FUNCTION sb_ends_with_delete(same uuid[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -276,10 +319,18 @@ CREATE FUNCTION sb_ends_with_delete(same uuid[]) RETURNS boolean
             ORDER BY last.finished_at DESC LIMIT 1);
 END $$;
 
+-- A secret's path, or a prefix of paths, in the form in which the server stores and compares paths. Azure ignores case, so its paths
+-- become lower case. Other paths stay as they are. The same rule as api::foldedName.
+-- Last changed in 0090_names_without_case.sql.
 CREATE FUNCTION sb_folded_name(provider_type text, name text) RETURNS text
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT CASE WHEN provider_type = 'azure-kv' THEN lower(name COLLATE "C") ELSE name END $$;
 
+-- Facts for warnings about values that the requester does not supply, because a colleague enters them or an agent generates them.
+-- Returns a JSON object:
+-- - requester_has_access: the requester could see such a value through a timed access.
+-- - colleague_disabled: a colleague who still has to enter a value is disabled.
+-- Last changed in 0083_fewer_statements.sql.
 CREATE FUNCTION sb_foreign_values(request access_requests) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$
@@ -292,12 +343,18 @@ BEGIN
                                       WHERE a.request_id = request.id AND NOT u.enabled));
 END $$;
 
+-- The role IDs of a request's groups of approvers, for the index that finds an approver's inbox. An empty text stands for a first
+-- group without a role. NULL stands for a group that the request does not have.
+-- Last changed in 0112_pending_requests.sql.
 CREATE FUNCTION sb_group_roles(first_role uuid, further_groups jsonb) RETURNS text[]
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
     SELECT ARRAY[coalesce(first_role::text, ''), further_groups -> 0 ->> 'role_id', further_groups -> 1 ->> 'role_id']
 $$;
 
+-- The groups of approvers of a request, at most three, with the number of approvals that each group needs. A group without a role is
+-- everybody who may approve. The flags of the groups are 1, 2 and 4. Other functions give a set of groups as the sum of these flags.
+-- Last changed in 0065_approver_groups.sql.
 CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, role_id uuid, role_name text, needed integer)
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
@@ -308,6 +365,11 @@ CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, r
     FROM jsonb_array_elements(request.further_groups) WITH ORDINALITY AS further (one, place)
     $$;
 
+-- The groups for which the voter's grants allow a vote on the request, as a sum of the flags of sb_groups. 0 means none.
+-- The voter must be an enabled person, and may be the requester only if the request allows self-approval. Only grants that cover the
+-- request count. One of these grants must give the permission secret.approve. A group with a role also needs a grant of that role.
+-- sb_voter_groups adds the remaining conditions for a vote.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_groups_by_grants(request access_requests, voter uuid) RETURNS integer
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -329,6 +391,11 @@ BEGIN
     RETURN (SELECT coalesce(sum(g.flag), 0) FROM sb_groups(request) g WHERE g.role_id IS NULL OR g.role_id = ANY (role_ids));
 END $$;
 
+-- Trigger that guards the approval of a repeated read within a timed access, which needs no votes. The access must still run, and the
+-- read must have the same requester, secret, project and environment as the approved request. The read may ask only for approved keys,
+-- and an empty list means all keys. Otherwise the update changes no row. An approved read expires with the access at the latest.
+-- Locks the access, so that this approval and a stop of the access wait for each other.
+-- Last changed in 0085_one_identity.sql.
 CREATE FUNCTION sb_guard_further_look() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
@@ -349,12 +416,17 @@ BEGIN
     RETURN NEW;
 END $$;
 
+-- Whether a value of the request is not UTF-8 text. Values that were replaced do not count. NULL if the request has no values.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_has_binary_value(request uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
     RETURN (SELECT bool_or(w.is_binary) FROM secret_wraps w WHERE w.request_id = request AND w.superseded_at IS NULL);
 END $$;
 
+-- Whether an agent may be writing the secret: an unfinished change is claimed, or an earlier claim of that change may have written.
+-- What another job sees in the store meanwhile can be the state before or after that change.
+-- Last changed in 0115_smaller_statements.sql.
 CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -364,6 +436,10 @@ CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
                                   AND (j.status = 'claimed' OR j.handed_out) OFFSET 0));
 END $$;
 
+-- Decides whether a pending request has all that its approval needs. Every value that the request has asked for must be entered.
+-- And the request must be an emergency, or have enough approvals that count now. With one group, the function simply counts these
+-- approvals, which gives the same result as sb_shortfall.
+-- Last changed in 0082_whole_jobs.sql.
 CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -377,6 +453,8 @@ CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
         RETURN cardinality(array_remove(sb_approvals(request), 0)) >= request.min_approvers;
     END $$;
 
+-- Whether the role is the emergency role of a workflow or of a pending request.
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -384,6 +462,9 @@ CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
             OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted);
     END $$;
 
+-- Whether a finished discovery would have found a secret with this mount and path. That discovery must have had no filter on labels, and
+-- must have been able to list the secret's folder.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_is_in_discovered_place(store uuid, mount text, ref text) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -435,12 +516,17 @@ CREATE TABLE agents (
     CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
 );
 
+-- The one definition of "online". A heartbeat makes an agent active, and a sweeper makes the agent stale after
+-- SB_WORKER_AGENTS_STALE_AFTER. A new agent is active too, but is not online before it has connected.
+-- Last changed in 0119_agents_online.sql.
 CREATE FUNCTION sb_is_online(agent agents) RETURNS boolean
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
     SELECT agent.status = 'active' AND agent.last_seen_at IS NOT NULL
 $$;
 
+-- Whether the role is an approver role of an emergency that still needs its review. Without the role, nobody might be left to review.
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -449,6 +535,9 @@ CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
                          AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))));
     END $$;
 
+-- Whether one of the SSH signatures contains one of the public keys. `keys` is a line of a lock file, or a list of such lines.
+-- Does not verify a signature: the server has done that before storing the signature.
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_is_signed_with(signatures jsonb, keys jsonb) RETURNS boolean
     LANGUAGE plpgsql IMMUTABLE
     AS $_$ BEGIN
@@ -458,6 +547,13 @@ CREATE FUNCTION sb_is_signed_with(signatures jsonb, keys jsonb) RETURNS boolean
                        IN decode(regexp_replace(signature, '-----[A-Z ]+-----', '', 'g'), 'base64')) > 0);
 END $_$;
 
+-- What a request shows of its job. `same` is the sb_same_secrets of the job's secret. Returns a JSON object:
+-- - note: the note of a job that is queued or has succeeded.
+-- - passed_change: the job is a read, and was claimed while an earlier change of the secret was unfinished.
+-- - untaken: the job is still queued, and has been due for more than 30 seconds.
+-- - abandoned: the job's claim has lapsed.
+-- - held_up: a queued read waits for a change, or a queued change is behind a change that has been due for more than a minute.
+-- Last changed in 0119_agents_online.sql.
 CREATE FUNCTION sb_job_facts(job uuid, same uuid[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -475,6 +571,9 @@ CREATE FUNCTION sb_job_facts(job uuid, same uuid[]) RETURNS jsonb
         FROM sync_jobs c WHERE c.id = job);
 END $$;
 
+-- The lane of a job: a digest of all that decides which agents may run the job. All jobs of a lane are for the same agents, so a claim
+-- can skip a whole lane after looking at one job. The values themselves could be too long for the index sync_jobs_lanes.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_job_lane(store uuid, provider text, cluster text, agent uuid, payload jsonb, job_type text, generates boolean, write_version text, required_ability text) RETURNS text
     LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
     AS $$ BEGIN
@@ -483,6 +582,11 @@ CREATE FUNCTION sb_job_lane(store uuid, provider text, cluster text, agent uuid,
             write_version IS NULL, required_ability)::text, 'UTF8')), 'hex');
 END $$;
 
+-- Trigger on the values of a timed access. It does three things:
+-- 1. The first reveal starts the access, by adding the row in request_accesses.
+-- 2. No value expires later than the access.
+-- 3. A reveal after the end of the access changes no row. The server treats that like the reveal of an expired value.
+-- Last changed in 0069_access_for_hours.sql.
 CREATE FUNCTION sb_keep_value_within_access() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
@@ -510,6 +614,9 @@ CREATE FUNCTION sb_keep_value_within_access() RETURNS trigger
         RETURN NEW;
     END $$;
 
+-- Trigger for a request that stops being pending. Records which votes count at that moment, and for which groups. So later changes of
+-- grants do not change the request's history. Judges by the old row, because only a pending order requires that its voters can sign.
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_keep_which_votes_counted() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -522,6 +629,9 @@ CREATE FUNCTION sb_keep_which_votes_counted() RETURNS trigger
     RETURN NULL;
 END $$;
 
+-- When a request has last set each of the `keys` of a secret, as a JSON object with the microseconds of sb_us. `same` is the secret's
+-- sb_same_secrets. NULL as `keys` means all keys. Looks only at the last 200 executed changes of each row. NULL if no key has a time.
+-- Last changed in 0112_pending_requests.sql.
 CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -540,6 +650,10 @@ CREATE FUNCTION sb_key_times(same uuid[], keys jsonb) RETURNS jsonb
               GROUP BY named.name) AS times);
 END $$;
 
+-- What the server knows of the secret `s`, as JSON for domain::SecretFacts: whether the secret is absent or was changed outside, and
+-- which keys the secret has. Leaves out the keys and `is_absent` if a change may have written since an agent has last seen the secret.
+-- `s` must not be a merged row. `same` is its sb_same_secrets, or NULL to have them read. `keys` is passed to sb_key_times.
+-- Last changed in 0121_deletes_and_restores.sql.
 CREATE FUNCTION sb_known_facts(s secrets, same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -575,10 +689,14 @@ BEGIN
                                        'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
 END $$;
 
+-- Whether the request has asked somebody for a value that is not entered yet.
+-- Last changed in 0068_asked_values.sql.
 CREATE FUNCTION sb_lacks_values(request access_requests) RETURNS boolean
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $_$ SELECT request.asked_values <> '[]' AND request.asked_values @? '$[*] ? (!exists(@.entered_at))' $_$;
 
+-- Trigger that drops a new message if the channel is in gone_channels, because its receiver has answered with the status 410.
+-- Last changed in 0028_gone_channels.sql.
 CREATE FUNCTION sb_leave_out_gone_channel() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -601,6 +719,9 @@ CREATE TABLE idempotency_keys (
     entity_tag text DEFAULT ''::text NOT NULL
 );
 
+-- Locks a caller's Idempotency-Key until the end of the transaction. Returns the stored response for that key, unless there is none or
+-- the response has expired. Fails with the SQL state 55P03 if another call holds the lock for longer than `wait_ms`.
+-- Last changed in 0083_fewer_statements.sql.
 CREATE FUNCTION sb_lock_idempotency_key(caller text, call_method text, call_path text, call_key text, wait_ms bigint) RETURNS SETOF idempotency_keys
     LANGUAGE plpgsql
     AS $$
@@ -616,6 +737,9 @@ BEGIN
                  WHERE k.identity = caller AND k.method = call_method AND k.path = call_path AND k.key = call_key AND k.expires_at > now();
 END $$;
 
+-- The IDs of all requests of a timed access: `first_id`, which has asked for the access, and each repeated read ("look") within
+-- the access.
+-- Last changed in 0069_access_for_hours.sql.
 CREATE FUNCTION sb_looks(first_id uuid) RETURNS SETOF uuid
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -625,6 +749,9 @@ CREATE FUNCTION sb_looks(first_id uuid) RETURNS SETOF uuid
         WHERE f.id = first_id AND look.access_request_id = first_id;
     END $$;
 
+-- The key under which an index has a grant's scope or a policy's selector: the project, or else the prefix, or else the store, or else
+-- an empty text. Keys only narrow a search, so they may ignore case and are cut to 100 characters. The scope itself decides.
+-- Last changed in 0110_lookup_keys.sql.
 CREATE FUNCTION sb_lookup_key(scope jsonb) RETURNS text
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$
@@ -632,6 +759,9 @@ CREATE FUNCTION sb_lookup_key(scope jsonb) RETURNS text
                          's' || (scope ->> 'cluster_name'), ''), 100)
 $$;
 
+-- The sb_lookup_key of every scope and selector that could cover a secret. `ref` is the secret's path. `store_names` is a JSON list
+-- with the name and the aliases of the secret's store.
+-- Last changed in 0110_lookup_keys.sql.
 CREATE FUNCTION sb_lookup_keys(project uuid, ref text, store_names jsonb) RETURNS text[]
     LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
     AS $$ DECLARE
@@ -647,12 +777,18 @@ BEGIN
     RETURN keys;
 END $$;
 
+-- Whether the voter may reject the request. The rule is that of sb_may_vote, except for a locked secret. There the grants are enough,
+-- because a rejection needs no signature.
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_may_reject(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
     SELECT CASE WHEN request.order_agent_id IS NULL THEN sb_may_vote(request, voter) ELSE sb_groups_by_grants(request, voter) <> 0 END
 $$;
 
+-- Whether the person may close the open review of the request's emergency. The person must be allowed to vote on the request, and must
+-- be neither the requester nor the user who has approved the emergency.
+-- Last changed in 0071_kept_voter_plans.sql.
 CREATE FUNCTION sb_may_review(request access_requests, person uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -662,6 +798,9 @@ CREATE FUNCTION sb_may_review(request access_requests, person uuid) RETURNS bool
            AND sb_may_vote(request, person);
     END $$;
 
+-- Whether the person may approve the request as an emergency. The person must be enabled, and have the request's emergency role in
+-- a scope that covers the request. For a pending request for a locked secret, the lock file must also name the person for emergencies.
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_may_use_emergency(request access_requests, person uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -671,10 +810,16 @@ CREATE FUNCTION sb_may_use_emergency(request access_requests, person uuid) RETUR
        AND (request.order_agent_id IS NULL OR request.status <> 'pending' OR person = ANY (sb_signers(request, 'emergency')));
 END $$;
 
+-- Whether the voter's approval counts for any group of the request (sb_voter_groups). Does not check whether the request is still
+-- pending, or whether the voter has already voted.
+-- Last changed in 0065_approver_groups.sql.
 CREATE FUNCTION sb_may_vote(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$ SELECT sb_voter_groups(request, voter) <> 0 $$;
 
+-- The form in which unique indexes compare names, so that names which look alike count as one name. Removes invisible characters, turns
+-- each kind of blank into a space, composes accents (NFC), and trims spaces at both ends.
+-- Last changed in 0030_names_that_look_alike.sql.
 CREATE FUNCTION sb_name_key(name text) RETURNS text
     LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
     AS $$
@@ -684,6 +829,10 @@ CREATE FUNCTION sb_name_key(name text) RETURNS text
         '[\u00A0\u1680\u2000-\u200A\u202F\u205F\u2800\u3000]', ' ', 'g'), NFC))
     $$;
 
+-- The rows of named_stores that the server needs to write the names of secrets in the stores `wanted`, as a JSON list. Such a name
+-- depends on the secret's store, on the stores that could be mistaken for that store, and on whether any second store exists
+-- (shared/api/secret_name.h). May return more stores. Returns all stores if `wanted` contains a NULL.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_naming_stores(wanted uuid[]) RETURNS json
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -703,6 +852,10 @@ BEGIN
                 UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2))));
 END $$;
 
+-- Trigger that queues the messages about a new request or a new status, in the same transaction, so that no service can forget them.
+-- Each channel of the request gets a message. `email:approvers` gets only the submission, for up to 50 people of each group.
+-- `email:requester` gets all but the submission. No submission is announced if the request needs no votes or still lacks a value.
+-- Last changed in 0080_shut_out_older_servers.sql.
 CREATE FUNCTION sb_notify_of_request() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
@@ -733,6 +886,8 @@ CREATE FUNCTION sb_notify_of_request() RETURNS trigger
         RETURN NULL;
     END $$;
 
+-- Trigger for a withdrawn request. Queues a message for each channel that had a message about the submission, except for webhooks.
+-- Last changed in 0080_shut_out_older_servers.sql.
 CREATE FUNCTION sb_notify_of_withdrawal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -745,6 +900,9 @@ CREATE FUNCTION sb_notify_of_withdrawal() RETURNS trigger
         RETURN NULL;
     END $$;
 
+-- Who can sign the order of a pending request, as two JSON lists of user IDs. `approve` has the signers whose grants also allow a vote.
+-- `emergency` has all signers that the lock file names for emergencies, whatever their grants.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_order_signers(request access_requests) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -753,6 +911,10 @@ CREATE FUNCTION sb_order_signers(request access_requests) RETURNS jsonb
         'emergency', sb_signers(request, 'emergency'));
 END $$;
 
+-- Trigger for a deleted row with a name. Old data can have several names with the same sb_name_key. Only the oldest of these rows is in
+-- the unique index, and the others are marked `looks_like_older`. When the oldest row goes, this trigger clears the mark of the next row,
+-- so that the index still refuses new names that look alike. The trigger's argument is a further SQL condition on the next row.
+-- Last changed in 0035_looks_passed_on.sql.
 CREATE FUNCTION sb_pass_on_look() RETURNS trigger
     LANGUAGE plpgsql
     AS $_$ BEGIN
@@ -804,6 +966,9 @@ CREATE TABLE stores (
     is_forgotten boolean DEFAULT false NOT NULL
 );
 
+-- The targets of environments, with an alias of a store replaced by the store's present name. An alias of a forgotten store stays,
+-- because a request for that store has only the name that was typed.
+-- Last changed in 0114_forgotten_targets.sql.
 CREATE VIEW store_targets AS
  SELECT t.id,
     t.environment_id,
@@ -815,6 +980,10 @@ CREATE VIEW store_targets AS
      LEFT JOIN (store_aliases a
      JOIN stores s ON (((s.id = a.store_id) AND (NOT s.is_forgotten)))) ON (((a.provider_type = t.provider_type) AND (a.name = t.cluster_name))));
 
+-- Each secret with each target that matches the secret. Leaves out rows with the status `unknown`, such as secrets that only a request
+-- has named. The highest `claim_rank` wins: the longest prefix, then a target that names a store, then a target that names a mount.
+-- The same rule as domain::winningClaim.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE VIEW secret_claims AS
  SELECT s.id AS secret_id,
     t.environment_id,
@@ -824,12 +993,16 @@ CREATE VIEW secret_claims AS
      JOIN secrets s ON (((s.secret_ref ~>=~ t.secret_ref_prefix) AND (s.secret_ref ~<~ (t.secret_ref_prefix || repeat(chr(1114111), 2))))))
   WHERE ((s.provider_type = t.provider_type) AND ((t.cluster_name IS NULL) OR (t.cluster_name = s.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = s.kv_mount)) AND (s.status <> 'unknown'::text));
 
+-- The environment of each secret that a target matches: that of the winning target in secret_claims.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE VIEW secret_environments AS
  SELECT DISTINCT ON (secret_claims.secret_id) secret_claims.secret_id,
     secret_claims.environment_id
    FROM secret_claims
   ORDER BY secret_claims.secret_id, secret_claims.claim_rank DESC;
 
+-- Every secret with its environment (secret_environments) and its due date (sb_due_at). Both can be NULL.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE VIEW placed_secrets AS
  SELECT s.id AS secret_id,
     e.environment_id,
@@ -838,6 +1011,9 @@ CREATE VIEW placed_secrets AS
      LEFT JOIN secret_environments e ON ((e.secret_id = s.id)))
      LEFT JOIN environment_watches w USING (environment_id));
 
+-- The rows of placed_secrets for the secrets `ids`, without working out the other secrets. For very many IDs, the function returns
+-- all secrets, so callers must join or filter the result.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE FUNCTION sb_placed_secrets(ids uuid[]) RETURNS SETOF placed_secrets
     LANGUAGE plpgsql STABLE ROWS 20
     SET plan_cache_mode TO 'force_generic_plan'
@@ -859,6 +1035,9 @@ BEGIN
     END IF;
 END $$;
 
+-- The entries in `places` of a lock file that cover the secret with this mount and path, as a JSON list. NULL if `places` is NULL.
+-- Entries do not overlap, so the list has several only if the mount is not known.
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_places_at(places jsonb, mount text, ref text) RETURNS jsonb
     LANGUAGE plpgsql IMMUTABLE
     AS $$ BEGIN
@@ -868,6 +1047,8 @@ CREATE FUNCTION sb_places_at(places jsonb, mount text, ref text) RETURNS jsonb
           AND starts_with(ref, sb_folded_name(place ->> 'provider_type', coalesce(place ->> 'secret_ref_prefix', ''))))) END;
 END $$;
 
+-- Trigger for a new request that needs votes, and whose workflow wants a reminder. Records when the approvers are to be reminded.
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_plan_reminder() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
@@ -876,10 +1057,16 @@ CREATE FUNCTION sb_plan_reminder() RETURNS trigger
         RETURN NULL;
     END $$;
 
+-- The position in the audit trail for the events of a transaction. At first, the position is the transaction's ID. After a move to
+-- a PostgreSQL with lower IDs, `sb-server migrate` replaces this function by one that adds a constant. So new events still follow old ones.
+-- Last changed in 0075_audit_positions.sql.
 CREATE FUNCTION sb_position(transaction_id xid8) RETURNS xid8
     LANGUAGE sql STABLE
     RETURN transaction_id;
 
+-- The different lengths of the prefixes of all targets. To find a secret's targets, sb_placed_secrets looks up only the beginnings of
+-- the secret's path that have these lengths.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE FUNCTION sb_prefix_lengths() RETURNS integer[]
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -892,6 +1079,12 @@ CREATE FUNCTION sb_prefix_lengths() RETURNS integer[]
         SELECT size FROM used WHERE size IS NOT NULL);
 END $$;
 
+-- The state of the votes, for people to read. sb_is_complete makes the decision. Returns a JSON object:
+-- - groups: each group with its role, the approvals that it needs and has, and `people` who can still vote. Only a pending request
+--   has people, and only in groups that lack an approval: up to `most_named` names, or up to `missing` if that is more.
+-- - missing, open: `missing` and `flags` of sb_shortfall.
+-- - unreachable: the groups that have too few people to reach the quorum, as a sum of the flags of sb_groups.
+-- Last changed in 0110_lookup_keys.sql.
 CREATE FUNCTION sb_quorum(request access_requests, most_named integer) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ DECLARE
@@ -932,6 +1125,9 @@ BEGIN
         'unreachable', CASE WHEN request.status = 'pending' THEN (sb_shortfall(request, possible)).flags ELSE 0 END);
 END $$;
 
+-- Trigger that refuses to update, delete or truncate audit events. The one exception is for `sb-server archive`: the table's owner may
+-- delete events from before the time in the setting sb.archive_before. Anybody can change that setting, so the owner is required too.
+-- Last changed in 0063_archives.sql.
 CREATE FUNCTION sb_refuse_change() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -944,6 +1140,9 @@ CREATE FUNCTION sb_refuse_change() RETURNS trigger
         RAISE EXCEPTION '% on % is refused: audit rows are append-only', TG_OP, TG_TABLE_NAME USING ERRCODE = 'insufficient_privilege';
     END $$;
 
+-- The entry for one store in the list `stores` that an agent has reported, or NULL. `name` is the agent's own name for the store.
+-- An empty name also finds an entry without a name.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_report_of(stores jsonb, provider text, name text) RETURNS jsonb
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $_$
@@ -951,6 +1150,9 @@ CREATE FUNCTION sb_report_of(stores jsonb, provider text, name text) RETURNS jso
                                   jsonb_build_object('type', provider, 'name', name))
 $_$;
 
+-- Whether the requester of `r` has a timed access to one of these keys of the same secret. An access counts while it runs, and also
+-- while it is approved and a reveal can still start it. A request for the whole value counts as a request for every key.
+-- Last changed in 0085_one_identity.sql.
 CREATE FUNCTION sb_requester_has_access(r access_requests, keys text[]) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET search_path TO '$user', 'public'
@@ -966,6 +1168,9 @@ BEGIN
               SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now())));
 END $$;
 
+-- The grants of the user who owns the API token, or without a token the session. A user without grants gets one row without a grant.
+-- Returns no row if the token or session has ended, or if the user is disabled. A session counts only for a person.
+-- Last changed in 0083_fewer_statements.sql.
 CREATE FUNCTION sb_rights_of_login(session_id uuid, token_id uuid) RETURNS TABLE(token_permissions jsonb, grant_id uuid, role_id uuid, role_name text, permissions jsonb, scope jsonb, ends_at timestamp with time zone)
     LANGUAGE plpgsql
     AS $$
@@ -983,6 +1188,10 @@ BEGIN
     END IF;
 END $$;
 
+-- The users who have the role `wanted` in a scope that covers the request. If `wanted` is NULL, any role with the permission
+-- secret.approve counts. While a request for a locked secret is pending, only users who can sign its order are returned.
+-- These users are only candidates: callers must still ask sb_may_vote or sb_may_use_emergency.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TABLE(user_id uuid)
     LANGUAGE plpgsql STABLE ROWS 20
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1030,6 +1239,8 @@ BEGIN
       AND sb_scope_covers(g.scope, request);
 END $$;
 
+-- The IDs of all rows that may be the same secret as `wanted`, including `wanted` itself. The view same_secrets has the rule.
+-- Last changed in 0115_smaller_statements.sql.
 CREATE FUNCTION sb_same_secrets(wanted uuid) RETURNS uuid[]
     LANGUAGE plpgsql STABLE
     SET enable_seqscan TO 'off'
@@ -1037,6 +1248,12 @@ CREATE FUNCTION sb_same_secrets(wanted uuid) RETURNS uuid[]
     RETURN ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = wanted);
 END $$;
 
+-- Whether a grant with this scope covers the request's secret. An empty scope covers every secret. Otherwise each part of the scope
+-- must match. The store matches by its name or an alias. While the request has no store, the name that was typed counts.
+-- A mount other than the default mount is covered in only two cases:
+-- 1. The scope names that mount.
+-- 2. The scope names a project, an environment or a type of environment, and a target of the environment has the secret (is_owned).
+-- Last changed in 0115_smaller_statements.sql.
 CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -1057,10 +1274,15 @@ CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS bo
             'kv_mount', nullif(request.kv_mount, '')])))
 $$;
 
+-- A digest of a scope, for the unique indexes of grants. The scope itself may be too long for an index.
+-- Last changed in 0026_one_grant.sql.
 CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT sha256(convert_to(scope::text, 'UTF8')) $$;
 
+-- The sb_known_facts of the secret `wanted`, or of the row into which that secret was merged. Adds `is_refreshing`: a job that asks
+-- an agent for the secret's keys is open, and less than a minute old.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb, same uuid[] DEFAULT NULL::uuid[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -1072,12 +1294,18 @@ CREATE FUNCTION sb_secret_facts(wanted uuid, keys jsonb, same uuid[] DEFAULT NUL
         FROM secrets s WHERE s.id = wanted);
 END $$;
 
+-- The ID that a secret has today: the ID of the row into which the row `wanted` was merged, or else `wanted` itself.
+-- Last changed in 0085_one_identity.sql.
 CREATE FUNCTION sb_secret_id(wanted uuid) RETURNS uuid
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
     RETURN (SELECT coalesce(s.merged_into, s.id) FROM secrets s WHERE s.id = wanted);
 END $$;
 
+-- Whether the agent may get a job that has no store, but only a provider type and perhaps the name `wanted`. Only an agent that has never
+-- reported its stores may, because such an agent reads the name itself. The agent must not be revoked, and its scope must allow the job.
+-- No store may have the name. And an agent without names in its scope gets no name for which another agent was created.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_serves_unknown_store(agent agents, provider text, wanted text) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -1091,6 +1319,13 @@ CREATE FUNCTION sb_serves_unknown_store(agent agents, provider text, wanted text
                SELECT FROM agents o WHERE wanted = ANY (o.scope_clusters) AND (provider = ANY (o.scope_providers)) IS NOT FALSE));
 END $$;
 
+-- How far the approvals are from the quorum. `voters` has the groups of each voter, as sb_approvals returns them. A voter who is in
+-- several groups counts for only one group. Returns:
+-- - missing: how many more approvals the request needs. 0 means that the quorum is reached.
+-- - flags: the groups from which one more voter would lower `missing`, as a sum of the flags of sb_groups.
+-- For each combination of groups, the function subtracts the voters in these groups from the approvals that the groups need.
+-- By Hall's marriage theorem, the largest difference is the number of missing approvals.
+-- Last changed in 0065_approver_groups.sql.
 CREATE FUNCTION sb_shortfall(request access_requests, voters integer[], OUT missing integer, OUT flags integer) RETURNS record
     LANGUAGE plpgsql IMMUTABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1103,6 +1338,10 @@ CREATE FUNCTION sb_shortfall(request access_requests, voters integer[], OUT miss
         LIMIT 1;
     END $$;
 
+-- The users whose signature on the request's order its agent would accept. `list` names a list of the lock file: 'approve' or
+-- 'emergency'. A user needs a key in that file. For 'approve', a user who has already approved counts only if the file still has the key
+-- of that signature, because nobody votes twice. The requester is left out of 'approve', unless the requester has approved in that way.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_signers(request access_requests, list text) RETURNS uuid[]
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1121,6 +1360,9 @@ BEGIN
                    ELSE u.id <> request.requester_id END);
 END $$;
 
+-- Up to `most` users of each group who may vote on the request, for mails and for lists of names. The limit is for each group, so that
+-- a large group cannot crowd out a small group. The choice differs between requests, but is the same at each call for one request.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_some_approvers(request access_requests, most integer) RETURNS SETOF uuid
     LANGUAGE plpgsql STABLE ROWS 10
     AS $$ DECLARE
@@ -1140,6 +1382,8 @@ CREATE FUNCTION sb_some_approvers(request access_requests, most integer) RETURNS
         RETURN QUERY SELECT DISTINCT unnest(chosen);
     END $$;
 
+-- The ID of the last request that has deleted the secret after `since`, and that no request has undone. NULL if there is none.
+-- Last changed in 0121_deletes_and_restores.sql.
 CREATE FUNCTION sb_standing_delete(secret uuid, since timestamp with time zone) RETURNS uuid
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1149,6 +1393,13 @@ CREATE FUNCTION sb_standing_delete(secret uuid, since timestamp with time zone) 
             ORDER BY n.finished_at DESC LIMIT 1);
 END $$;
 
+-- Decides which store of the type `provider` the name `wanted` means. Returns NULL for none. The first case that applies decides:
+-- 1. A store has the name or alias. The name means that store, or none if the store is forgotten.
+-- 2. A policy, target or grant uses the name. The name means no store. A request would escape that rule in a store of another name.
+-- 3. Agents were created for the name. If all these agents have the same one store for their scope, and not all are revoked, the name
+--    means that store. Otherwise it means none. An agent whose reports are only about other types does not count.
+-- 4. The type has only one store, that store has no name, and no rule names a store for the type. Any name means that store.
+-- Last changed in 0118_agents_keep_their_stores.sql.
 CREATE FUNCTION sb_store_called(provider text, wanted text) RETURNS uuid
     LANGUAGE plpgsql STABLE STRICT
     AS $$ DECLARE
@@ -1177,6 +1428,10 @@ BEGIN
                         THEN NOT EXISTS (SELECT FROM store_rules r WHERE (r.provider_type = provider) IS NOT FALSE) END);
 END $$;
 
+-- The agents that could get the jobs of a store, each with the entries that its lock file has for the store. `places` is NULL for an
+-- agent without a lock file. If `store` is NULL, the store is the one that an agent itself calls `wanted`. `among` limits the agents.
+-- An agent that has never reported its stores counts if its scope fits, and if it has a lock file or has connected within a day.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_store_locks(store uuid, provider text, wanted text, among uuid[] DEFAULT NULL::uuid[]) RETURNS TABLE(agent_id uuid, agent_name text, has_lock boolean, default_mount text, places jsonb)
     LANGUAGE plpgsql STABLE ROWS 2
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1206,12 +1461,18 @@ CREATE FUNCTION sb_store_locks(store uuid, provider text, wanted text, among uui
       AND (a.id = ANY (among)) IS NOT FALSE;
 END $$;
 
+-- The present name and the aliases of a store, as a sorted JSON list. NULL if `store` is NULL.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_store_names(store uuid) RETURNS jsonb
     LANGUAGE plpgsql STABLE STRICT
     AS $$ BEGIN
     RETURN to_jsonb(ARRAY(SELECT name FROM store_names WHERE store_id = store ORDER BY name));
 END $$;
 
+-- Trigger that gives a new message its turn: 10 seconds after the last unsent message of the same requester and channel, but not before
+-- now. Messages leave in the order of their turns, so many requests of one person do not delay the messages of other people.
+-- A turn only sets the order: no message waits for that time.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_take_turn() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
@@ -1224,6 +1485,9 @@ CREATE FUNCTION sb_take_turn() RETURNS trigger
         RETURN NEW;
     END $$;
 
+-- Trigger for a request that stops being pending while a colleague still has to enter a value. If colleagues were asked by mail, queues
+-- a mail that the value is no longer needed. Leaves out a colleague whom the request's correction asks again.
+-- Last changed in 0080_shut_out_older_servers.sql.
 CREATE FUNCTION sb_tell_asked_of_end() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
@@ -1239,6 +1503,9 @@ CREATE FUNCTION sb_tell_asked_of_end() RETURNS trigger
         RETURN NULL;
     END $$;
 
+-- Trigger for a new correction. Deletes the message that the corrected request was withdrawn, for each channel that gets a message
+-- about the correction.
+-- Last changed in 0080_shut_out_older_servers.sql.
 CREATE FUNCTION sb_tell_correction_once() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
@@ -1251,14 +1518,20 @@ CREATE FUNCTION sb_tell_correction_once() RETURNS trigger
         RETURN NULL;
     END $$;
 
+-- Trigger that sets `updated_at` of a changed row to the start of the transaction.
+-- Last changed in 0001_foundation.sql.
 CREATE FUNCTION sb_touch_updated_at() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN NEW.updated_at := now(); RETURN NEW; END $$;
 
+-- The time for a number of microseconds since 1970 in UTC. The reverse of sb_us.
+-- Last changed in 0095_inlined_times.sql.
 CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
     LANGUAGE sql IMMUTABLE PARALLEL SAFE
     AS $$ SELECT ('epoch'::timestamp + us * interval '1 microsecond') AT TIME ZONE interval '0' $$;
 
+-- Who has requested the undo `undo_id` and when the undo has finished, as JSON for api::Undo.
+-- Last changed in 0085_one_identity.sql.
 CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
@@ -1268,6 +1541,9 @@ CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
             FROM access_requests r JOIN users u ON u.id = r.requester_id WHERE r.id = undo_id);
 END $$;
 
+-- The names of stores that policies and targets for this provider type use, but that no store has. Returns a sorted JSON list.
+-- The author of such a rule may have meant a store without a name.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE FUNCTION sb_unknown_names(provider text) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -1277,10 +1553,17 @@ CREATE FUNCTION sb_unknown_names(provider text) RETURNS jsonb
           AND NOT EXISTS (SELECT FROM store_names n WHERE n.name = r.name AND (n.provider_type = r.provider_type) IS NOT FALSE) ORDER BY 1));
 END $$;
 
+-- A time as microseconds since 1970 in UTC. The server reads times in this form, because drivers would round or shift a timestamp.
+-- Last changed in 0024_faster_lists.sql.
 CREATE FUNCTION sb_us(t timestamp with time zone) RETURNS bigint
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $$ SELECT (extract(epoch FROM t) * 1000000)::bigint $$;
 
+-- What has happened to the values of a request. Returns a JSON object:
+-- - used: somebody has fetched a value, or an agent has begun to write. Generated values are never stored, so only the write shows their use.
+-- - kept: a value is still stored and has not expired.
+-- - expire_at: when the first unused value expires, in the microseconds of sb_us.
+-- Last changed in 0083_fewer_statements.sql.
 CREATE FUNCTION sb_value_traces(request uuid) RETURNS jsonb
     LANGUAGE plpgsql
     AS $$
@@ -1294,6 +1577,9 @@ BEGIN
                   FROM secret_wraps WHERE request_id = request) w);
 END $$;
 
+-- For showing a request with several groups: a JSON list with one text for each vote, oldest first. The text is the sum of the flags
+-- of the groups for which the vote counts (sb_groups). A rejection has "0".
+-- Last changed in 0115_smaller_statements.sql.
 CREATE FUNCTION sb_vote_groups(r access_requests) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
@@ -1303,6 +1589,11 @@ CREATE FUNCTION sb_vote_groups(r access_requests) RETURNS jsonb
         FROM approvals a WHERE a.request_id = r.id ORDER BY a.created_at, a.id));
 END $$;
 
+-- Decides who may vote. Returns the groups for which the voter's approval counts, as a sum of the flags of sb_groups. 0 means none.
+-- The result is that of sb_groups_by_grants, with two exceptions:
+-- 1. A colleague whom the request asks for a value may not vote, also after entering the value.
+-- 2. While a request for a locked secret is pending, only people who can sign its order may vote (sb_signers).
+-- Last changed in 0099_locks_by_store.sql.
 CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS integer
     LANGUAGE sql STABLE
     AS $$
@@ -1313,6 +1604,9 @@ CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS int
                 ELSE sb_groups_by_grants(request, voter) END
 $$;
 
+-- Whether the request waits for this voter. The request must be pending and not expired, and the voter may vote but has not voted yet.
+-- With several groups, the voter must also belong to a group that still lacks an approval (sb_shortfall).
+-- Last changed in 0067_absence_and_emergencies.sql.
 CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ DECLARE
@@ -1327,6 +1621,14 @@ CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolea
                                OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
     END $$;
 
+-- Decides whether a read that has become due at `due` waits for a change of its secret. Looks at the first unfinished change that has
+-- become due by then. Returns:
+-- - NULL: there is no such change.
+-- - true: the read waits. The change is claimed, or an online agent without trouble can take the change.
+-- - false: the read goes ahead. No agent can take the change now, or the change's requester is disabled.
+-- A claim passes its agent as `claimer`, and the abilities with which that agent would take the change as `offered`. NULL there means that
+-- the agent takes no changes of the store. Other agents count as their last heartbeat describes them.
+-- Last changed in 0119_agents_online.sql.
 CREATE FUNCTION sb_waits_for_change(secret uuid, due timestamp with time zone, claimer uuid DEFAULT NULL::uuid, offered jsonb DEFAULT NULL::jsonb) RETURNS boolean
     LANGUAGE plpgsql STABLE
     SET enable_seqscan TO 'off'
@@ -1360,6 +1662,9 @@ BEGIN
         WHERE (change.scope_agent = able.id) IS NOT FALSE AND jsonb_exists_all(able.abilities, string_to_array(change.needed, ' ')));
 END $$;
 
+-- The part of a watch's message that names the environment `wanted` and its secrets, as JSON. Each element of `listed` is an object
+-- with `secret_id`, `state` and `at`.
+-- Last changed in 0117_shut_out_older_servers.sql.
 CREATE FUNCTION sb_watch_summary(wanted uuid, listed jsonb[]) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET "TimeZone" TO 'UTC'
@@ -1463,6 +1768,9 @@ CREATE UNLOGGED TABLE call_rates (
     replenished_at timestamp with time zone NOT NULL
 );
 
+-- The lock files that agents enforce now, also agents that are offline. Leaves out a revoked agent, and an agent that runs without its
+-- lock file again and so no longer reports the ability `orders`.
+-- Last changed in 0119_agents_online.sql.
 CREATE VIEW current_locks AS
  SELECT l.agent_id,
     l.content,
@@ -1482,6 +1790,8 @@ CREATE TABLE discoveries (
     finished_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+-- The rows of placed_secrets that have a due date, whether that date has passed or not.
+-- Last changed in 0113_placed_secrets.sql.
 CREATE VIEW due_secrets AS
  SELECT placed_secrets.secret_id,
     placed_secrets.environment_id,
@@ -1619,6 +1929,9 @@ CREATE TABLE user_roles (
     CONSTRAINT user_roles_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text))
 );
 
+-- The grants that hold now: user_roles without the grants that have ended. "Now" is the start of the statement, because the
+-- transaction may have waited for a lock.
+-- Last changed in 0081_one_table_for_grants.sql.
 CREATE VIEW held_roles AS
  SELECT user_roles.id,
     user_roles.user_id,
@@ -1678,6 +1991,8 @@ CREATE TABLE login_counters (
     signed_in_at timestamp with time zone
 );
 
+-- Each store with the facts that the server needs to write the names of secrets: type, name, default mount and aliases.
+-- Last changed in 0116_fewer_scans.sql.
 CREATE VIEW named_stores AS
  SELECT s.id,
     s.provider_type,
@@ -1833,6 +2148,8 @@ CREATE TABLE roles (
     CONSTRAINT roles_permissions_check CHECK ((jsonb_typeof(permissions) = 'array'::text))
 );
 
+-- The timed accesses that have started, and have neither expired nor been stopped.
+-- Last changed in 0069_access_for_hours.sql.
 CREATE VIEW running_accesses AS
  SELECT request_accesses.request_id,
     request_accesses.started_at,
@@ -1841,6 +2158,9 @@ CREATE VIEW running_accesses AS
    FROM request_accesses
   WHERE ((NOT request_accesses.is_stopped) AND (request_accesses.ends_at > now()) AND (request_accesses.ends_at > clock_timestamp()));
 
+-- Pairs each row of secrets with each row that may be the same secret, including the row itself. Two rows may be the same if they have
+-- the same store and path, and if their mounts are equal or one mount is not known.
+-- Last changed in 0115_smaller_statements.sql.
 CREATE VIEW same_secrets AS
  SELECT s.id AS secret_id,
     o.id AS same_id
@@ -1952,6 +2272,9 @@ CREATE TABLE store_agents (
     is_current boolean DEFAULT true NOT NULL
 );
 
+-- Each store with each agent that serves the store now, also while the agent is offline. Leaves out revoked agents. `reported_name` is
+-- the agent's own name for the store, and `report` is what the agent has reported about the store.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE VIEW served_stores AS
  SELECT l.store_id,
     l.agent_id,
@@ -1987,6 +2310,8 @@ CREATE UNLOGGED TABLE signing_secrets (
     used_at timestamp with time zone NOT NULL
 );
 
+-- Each name of each store: the present name and the aliases. Includes forgotten stores. A store without a name has the empty name.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE VIEW store_names AS
  SELECT stores.id AS store_id,
     stores.provider_type,
@@ -1998,6 +2323,8 @@ UNION ALL
     store_aliases.name
    FROM store_aliases;
 
+-- Each use of a store's name in a policy, a target or a grant. A row without a provider type is for all types.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE VIEW store_rules AS
  SELECT 'policy'::text AS kind,
     (policy_rules.selector ->> 'provider_type'::text) AS provider_type,
@@ -2100,6 +2427,9 @@ CREATE TABLE user_identities (
     CONSTRAINT user_identities_subject_check CHECK ((subject <> ''::text))
 );
 
+-- The identity provider's groups of each user, from the last login and from SCIM. A SCIM group counts by its external ID, because
+-- its owners could give the group the name of another group. Only a group without that ID counts by its name.
+-- Last changed in 0047_scim_group_ids.sql.
 CREATE VIEW user_groups AS
  SELECT i.user_id,
     named.group_name
@@ -2144,6 +2474,12 @@ CREATE TABLE users (
     CONSTRAINT users_kind_check CHECK ((kind = ANY (ARRAY['person'::text, 'service'::text])))
 );
 
+-- The parts of watched environments that the server cannot see (domain::WatchGap). Only active projects count. `kind` is:
+-- - not_discovered: no discovery has listed the place within two days.
+-- - not_listed: a discovery could not list this folder or secret.
+-- - no_targets: the environment has no target.
+-- A place counts only for the environment whose target wins there.
+-- Last changed in 0102_stores_as_rows.sql.
 CREATE VIEW watch_gaps AS
  WITH watched AS (
          SELECT w.environment_id
