@@ -89,9 +89,20 @@ void insert(Transaction &tx, const api::Job &job);
 [[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
                                           const domain::PageRequest &page);
 
-/// Claims the oldest job that the agent may run, by the numbered rules in job_repository.cpp. The
-/// payload of the result has the agent's name for the job's store. Of two concurrent claims for
-/// patches of one secret, one fails with a unique violation (StorageError) and can be repeated.
+/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job
+/// must meet these conditions:
+/// - The job is queued, or claimed with a lapsed lease and attempts left.
+/// - The agent serves the job's store, and has the abilities that the job needs. The payload of the
+///   result has the agent's name for that store.
+/// - For a patch: no other patch of the secret is claimed, and no patch that became due earlier
+///   waits. The waiting patch would later overwrite this one. Patches that are due at the same time
+///   run in the order of their approvals.
+/// - For a read: the patches of the secret that became due earlier have ended, or no agent can take
+///   the next of these patches. In that case, the job records that it ran before a waiting change.
+/// - The job's request is approved and not overdue, and the requester is not disabled.
+/// Of two concurrent claims for one secret, one fails with a unique violation (StorageError)
+/// and can be repeated. The values of the request are kept for at least the time that its workflow
+/// allows for claimed jobs.
 [[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
 /// Returns the agents to wake for jobs that are due or whose lease has lapsed: the agents of the
 /// job's store, or for a job without a store, the agents that may take the job. `claim` may still
