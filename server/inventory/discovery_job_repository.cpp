@@ -1,6 +1,7 @@
 #include "server/inventory/discovery_job_repository.h"
 
 #include "server/platform/database/object_rows.h"
+#include "shared/api/literal_names.h"
 
 namespace sb::storage {
 
@@ -105,33 +106,33 @@ void discovery_jobs::setResult(Transaction &tx, const QUuid &jobId,
     tx.execute(keepResult, {jsonText(std::vector{result}), jobId});
 }
 
-/// The statement repeats the rule of api::needsAnyNames.
 std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const QUuid &secretId,
                                                          std::chrono::milliseconds recent)
 {
-    static const QString findAgent = uR"(
+    static const QString listAgents = uR"(
         SELECT s.store_id, s.provider_type, nullif(s.cluster_name, '') AS cluster_name, s.kv_mount, s.secret_ref, a.id AS agent_id,
+               jsonb_exists(a.abilities, 'any_names') AS takes_any_names,
                CASE WHEN s.status = 'present' AND s.key_names IS NOT NULL THEN s.version END AS known_version
-        FROM secrets s CROSS JOIN LATERAL (
-            SELECT a.id FROM sb_agents_at(s.store_id, s.provider_type) a
-            WHERE a.is_online AND jsonb_exists(a.abilities, 'inspect')
-              AND (jsonb_exists(a.abilities, 'any_names')
-                   OR s.secret_ref !~ CASE s.provider_type WHEN 'aws-sm' THEN '!' ELSE '[%?#\\]' END)
-            ORDER BY a.last_seen_at DESC LIMIT 1) AS a
+        FROM secrets s CROSS JOIN LATERAL sb_agents_at(s.store_id, s.provider_type) AS a
         WHERE s.id = ? AND s.store_id IS NOT NULL AND (s.key_names IS NULL OR s.keys_known_at < now() - :recent * interval '1 millisecond')
           AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.discover_target = 'secret:' || s.id
-                                                    AND j.created_at > now() - :recent * interval '1 millisecond'))"_s;
+                                                    AND j.created_at > now() - :recent * interval '1 millisecond')
+          AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
+        ORDER BY a.last_seen_at DESC)"_s;
 
-    const auto row = tx.queryRow(findAgent, {secretId, {"recent", recent.count()}});
-    if (!row)
-        return std::nullopt;
-    return Inspection{.storeId = row->uuid("store_id"_L1),
-                      .location = {.providerType = row->text("provider_type"_L1),
-                                   .clusterName = row->optionalText("cluster_name"_L1),
-                                   .kvMount = row->optionalText("kv_mount"_L1),
-                                   .effectiveRef = row->text("secret_ref"_L1)},
-                      .agentId = row->uuid("agent_id"_L1),
-                      .knownVersion = row->text("known_version"_L1)};
+    for (const Row &row : tx.query(listAgents, {secretId, {"recent", recent.count()}})) {
+        const api::Location secret{.providerType = row.text("provider_type"_L1),
+                                   .clusterName = row.optionalText("cluster_name"_L1),
+                                   .kvMount = row.optionalText("kv_mount"_L1),
+                                   .effectiveRef = row.text("secret_ref"_L1)};
+        if (row.flag("takes_any_names"_L1) ||
+            !api::needsAnyNames(secret.providerType, secret.effectiveRef))
+            return Inspection{.storeId = row.uuid("store_id"_L1),
+                              .location = secret,
+                              .agentId = row.uuid("agent_id"_L1),
+                              .knownVersion = row.text("known_version"_L1)};
+    }
+    return std::nullopt;
 }
 
 std::vector<QUuid> discovery_jobs::listRequestedSecrets(Transaction &tx, const QUuid &storeId)

@@ -1,18 +1,12 @@
 // Seeded changes of a text, for property tests of parsers.
 #pragma once
 
+#include "tests/support/seeded_generator.h"
+
 #include <QByteArray>
 #include <QRandomGenerator>
 
 namespace sb::test {
-
-inline QRandomGenerator seededGenerator()
-{
-    const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
-    const unsigned seed = given != 0 ? given : QRandomGenerator::global()->generate();
-    qInfo("SB_TEST_SEED=%u", seed);
-    return QRandomGenerator(seed);
-}
 
 /// Replaces, drops or repeats some bytes.
 inline QByteArray withChange(QByteArray bytes, QRandomGenerator &random)
