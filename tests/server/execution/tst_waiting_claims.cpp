@@ -2,6 +2,7 @@
 // shows a wake-up.
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/metric_value.h"
+#include "tests/support/server_loop.h"
 
 #include <algorithm>
 #include <chrono>
@@ -108,6 +109,9 @@ struct WaitingFixture : BrokerFixture
 class TestWaitingClaims : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
 

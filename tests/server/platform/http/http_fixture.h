@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/config/tls_configuration.h"
+#include "server/platform/http/epoll_loop.h"
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/http/server.h"
 #include "tests/support/await_events.h"
@@ -106,6 +107,8 @@ struct HttpFixture
                          const std::optional<QSslConfiguration> &tls = {},
                          bool isBehindProxy = false)
     {
+        if (!dynamic_cast<http::EpollLoop *>(QCoreApplication::eventDispatcher()))
+            qFatal("the test must call useServerLoop, or its server runs on Qt's own event loop");
         const auto add = [&](Method method, const char *path, WorkerPool workerPool, auto handler) {
             http::Route route{.method = method, .path = path, .auth = AuthClass::Bearer};
             route.handler = handler;

@@ -1,5 +1,6 @@
 // When the dispatcher runs the handler of a call that waits.
 #include "server/platform/http/dispatcher.h"
+#include "tests/support/server_loop.h"
 
 #include <atomic>
 #include <chrono>
@@ -73,6 +74,9 @@ struct DispatcherFixture
 class TestDispatcher : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
 

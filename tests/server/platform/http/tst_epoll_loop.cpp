@@ -1,5 +1,5 @@
-// Timers, notifiers and posted events in the event loop of the server. The tests that start
-// sb-server use that loop too.
+// Timers, notifiers and posted events in the event loop of the server. The tests of the HTTP
+// server, and those that start sb-server, use that loop too.
 #include "server/platform/http/epoll_loop.h"
 
 #include <array>

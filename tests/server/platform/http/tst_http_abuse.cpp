@@ -1,6 +1,7 @@
 #include "tests/server/platform/http/http_fixture.h"
 #include "tests/support/long_run.h"
 #include "tests/support/programs/process_memory.h"
+#include "tests/support/server_loop.h"
 #include "tests/support/time_limit.h"
 
 #include <random>
@@ -45,6 +46,9 @@ bool isDroppedWhileSending(const HttpFixture &fixture, QTcpSocket &socket, int p
 class TestHttpAbuse : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void initTestCase_data();
@@ -316,7 +320,7 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
         QCOMPARE(socket->state(), QAbstractSocket::ConnectedState);
         socket->write(QByteArray(890'000, 'x'));
     }
-    QTRY_COMPARE(socket->bytesToWrite(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(socket->bytesToWrite(), 0, 60'000);
     QCOMPARE(fixture.server->figures().connections, 1);
     socket->setReadBufferSize(0);
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 413"));
@@ -394,7 +398,7 @@ void TestHttpAbuse::nobodyElseIsWaitedFor()
     const auto socket = connected(fixture);
     socket->setReadBufferSize(1);
     socket->write(request + QByteArray(100'000, 'x'));
-    QTRY_VERIFY(!fixture.log.empty());
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.log.empty(), 60'000);
     if (isDraining)
         fixture.server->beginDrain(never);
     QVERIFY(isDroppedWhileSending(fixture, *socket, 100));

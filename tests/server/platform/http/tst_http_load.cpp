@@ -1,5 +1,6 @@
 // Behaviour when workers, the queue or the memory for bodies are exhausted.
 #include "tests/server/platform/http/http_fixture.h"
+#include "tests/support/server_loop.h"
 #include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
@@ -43,7 +44,7 @@ std::unique_ptr<QTcpSocket> occupyWorker(const HttpFixture &fixture)
 {
     auto socket = connected(fixture);
     socket->write("GET /hang/0 HTTP/1.1\r\nHost: a\r\n\r\n");
-    if (!QTest::qWaitFor([&] { return fixture.hanging.load() == 1; }))
+    if (!QTest::qWaitFor([&] { return fixture.hanging.load() == 1; }, 60'000))
         qFatal("the worker is not occupied");
     return socket;
 }
@@ -53,6 +54,9 @@ std::unique_ptr<QTcpSocket> occupyWorker(const HttpFixture &fixture)
 class TestHttpLoad : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void strangersTakeNoRoom();
@@ -126,7 +130,7 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
     const auto first = sending(fixture, 1, head(line, size, goodAs("greedy")));
     QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, size, 60'000);
     const auto greedy = sending(fixture, 59, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
     const QByteArray body(4 * mebibyte, 'b');
     const QByteArray answer = ask(fixture, head(line, body.size(), goodAs("other")) + body, "\r\n");
     QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
@@ -156,7 +160,7 @@ void TestHttpLoad::whoFindsNoRoomWaits()
     HttpFixture fixture(limits);
     const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
     const QByteArray body(mebibyte, 'b');
     const auto others = sending(fixture, 5, head("POST /reserved", body.size(), good) + body);
     QTest::qWait(300);
@@ -178,7 +182,7 @@ void TestHttpLoad::waitingForRoomEnds()
     HttpFixture fixture(limits);
     const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
     const auto gone = connected(fixture);
     gone->write(head("POST /reserved", mebibyte, good));
     const auto second = connected(fixture);

@@ -1,5 +1,6 @@
 // HTTP as common clients and proxies use it.
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/server_loop.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -25,6 +26,9 @@ QByteArray textOf(const QJsonObject &object)
 class TestHttpManners : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void initTestCase();

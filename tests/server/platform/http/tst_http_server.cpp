@@ -1,4 +1,5 @@
 #include "tests/server/platform/http/http_fixture.h"
+#include "tests/support/server_loop.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -9,6 +10,9 @@ using namespace sb::test;
 class TestHttpServer : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void answers();

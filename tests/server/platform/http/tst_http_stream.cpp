@@ -2,6 +2,7 @@
 // disconnects.
 #include "tests/server/platform/http/http_fixture.h"
 #include "tests/support/programs/process_memory.h"
+#include "tests/support/server_loop.h"
 
 #include <random>
 
@@ -51,6 +52,9 @@ QByteArray dechunked(const QByteArray &answer)
 class TestHttpStream : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void chunksMakeTheWhole();

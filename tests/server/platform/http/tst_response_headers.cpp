@@ -1,6 +1,7 @@
 // Cache-Control of all responses, and HEAD requests for values, which must not consume them.
 #include "server/platform/http/limits.h"
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/server_loop.h"
 #include "tests/support/services/secret_rows.h"
 
 #include <QTest>
@@ -13,6 +14,9 @@ using test::Reply;
 class TestResponseHeaders : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void onlyWhatIsNoSecretMayBeKept();

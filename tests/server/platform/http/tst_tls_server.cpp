@@ -1,5 +1,6 @@
 // The TLS listener: protocol versions, dropped peers, and replacement of the certificate.
 #include "tests/server/platform/http/http_fixture.h"
+#include "tests/support/server_loop.h"
 
 #include <QProcess>
 #include <QSslKey>
@@ -40,6 +41,9 @@ QByteArray openssl(const HttpFixture &fixture, const QStringList &arguments)
 class TestTlsServer : public QObject
 {
     Q_OBJECT
+
+public:
+    static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
     void versions_data();
