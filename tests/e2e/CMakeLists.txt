@@ -38,7 +38,7 @@ endif()
 
 if(NOT SB_SANITIZE)
     add_test(NAME test_manual COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_manual.py)
-    set_tests_properties(test_manual PROPERTIES TIMEOUT 1200 SKIP_RETURN_CODE 77
+    set_tests_properties(test_manual PROPERTIES LABELS long TIMEOUT 1200 SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
 endif()
 
@@ -48,7 +48,7 @@ if(NOT SB_SANITIZE)
     foreach(file IN LISTS page_tests)
         cmake_path(GET file STEM test)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${file})
-        set_tests_properties(${test} PROPERTIES TIMEOUT 600
+        set_tests_properties(${test} PROPERTIES LABELS long TIMEOUT 600
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
     endforeach()
 endif()
@@ -93,6 +93,7 @@ if(NOT SB_SANITIZE)
         add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
         set_tests_properties(${test} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
     endforeach()
+    set_tests_properties(test_role_deletion test_upgraded_stores test_waiting_work PROPERTIES LABELS long)
 endif()
 
 # test_mixed_servers builds the last release first.
