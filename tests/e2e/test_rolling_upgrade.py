@@ -70,10 +70,14 @@ class RollingUpgrade(DatabaseTest):
         return proxy
 
     def add_next_migration(self):
-        """Does what `sb-server migrate` of the next version would do."""
+        """Does what `sb-server migrate` of the next version would do, which also tries again after a deadlock with a call."""
         with open(f"{SOURCE}/tests/packaging/next_version.sql", encoding="utf-8") as migration:
             self.sql(f"""BEGIN;
-                         LOCK TABLE access_requests, sync_jobs, notification_outbox, audit_events;
+                         DO $$ BEGIN LOOP BEGIN
+                             LOCK TABLE access_requests, sync_jobs, notification_outbox, audit_events;
+                             EXIT;
+                         EXCEPTION WHEN deadlock_detected THEN CONTINUE;
+                         END; END LOOP; END $$;
                          INSERT INTO schema_additions (number, name, sha256) VALUES (9999, '9999_next_version.sql', '');
                          {migration.read()}
                          COMMIT;""")

@@ -3,6 +3,7 @@
 # Services with their database.
 sb_add_library(sb_test_support TEST FOLDERS services PUBLIC sb_server_events PRIVATE PkgConfig::libpq)
 sb_add_test(tst_borrowed_database LIBS sb_test_support)
+sb_add_test(tst_run_sql LIBS sb_test_support)
 
 # A PKCS#11 module that can simulate errors. It is in the directory of the tests.
 add_library(sb_test_moody_hsm MODULE moody_hsm.cpp)

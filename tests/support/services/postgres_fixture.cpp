@@ -26,7 +26,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int startDeadlineMs = 30'000;
+/// Only ends a wait for what hangs. Beside much other work, a correct start can be very slow.
+constexpr int startDeadlineMs = 300'000;
+constexpr int maxDeadlocks = 10;
 
 [[noreturn]] void giveUp(const QString &why)
 {
@@ -122,14 +124,27 @@ PGconn *connectionTo(const QString &url)
     return last.to(url);
 }
 
+/// After a failure within an explicit BEGIN, the connection stays in that transaction.
+bool isUndoneByDeadlock(const PGconn *connection, const PGresult *result)
+{
+    return qstrcmp(PQresultErrorField(result, PG_DIAG_SQLSTATE), "40P01") == 0 &&
+           PQtransactionStatus(connection) == PQTRANS_IDLE;
+}
+
 SqlResult checkedRun(PGconn *connection, const QByteArray &sql)
 {
-    SqlResult result(PQexec(connection, sql.constData()), &PQclear);
-    const auto status = PQresultStatus(result.get());
-    if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK)
-        giveUp(QString::fromUtf8(PQerrorMessage(connection)) + u" in "_s +
-               QString::fromUtf8(sql.left(400)));
-    return result;
+    for (int attempt = 1;; ++attempt) {
+        SqlResult result(PQexec(connection, sql.constData()), &PQclear);
+        const auto status = PQresultStatus(result.get());
+        if (status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK)
+            return result;
+        const QString fault = QString::fromUtf8(PQerrorMessage(connection)) + u" in "_s +
+                              QString::fromUtf8(sql.left(400));
+        if (PQstatus(connection) != CONNECTION_OK)
+            giveUp(fault);
+        if (attempt == maxDeadlocks || !isUndoneByDeadlock(connection, result.get()))
+            qFatal("a statement of the test has failed: %s", qPrintable(fault));
+    }
 }
 
 /// Returns the name of the migrated template. Programs with the same migrations share it.
@@ -356,7 +371,7 @@ void PostgresFixture::stop()
     if (!m_server.waitForFinished(500)) {
         // A smart shutdown would wait for the open connections of the tests.
         ::kill(static_cast<pid_t>(m_server.processId()), SIGINT);
-        m_server.waitForFinished(10'000);
+        m_server.waitForFinished(startDeadlineMs);
     }
 }
 

@@ -86,7 +86,9 @@ struct TestDatabase
                                 .applicationName = QStringLiteral("test")}};
 };
 
-/// Runs SQL as the owner of the tables. Several statements are allowed.
+/// Runs SQL as the owner of the tables. Several statements are allowed. An error aborts the test.
+/// SQL without BEGIN is repeated after a deadlock, because a statement that locks several tables
+/// can meet the sweepers of a running server.
 void runSql(const QString &ownerUrl, const QByteArray &sql);
 /// Returns the first column of the first row as text, or null if there is no row.
 QString sqlValue(const QString &ownerUrl, const QByteArray &sql);
