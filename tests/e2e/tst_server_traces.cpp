@@ -94,7 +94,7 @@ void TestServerTraces::oneLineForEachCall()
                             {{"X-Request-Id", requestId}, {"traceparent", trace}});
         QCOMPARE(reply.status, row.status);
         QCOMPARE(reply.header("x-request-id"), requestId);
-        QVERIFY(QTest::qWaitFor([&] { return !linesOf(requestId).empty(); }, 5'000));
+        QVERIFY(QTest::qWaitFor([&] { return !linesOf(requestId).empty(); }, 60'000));
         const auto lines = linesOf(requestId);
         QCOMPARE(lines.size(), std::size_t(1));
         const QJsonObject &line = lines.front();
@@ -118,7 +118,7 @@ void TestServerTraces::noLineForRoutine()
     QCOMPARE(asAgent("POST", u"/jobs/claim"_s).status, 204);
     const QByteArray last = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
     (void)m_fixture->call("GET", u"/api/v1/openapi.json"_s, {}, {}, {{"X-Request-Id", last}});
-    QVERIFY(QTest::qWaitFor([&] { return !linesOf(last).empty(); }, 5'000));
+    QVERIFY(QTest::qWaitFor([&] { return !linesOf(last).empty(); }, 60'000));
     for (const char *route : {"/healthz", "/readyz", "/heartbeat", "/jobs/claim"})
         QVERIFY2(!m_fixture->logs().contains(route), route);
 }

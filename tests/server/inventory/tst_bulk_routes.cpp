@@ -331,7 +331,7 @@ void TestBulkRoutes::fiftyThousandInOnePost()
     // Beside other tests, a statement may take longer than the server allows.
     BrokerFixture fixture([](config::ServerConfig &config) {
         if (!qEnvironmentVariableIsSet("SB_TEST_ALONE"))
-            config.databaseUrl += u"&options=-c%20statement_timeout%3D0"_s;
+            test::withoutStatementTimeout(config);
     });
     const auto agent = fixture.mintAgent();
     const QByteArray body = postOf(manyItems(50'000));

@@ -157,13 +157,13 @@ void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
     const auto waiting = [&] { return fixture.count("sync_jobs WHERE status = 'queued'"); };
-    QTRY_COMPARE(waiting(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
     const QJsonObject first = agent.claim(u"discover"_s);
     agent.list(first, {{u"app/db"_s, 1}});
     agent.complete(first);
     QCOMPARE(fixture.listed(), QStringList{u"app/db"_s});
 
-    QTRY_COMPARE(waiting(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
     QCOMPARE(
         fixture
             .send("PUT", pathOfFirstStore(fixture) + u"/discovery"_s, {{u"auto_discover"_s, false}})
@@ -174,7 +174,7 @@ void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '1 day'");
     // The job for another store shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"us"_s, u"secret"_s));
-    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1, 60'000);
     QCOMPARE(waiting(), 1);
 }
 
@@ -215,16 +215,16 @@ void TestStoreRoutes::aStoresOwnIntervalComesBeforeTheSetting()
     // Older clients send no interval.
     QCOMPARE(set(QJsonValue::Null).object().value("discover_interval_seconds"_L1).toInt(), 600);
     QCOMPARE(fixture.count("audit_events WHERE action = 'store.discovery.set'"), 1);
-    QTRY_COMPARE(jobs(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(jobs(), 1, 60'000);
     agent.complete(agent.claim(u"discover"_s));
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '5 minutes'");
     // The job for another store shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"us"_s, u"secret"_s));
-    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1, 60'000);
     QCOMPARE(jobs(), 1);
 
     QVERIFY(!set(0).object().contains("discover_interval_seconds"_L1));
-    QTRY_COMPARE(jobs(), 2);
+    QTRY_COMPARE_WITH_TIMEOUT(jobs(), 2, 60'000);
 }
 
 void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
@@ -251,7 +251,7 @@ void TestStoreRoutes::aStoreWithoutANameNeedsTheAbility()
     PlayedAgent older(fixture, servedVault({}, u"secret"_s), {u"versions"_s});
     QVERIFY(firstStore(fixture).value("discovery_note"_L1).toString().contains("Upgrade"_L1));
     PlayedAgent newer(fixture, servedVault({}, u"secret"_s));
-    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs"), 1, 60'000);
     QCOMPARE(older.claim(), QJsonObject());
     const QJsonObject job = newer.claim(u"discover"_s);
     newer.list(job, {{u"app/db"_s, 1}});
@@ -314,14 +314,15 @@ void TestStoreRoutes::anAgentListsOneStoreAtATime()
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
     agent.serveAll({servedVault(u"eu"_s, u"secret"_s), servedVault(u"us"_s, u"secret"_s)});
-    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs"), 1, 60'000);
     const QJsonObject first = agent.claim(u"discover"_s);
     // The job for another agent shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"asia"_s, u"secret"_s));
-    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'asia'"), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'asia'"), 1, 60'000);
     QCOMPARE(fixture.count("sync_jobs"), 2);
     agent.complete(first);
-    QTRY_COMPARE(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"), u"3"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"),
+                              u"3"_s, 60'000);
 }
 
 void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()

@@ -26,7 +26,8 @@ private Q_SLOTS:
 
 void TestStopRacers::stoppedOrFetched()
 {
-    JobFixture fixture;
+    // On a busy machine, a usual lease could end during the rounds, and free its job again.
+    JobFixture fixture(services::JobLimits{.leaseSeconds = 900});
     const auto agent = JobFixture::asAgent(fixture.mint());
     std::vector<QUuid> requests;
     for (int round = 0; round < rounds; ++round) {

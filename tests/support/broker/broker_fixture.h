@@ -18,6 +18,13 @@ inline void withPeriodicWork(config::ServerConfig &config)
     config.hasPeriodicWork = true;
 }
 
+/// For calls that wait for locks or do much work. Beside other tests, their statements can take
+/// longer than the server allows.
+inline void withoutStatementTimeout(config::ServerConfig &config)
+{
+    config.databaseUrl += QStringLiteral("&options=-c%20statement_timeout%3D0");
+}
+
 class BrokerFixture
 {
 public:

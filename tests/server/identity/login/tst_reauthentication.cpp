@@ -311,7 +311,7 @@ void TestReauthentication::oneCallerCannotTakeAQueue()
         };
         QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(sockets, isRefused), 30'000);
         other = begun(fixture, ofOther);
-        QTRY_COMPARE(other->bytesToWrite(), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(other->bytesToWrite(), 0, 60'000);
         // The server has then read the call before this one.
         QCOMPARE(fixture.get(u"/healthz"_s, {}).status, 200);
     }

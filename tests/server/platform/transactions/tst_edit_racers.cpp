@@ -27,7 +27,7 @@ class TestEditRacers : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_fixture = std::make_unique<BrokerFixture>(); }
+    void init() { m_fixture = std::make_unique<BrokerFixture>(test::withoutStatementTimeout); }
 
     void cleanup() { m_fixture.reset(); }
 

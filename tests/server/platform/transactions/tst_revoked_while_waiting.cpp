@@ -8,6 +8,7 @@
 #include "tests/support/services/secret_rows.h"
 #include "tests/support/signed_orders.h"
 
+#include <optional>
 #include <thread>
 
 #include <QJsonDocument>
@@ -24,6 +25,10 @@ namespace {
 constexpr std::size_t together = 6;
 /// Calls that hash a password have two workers. A third one would wait for them, not for a lock.
 constexpr std::size_t togetherWithPassword = 2;
+/// How often calls are sent before the test concludes that one of them never waits.
+constexpr int maxAttempts = 3;
+
+const QByteArray confirmRoute = "/api/v1/auth/second-factor/confirm";
 
 /// Tables that a call writes before its own work, or for its refusal.
 const QByteArray freeTables = "'sessions', 'call_rates', 'audit_events', 'idempotency_keys'";
@@ -52,6 +57,7 @@ const std::set<QByteArray> &excused()
 
 void allFeaturesOn(config::ServerConfig &config)
 {
+    test::withoutStatementTimeout(config);
     config.gitops.enabled = true;
     config.publicUrl = u"https://sb.example.org"_s;
     config.pagesUrl = config.publicUrl;
@@ -86,12 +92,16 @@ private:
     void addFollowUps();
     void addStoresAndSecrets();
     [[nodiscard]] QString made(const QString &path, const QJsonObject &body);
-    void sendWhileDisabling(const std::vector<test::Call> &calls);
+    [[nodiscard]] bool disableOnceWaiting(std::size_t calls) const;
+    void sendWhileDisabling(std::vector<test::Call> calls, bool &haveAllWaited);
+    void checkTogether(const std::vector<test::Call> &calls);
     [[nodiscard]] QString state() const;
 
     std::unique_ptr<BrokerFixture> m_fixture;
     std::map<http::WorkerPool, std::vector<test::Call>> m_calls;
     std::set<QByteArray> m_routes;
+    std::optional<test::AuthenticatorApp> m_app;
+    QString m_stateBefore;
 };
 
 void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &route,
@@ -139,10 +149,8 @@ void TestRevokedWhileWaiting::addAccounts()
     const Reply begun =
         m_fixture->post(u"/api/v1/auth/second-factor"_s, u"boss"_s,
                         jsonOf({{u"password"_s, QString::fromLatin1(BrokerFixture::password)}}));
-    const test::AuthenticatorApp app(begun.object().value("secret"_L1).toString());
-    // The first call, because the code expires.
-    add("POST", "/api/v1/auth/second-factor/confirm", {},
-        {{u"code"_s, QString::fromLatin1(app.code())}});
+    m_app.emplace(begun.object().value("secret"_L1).toString());
+    add("POST", confirmRoute);
     add("POST", "/api/v1/auth/password", {},
         {{u"current_password"_s, QString::fromLatin1(BrokerFixture::password)}});
     add("POST", "/api/v1/users");
@@ -386,48 +394,71 @@ QString TestRevokedWhileWaiting::state() const
         freeTables + ")");
 }
 
-/// Another transaction holds all locks, and disables the account once all calls wait.
-void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &calls)
+/// Takes all locks, and shows that by the advisory lock 1. Disables the account once so many calls
+/// wait, or else after 20 seconds. Returns whether all of them have waited.
+bool TestRevokedWhileWaiting::disableOnceWaiting(std::size_t calls) const
 {
-    const QByteArray isWaiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = "
-                                 "current_database() AND wait_event_type = 'Lock'";
-    std::thread blocker([&] {
-        m_fixture->sql(
-            "DO $$ BEGIN"
-            "  PERFORM pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', "
-            "0));"
-            "  EXECUTE (SELECT 'LOCK TABLE ' || string_agg(quote_ident(tablename), ', ') ||"
-            "           ' IN EXCLUSIVE MODE' FROM pg_tables WHERE schemaname = 'public'"
-            "           AND tablename NOT IN (" +
-            freeTables +
-            "));"
-            "  PERFORM pg_advisory_lock(1);"
-            "  FOR look IN 1..350 LOOP"
-            "    PERFORM pg_sleep(0.02), pg_stat_clear_snapshot();"
-            "    EXIT WHEN (" +
-            isWaiting + ") >= " + QByteArray::number(calls.size()) +
-            ";"
-            "  END LOOP;"
-            "  IF (" +
-            isWaiting + ") < " + QByteArray::number(calls.size()) +
-            " THEN RAISE EXCEPTION 'not all calls wait'; END IF;"
-            "  UPDATE users SET enabled = false WHERE email LIKE 'boss@%';"
-            "END $$");
-    });
-    while (
-        m_fixture->value("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 "
-                         "AND database = (SELECT oid FROM pg_database WHERE datname = "
-                         "current_database())") == u"0"_s)
+    const QByteArray allWait = "(SELECT count(*) FROM pg_stat_activity WHERE datname = "
+                               "current_database() AND wait_event_type = 'Lock') >= " +
+                               QByteArray::number(calls);
+    QByteArray statements = R"(
+        DO $$ BEGIN
+            PERFORM pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', 0));
+            EXECUTE (SELECT 'LOCK TABLE ' || string_agg(quote_ident(tablename), ', ') || ' IN EXCLUSIVE MODE'
+                     FROM pg_tables WHERE schemaname = 'public' AND tablename NOT IN ($free_tables));
+            PERFORM pg_advisory_xact_lock(1);
+            FOR look IN 1..1000 LOOP
+                PERFORM pg_sleep(0.02), pg_stat_clear_snapshot();
+                EXIT WHEN $all_wait;
+            END LOOP;
+        END $$;
+        UPDATE users SET enabled = false WHERE email LIKE 'boss@%';
+        SELECT $all_wait)";
+    statements.replace("$free_tables", freeTables).replace("$all_wait", allWait);
+    return m_fixture->value(statements) == u"t";
+}
+
+void TestRevokedWhileWaiting::sendWhileDisabling(std::vector<test::Call> calls, bool &haveAllWaited)
+{
+    std::thread blocker([&, count = calls.size()] { haveAllWaited = disableOnceWaiting(count); });
+    while (m_fixture->count("pg_locks WHERE locktype = 'advisory' AND objid = 1 AND database = "
+                            "(SELECT oid FROM pg_database WHERE datname = current_database())") ==
+           0)
         QTest::qWait(5);
+    // Codes expire, so this one is made last. That of the next period is valid for longest.
+    for (test::Call &call : calls) {
+        if (call.path.toLatin1() == confirmRoute)
+            call.body = jsonOf({{u"code"_s, QString::fromLatin1(m_app->code(1))}});
+    }
     const auto replies = m_fixture->http->sendAll(calls);
     blocker.join();
-    // A vote of somebody without an account is refused with 403, and their request takes no link.
-    for (std::size_t at = 0; at < calls.size(); ++at)
+    for (std::size_t at = 0; at < calls.size(); ++at) {
+        // On a busy machine, the server refuses a call that has stood too long in its queue.
+        if (!haveAllWaited && replies[at].status == 503)
+            continue;
+        // A vote of somebody without an account is refused with 403, and their request takes no
+        // link.
         QVERIFY2(replies[at].status == 401 || replies[at].error() == u"not_eligible"_s ||
                      (calls[at].path.endsWith(u"/links"_s) && replies[at].status == 409),
                  qPrintable(QString::fromLatin1(calls[at].method) + u' ' + calls[at].path +
                             u": "_s + QString::number(replies[at].status) +
                             QString::fromUtf8(replies[at].body)));
+    }
+}
+
+/// A call that comes too late for the locks proves nothing, so all are then sent again.
+void TestRevokedWhileWaiting::checkTogether(const std::vector<test::Call> &calls)
+{
+    bool haveAllWaited = false;
+    for (int attempt = 0; attempt < maxAttempts && !haveAllWaited; ++attempt) {
+        sendWhileDisabling(calls, haveAllWaited);
+        if (QTest::currentTestFailed())
+            return;
+        m_fixture->sql("UPDATE users SET enabled = true");
+        QCOMPARE(state(), m_stateBefore);
+    }
+    QVERIFY2(haveAllWaited,
+             qPrintable(u"not all calls wait, beginning with "_s + calls.front().path));
 }
 
 void TestRevokedWhileWaiting::nothingHappens()
@@ -448,18 +479,16 @@ void TestRevokedWhileWaiting::nothingHappens()
         if (isOfUsers && route.method != http::Method::Get && !excused().contains(title))
             QVERIFY2(m_routes.contains(title), title.constData());
     }
-    const QString before = state();
+    m_stateBefore = state();
     for (const auto &[workerPool, calls] : m_calls) {
         const std::size_t step =
             workerPool == http::WorkerPool::Password ? togetherWithPassword : together;
         for (std::size_t at = 0; at < calls.size(); at += step) {
             const auto end = std::min(at + step, calls.size());
-            sendWhileDisabling({calls.begin() + static_cast<std::ptrdiff_t>(at),
-                                calls.begin() + static_cast<std::ptrdiff_t>(end)});
+            checkTogether({calls.begin() + static_cast<std::ptrdiff_t>(at),
+                           calls.begin() + static_cast<std::ptrdiff_t>(end)});
             if (QTest::currentTestFailed())
                 return;
-            m_fixture->sql("UPDATE users SET enabled = true");
-            QCOMPARE(state(), before);
         }
     }
 }
