@@ -103,6 +103,9 @@ def tarball(suite):
         os.chmod(tree, 0o755)
         told("debootstrap", "--variant=minbase", "--force-check-gpg", suite, tree, mirror_of_this_machine())
         start_no_services(tree)
+        # A tree is thrown away, so dpkg need not wait for the disk.
+        with open(f"{tree}/etc/dpkg/dpkg.cfg.d/unsafe-io", "w", encoding="ascii") as setting:
+            setting.write("force-unsafe-io\n")
         if suite == "testing":
             # The index of testing is valid for a week, and a mirror can be older. apt still checks its signature.
             with open(f"{tree}/etc/apt/apt.conf.d/old-index", "w", encoding="ascii") as setting:
