@@ -57,8 +57,7 @@ class Notifications(PageTest):
         receiver = self.start_receiver()
         self.open_site()
         self.add_store({"shop/prod/db": {"A": "1"}})
-        self.replaced = {"https://hooks.slack.com/services/…": f"{receiver}/slack", "https://host/path": f"{receiver}/hook",
-                         "email:shop@example.org": f"webhook:{receiver}/watch"}
+        self.replaced = {"https://hooks.slack.com/services/…": f"{receiver}/slack", "https://host/path": f"{receiver}/hook"}
         self.type("sbctl project create shop; sbctl environment create shop prod --type prod; "
                   "sbctl environment set-targets shop/prod --target provider_type=file,secret_ref_prefix=shop/prod/")
         _settings, update = recipes_of("notifications", "Notifications")
@@ -75,7 +74,7 @@ class Notifications(PageTest):
         signature = hmac.digest(base64.b64decode(secret.removeprefix("whsec_")), signed, "sha256")
         self.assertEqual(headers["webhook-signature"], f"v1,{base64.b64encode(signature).decode()}")
 
-        self.follow_section("notifications", "Watched environments")
+        self.type(f"sbctl environment set-watch shop/prod --max-age 90d --outside-changes --notify webhook:{receiver}/watch")
         self.put("shop/prod/db", {"A": "changed in the store"})
         self.type("sbctl job discover file")
         _headers, body = self.received("/watch", "secrets.changed_outside")
