@@ -228,13 +228,13 @@ endfunction()
 
 # sb_apply_labels(): sets what follows from the labels of the tests of this CMakeLists.txt. Without sb_add_test, call it at the end.
 #
-# The label "invariant" goes to each test that SECURITY.md names, to races, schedules, kills and canaries, and to their long forms.
+# The label "invariant" goes to each test that docs/invariants.md names, to races, schedules, kills and canaries, and to their long forms.
 function(sb_apply_labels)
-    file(READ ${PROJECT_SOURCE_DIR}/SECURITY.md security)
+    file(READ ${PROJECT_SOURCE_DIR}/docs/invariants.md invariants)
     get_property(tests DIRECTORY PROPERTY TESTS)
     foreach(test IN LISTS tests)
         string(REGEX REPLACE "_([0-9]+|alone)$" "" short_form ${test})
-        if(security MATCHES "`${short_form}`" OR test MATCHES "racers|schedules|kill_runs|canary")
+        if(invariants MATCHES "`${short_form}`" OR test MATCHES "racers|schedules|kill_runs|canary")
             set_property(TEST ${test} APPEND PROPERTY LABELS invariant)
         endif()
         get_test_property(${test} LABELS labels)

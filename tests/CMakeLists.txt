@@ -21,7 +21,7 @@ target_link_libraries(sb_console_test_precompiled PRIVATE sb_options Qt6::Widget
 target_precompile_headers(sb_console_test_precompiled PRIVATE console/precompiled.h)
 
 # sb_apply_labels reads it.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/SECURITY.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/invariants.md)
 
 # ctest starts the tests in this order, after those labelled long or slow. The short ones come last, so that no core waits at the end.
 foreach(folder support e2e company console cli web agent server shared architecture packaging clients stores providers)

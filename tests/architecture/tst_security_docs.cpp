@@ -1,4 +1,4 @@
-// The tests that SECURITY.md names for each invariant exist.
+// The tests that docs/invariants.md names for each invariant exist.
 #include "tests/architecture/source_tree.h"
 
 #include <QFileInfo>
@@ -17,7 +17,7 @@ private Q_SLOTS:
 
     void everyInvariantHasTests()
     {
-        const QString page = sourceText(u"SECURITY.md"_s);
+        const QString page = sourceText(u"docs/invariants.md"_s);
         for (int number = 1; number <= 16; ++number) {
             const QRegularExpression row(
                 u"^\\| S%1 \\|[^|]+\\|[^|]*`tst_[a-z_0-9]+`[^|]*\\|$"_s.arg(number),
@@ -32,7 +32,7 @@ private Q_SLOTS:
         for (const QString &path : sourcePaths({u"tests"_s}, {u"cpp"_s, u"py"_s}))
             known.insert(QFileInfo(path).completeBaseName());
         static const QRegularExpression name(u"`(te?st_[a-z_0-9]+)`"_s);
-        auto matches = name.globalMatch(sourceText(u"SECURITY.md"_s));
+        auto matches = name.globalMatch(sourceText(u"docs/invariants.md"_s));
         int seen = 0;
         while (matches.hasNext()) {
             const QString test = matches.next().captured(1);

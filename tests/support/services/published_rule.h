@@ -1,6 +1,6 @@
-// The rule for votes as SECURITY.md publishes it (invariant S1). The product has it in SQL, and
-// tests compare the two. This one gives each voter a place, where the SQL counts combinations of
-// groups.
+// The rule for votes as docs/invariants.md publishes it (invariant S1). The product has it in SQL,
+// and tests compare the two. This one gives each voter a place, where the SQL counts combinations
+// of groups.
 #pragma once
 
 #include "server/platform/common/caller.h"
