@@ -45,8 +45,11 @@ class LockedLife(unittest.TestCase):
         self.typed.add(line)
         return self.here(line)
 
-    def type(self, person, beginning, code=0):
-        """Runs the page's command at a terminal, answers its questions, and returns what it has shown."""
+    def type(self, person, beginning, code=0, when_requested=None):
+        """Runs the page's command at a terminal, answers its questions, and returns what it has shown.
+
+        `when_requested` is called once, while the command waits for its request.
+        """
         home = f"{self.folder}/{person}"
         child, terminal = pty.fork()
         line = self.command(beginning)
@@ -58,6 +61,9 @@ class LockedLife(unittest.TestCase):
         try:
             while select.select([terminal], [], [], 60)[0]:
                 shown += os.read(terminal, 65536).decode(errors="replace")
+                if when_requested and "Requested " in shown:
+                    when_requested()
+                    when_requested = None
                 last = shown.rsplit("\n", 1)[-1]
                 if last.endswith(" "):
                     os.write(terminal, "".join([f"{answer}\n" for question, answer in ANSWERS.items() if question in last][:1]).encode())
@@ -79,10 +85,9 @@ class LockedLife(unittest.TestCase):
     def newest(self):
         return self.broker.call(CARL, "GET /requests")[0]
 
-    def approve_and_watch(self, code=0):
+    def approve(self):
         self.words["d68d11b5"] = self.newest()["id"][:8]
-        self.type(ANA, "sbctl request approve")
-        return self.type(CARL, "sbctl request watch", code)
+        self.type(ANA, "sbctl approve")
 
     def stored(self):
         return self.bao.must("GET", "kv/data/prod/db")["data"]["data"]["PASSWORD"]
@@ -107,29 +112,27 @@ class LockedLife(unittest.TestCase):
         for person in (CARL, ANA):
             self.follow(person, "sbctl lock add")
 
-        self.follow(CARL, "sbctl request patch")
+        self.follow(CARL, "sbctl change")
         change = self.words["d68d11b5"] = self.newest()["id"][:8]
-        self.follow(ANA, "sbctl request approve")
+        self.follow(ANA, "sbctl approve")
         self.follow(CARL, "sbctl request watch")
         self.assertEqual(self.stored(), "the-new-one")
-        self.type(CARL, "sbctl request read")
-        self.approve_and_watch()
-        self.words["5be0c2a7"] = self.newest()["id"][:8]
-        self.assertIn("PASSWORD=the-new-one", self.type(CARL, "sbctl reveal"))
+        self.assertIn("PASSWORD=the-new-one", self.type(CARL, "sbctl read", when_requested=self.approve))
         self.words["d68d11b5"] = change
         self.type(CARL, "sbctl request undo")
-        self.assertIn("Executed. The agent has confirmed it.", self.approve_and_watch())
+        self.approve()
+        self.assertIn("Executed. The agent has confirmed it.", self.type(CARL, "sbctl request watch"))
         self.assertEqual(self.stored(), "the-old-one")
         for beginning in ("jq -sj 'map(select(.type == \"begun\"))[-1].order", "jq -sj 'map(select(.type == \"begun\"))[-1].sig", "echo"):
             self.type("admin", beginning)
         self.follow("admin", "ssh-keygen -Y verify")
 
         # Ana leaves after she has signed, and before the agent gets to the order.
-        self.type(CARL, "sbctl request patch")
+        self.type(CARL, "sbctl change")
         self.words["d68d11b5"] = self.newest()["id"][:8]
         agent.terminate()
         agent.wait()
-        self.type(ANA, "sbctl request approve")
+        self.type(ANA, "sbctl approve")
         with open(f"{self.folder}/lock.yaml", "w", encoding="utf-8") as file:
             file.write(re.sub(r".*: \[" + re.escape(ana) + r"\]\n", "", lock).replace(self.words["ana@example.org"], self.words["carl@example.org"]))
         self.start_agent()

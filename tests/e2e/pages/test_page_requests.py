@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the recipes of docs/requests.md, and checks what they claim."""
+"""Types the recipes of docs/requests.md and the last one of docs/approving.md, and checks what they claim."""
 
 import unittest
 
@@ -88,8 +88,7 @@ class Requests(DailyUse):
     def timed_access(self):
         allow, ask, reveal, end = recipes_of("requests", "Timed access")
         self.follow(allow)
-        self.follow(ask, "dora")
-        self.carry_out()
+        self.follow(ask, "dora", [self.approve_when_asked()])
         self.follow(reveal, "dora")
         self.put("shop/db", {"PASSWORD": "of-that-moment"})
         self.assertIn("PASSWORD=of-that-moment", self.type(reveal.commands, "dora"))
@@ -100,7 +99,7 @@ class Requests(DailyUse):
         self.type("sbctl project create shop; sbctl environment create shop dev --type dev; "
                   "sbctl environment set-targets shop/dev --target provider_type=vault,kv_mount=kv,secret_ref_prefix=dev/ --yes")
         self.replaced["741e50f4"], other = (self.change(secret, "--generate", "A") for secret in ("dev/a", "dev/b"))
-        self.follow_section("requests", "Several requests at once", "ben")
+        self.follow_section("approving", "Several requests at once", "ben")
         self.sbctl("dora", "request", "watch", other)
 
     def ask_a_colleague(self):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the recipes of docs/sbctl.md, and checks what they claim."""
+"""Types the recipes of docs/sbctl.md and the first ones of docs/approving.md, and checks what they claim."""
 
 import unittest
 
@@ -12,7 +12,7 @@ class Sbctl(DailyUse):
         self.open_site(dora="developer", ben="approver")
         self.add_store({path: {"PASSWORD": "old"} for path in ("shop/db", "shop/stripe", "shop/prod/db", "app/db")}, "vault", "eu")
         self.protect_production()
-        login, daily, *approver = recipes_of("sbctl", "Every day")
+        login, daily = recipes_of("sbctl", "Every day")
         self.replaced["https://broker.example.org"] = self.url
         self.follow(login, answers=[("assword", PASSWORD)])
 
@@ -27,8 +27,7 @@ class Sbctl(DailyUse):
         self.assertIn(f"deployed with {VALUE}", self.type(run, "dora", [reason, self.approve_when_asked()]))
 
         self.change("shop/prod/db", "--value-stdin", "PASSWORD", typed=VALUE)
-        for recipe in approver:
-            self.follow(recipe, "ben")
+        self.follow_section("approving", "Approving", "ben")
 
         (piped,) = recipes_of("sbctl", "Values")
         before = self.newest()
