@@ -1,6 +1,8 @@
 // Links and paths in the documentation exist, and CI runs the command from the README.
 #include "tests/architecture/source_tree.h"
 
+#include <utility>
+
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -103,16 +105,21 @@ private Q_SLOTS:
         QVERIFY(seen > 8);
     }
 
-    /// test_trial.py types the commands of the manual.
+    /// test_trial.py types the commands of the manual, so the README has no copy of them.
     void trialIsThatOfTheManual()
     {
-        const QStringList commands =
-            captures(sourceText(u"docs/install.md"_s), u"^```sh\n([^`]*)\n```"_s)
-                .value(0)
-                .split(u'\n');
-        QCOMPARE(commands.size(), 3);
-        QCOMPARE(captures(sourceText(u"README.md"_s), u"^    (\\S.*?)(?: +#.*)?$"_s).mid(2, 3),
-                 commands);
+        const QString readme = sourceText(u"README.md"_s);
+        QVERIFY(readme.contains("](docs/install.md#first-run)"_L1));
+        QVERIFY(!readme.contains("--trial"_L1));
+    }
+
+    void indexListsEveryPage()
+    {
+        const QString index = sourceText(u"docs/README.md"_s);
+        QStringList pages = QDir(sourceRoot() + u"/docs"_s).entryList({u"*.md"_s}, QDir::Files);
+        QVERIFY(pages.removeOne(u"README.md"_s));
+        for (const QString &page : std::as_const(pages))
+            QVERIFY2(index.contains(u"]("_s + page + u')'), qPrintable(page));
     }
 
     /// The README shows scripts/demo and scripts/test. CI runs only scripts/test.

@@ -22,7 +22,7 @@ class Model(PageTest):
                          "policy simulate vault shop/prod/db --cluster eu"):
             self.assertIn("shop/prod approvers", self.type(f"sbctl {spelling}"))
 
-        # The README's limits say that a request creates a secret, and that none deletes it.
+        # A change creates a secret, and removing its last key does not delete it.
         for change, values in (("--generate A", ["A"]), ("--remove A", [])):
             request = self.sbctl_json("dora", "request", "patch", "vault", "shop/prod/new", *change.split(), "--reason", "x")["id"]
             self.sbctl("ben", "approve", request)
