@@ -313,7 +313,8 @@ class Windows(programs.ProgramTest):
         """The console quits, and returns with the login from the Credential Manager."""
         self.assertEqual(self.wine.start(self.installer, "/S").wait(300), 0)
         self.assertEqual(self.console.wait(30), 0)
-        self.assertEqual(content_of(f"{self.files}/docs/console.md"), content_of(f"{SOURCE}/docs/console.md"))
+        self.assertEqual(content_of(f"{self.files}/docs/console.md"),
+                         run(sys.executable, f"{SOURCE}/packaging/generate/packed_page.py", SOURCE, "docs/console.md"))
         self.wine.wait_at("(1) Secret Broker")
         self.assertIn(f'"{CONSOLE}"', self.wine.exported(AUTOSTART))
 
