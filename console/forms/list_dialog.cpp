@@ -30,6 +30,11 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     column->addWidget(makeLabel(TextRole::Heading, text.title, &dialog));
     column->addWidget(&panel, 1);
     column->addWidget(box);
+    auto *notices = new NoticeBar(&dialog);
+    column->addWidget(notices);
+    QObject::connect(&panel, &TablePanel::noticeRaised, notices, [notices](const QString &result) {
+        notices->tell({.text = result, .tone = Tone::Info});
+    });
     QObject::connect(box, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     dialog.resize(sizeOnScreen(dialog, size));
     if (!danger)
@@ -37,15 +42,6 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     auto *key = new QShortcut(QKeySequence::Delete, &panel.view());
     key->setContext(Qt::WidgetShortcut);
     QObject::connect(key, &QShortcut::activated, danger, &QPushButton::click);
-}
-
-void addListNotices(PlainDialog &dialog, TablePanel &panel)
-{
-    auto *notices = new NoticeBar(&dialog);
-    dialog.layout()->addWidget(notices);
-    QObject::connect(&panel, &TablePanel::noticeRaised, notices, [notices](const QString &text) {
-        notices->tell({.text = text, .tone = Tone::Info});
-    });
 }
 
 } // namespace sb::console

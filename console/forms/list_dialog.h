@@ -13,11 +13,10 @@ struct ListDialogText
     QString close = {};
 };
 
-/// Fills the empty `dialog`. The Delete key in the list presses `danger`, if there is one.
+/// Fills the empty `dialog`. Its last line tells how an export has ended. The Delete key in the
+/// list presses `danger`, if there is one.
 void fillListDialog(PlainDialog &dialog, TablePanel &panel,
                     const std::vector<QPushButton *> &buttons, QPushButton *danger,
                     const ListDialogText &text, const QSize &size);
-/// Afterwards adds a last line, which tells how an export has ended.
-void addListNotices(PlainDialog &dialog, TablePanel &panel);
 
 } // namespace sb::console

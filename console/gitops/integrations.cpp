@@ -223,7 +223,6 @@ QDialog *showGitopsTable(const QString &title, const GitopsTable &table, QWidget
     fillListDialog(*dialog, *panel, {}, nullptr,
                    {.title = title, .close = tr("Returns to the ArgoCD server (Esc)")},
                    {1120, 520});
-    addListNotices(*dialog, *panel);
     panel->reload();
     return dialog;
 }

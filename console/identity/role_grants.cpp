@@ -278,7 +278,6 @@ QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &ro
                    {.title = tr("Who has the role “%1”").arg(oneLine(role.name)),
                     .close = tr("Returns to the role (Esc)")},
                    {1120, 520});
-    addListNotices(*dialog, *panel);
     QObject::connect(&names, &NameDirectory::changed, panel,
                      [panel] { panel->rows().refreshTexts(); });
     names.refresh(Kind::Users);
@@ -326,7 +325,6 @@ QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)
     fillListDialog(*dialog, *panel, {}, nullptr,
                    {.title = tr("Roles of all groups"), .close = tr("Returns to the role (Esc)")},
                    {1120, 520});
-    addListNotices(*dialog, *panel);
     QObject::connect(&names, &NameDirectory::changed, panel,
                      [panel] { panel->rows().refreshTexts(); });
     names.refresh(Kind::Users);

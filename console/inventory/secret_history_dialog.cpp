@@ -41,7 +41,6 @@ public:
                        {.title = tr("History of %1").arg(oneLine(secret.shownName().right(60))),
                         .close = tr("Returns to the page (Esc)")},
                        {980, 520});
-        addListNotices(*this, *m_panel);
         connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
             m_entries->clear();
             fetch({});

@@ -63,12 +63,10 @@ LocksDialog::LocksDialog(QWidget *parent)
     m_result->setObjectName(u"result"_s);
     auto *column = static_cast<QVBoxLayout *>(layout());
     column->insertWidget(1, hint);
-    column->insertWidget(column->count() - 1, m_result);
+    column->insertWidget(column->indexOf(m_panel) + 1, m_result);
     connect(&m_panel->view(), &TableView::currentSourceRowChanged, this,
             [this](int row) { m_remove->setEnabled(row >= 0); });
     connect(m_panel, &TablePanel::refreshWanted, this, &LocksDialog::reload);
-    connect(m_panel, &TablePanel::noticeRaised, this,
-            [this](const QString &text) { m_result->show(Tone::Info, text); });
     reload();
 }
 

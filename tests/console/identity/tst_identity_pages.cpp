@@ -45,6 +45,18 @@ class TestIdentityPages : public QObject
 
 private Q_SLOTS:
 
+    void aListInADialogTellsOfAFailedExport()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        auto *dialog = openOwnSessions(fixture, 1);
+        const QTemporaryDir folder;
+        test::listIn(dialog, u"sessions"_s).exportTo(folder.filePath(u"missing/sessions.csv"_s));
+        const auto *notices = ConsoleFixture::child<console::NoticeBar>(dialog, u"notice"_s);
+        QTRY_VERIFY(notices->shown().text.contains(u"sessions.csv failed: "_s));
+        QVERIFY(notices->isVisible());
+    }
+
     void ownSessionsAreListedAndEnded()
     {
         ConsoleFixture fixture;
