@@ -274,6 +274,8 @@ struct AccessRequest
     int approveCount = 0;
     /// Only if the request has several groups.
     std::optional<Quorum> quorum = {};
+    /// Only for a caller who asks for them. Servers up to version 0.5.0 send none.
+    std::optional<PossibleApprovers> possibleApprovers = {};
     /// Only if somebody has approved the request in an emergency.
     std::optional<Emergency> emergency = {};
     /// The requester of the pending request has called those who can approve it in an emergency.
@@ -451,6 +453,7 @@ struct AccessRequest
             field("required_approvals", &R::requiredApprovals).readable().computed(),
             field("approve_count", &R::approveCount).readable().computed(),
             field("quorum", &R::quorum).readableIfSet().computed(),
+            field("possible_approvers", &R::possibleApprovers).readableIfSet().computed(),
             field("emergency", &R::emergency).readableIfSet().computed(),
             field("may_review", &R::mayReview).readableIfSet().computed(),
             field("may_use_emergency", &R::mayUseEmergency).readableIfSet().computed(),

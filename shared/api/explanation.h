@@ -136,24 +136,6 @@ struct VoteCount
     }
 };
 
-/// A user who may vote now.
-struct EligibleApprover
-{
-    QUuid userId = {};
-    QString displayName = {};
-    /// Role that grants them secret.approve.
-    QString viaRole = {};
-
-    bool operator==(const EligibleApprover &) const = default;
-
-    static constexpr auto fields()
-    {
-        return FieldList{field("user_id", &EligibleApprover::userId).readable(),
-                         field("display_name", &EligibleApprover::displayName).readable(),
-                         field("via_role", &EligibleApprover::viaRole).readable()};
-    }
-};
-
 /// Number of agents that could run the job.
 struct AgentCount
 {

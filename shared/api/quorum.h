@@ -110,6 +110,41 @@ struct Quorum
     }
 };
 
+/// A user who may vote now.
+struct EligibleApprover
+{
+    QUuid userId = {};
+    QString displayName = {};
+    /// Role that grants them secret.approve.
+    QString viaRole = {};
+
+    bool operator==(const EligibleApprover &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("user_id", &EligibleApprover::userId).readable(),
+                         field("display_name", &EligibleApprover::displayName).readable(),
+                         field("via_role", &EligibleApprover::viaRole).readable()};
+    }
+};
+
+/// Who can still approve a pending request with one group.
+struct PossibleApprovers
+{
+    /// Sorted by name.
+    std::vector<EligibleApprover> people = {};
+    /// Empty if the workflow asks for no role.
+    QString roleName = {};
+
+    bool operator==(const PossibleApprovers &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("people", &PossibleApprovers::people).readable(),
+                         field("role_name", &PossibleApprovers::roleName).readableIfSet()};
+    }
+};
+
 /// Returns `“security”`, or `any approver` for a group without a role.
 [[nodiscard]] QString groupName(const QString &roleName);
 /// Returns `1 from “team” and 2 from “security”`.

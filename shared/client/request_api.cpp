@@ -214,6 +214,12 @@ ApiCall signedEmergencyCall(const QUuid &id, const QString &reason, const QStrin
     return creation(contract::pathOf(routes::requestEmergency, id), key, json.take());
 }
 
+ApiCall callForApprovers(const QUuid &id)
+{
+    return {.path = contract::pathOf(routes::request, id),
+            .headers = {{"Prefer"_ba, "approvers"_ba}}};
+}
+
 /// A call about a request whose body has one text.
 auto callWithText(const char *route, QStringView member)
 {
@@ -243,8 +249,8 @@ RequestApi::RequestApi(const PeopleApi &people)
               const Query query{{names::days, QString::number(days)}, {names::timeZone, timeZone}};
               return ApiCall{.path = contract::pathOf(routes::overview) + queryText(query)};
           }),
-      get(people, callAt(routes::request)), explain(people, callAt(routes::requestExplain)),
-      wraps(people, callAt(routes::requestWraps)),
+      get(people, callAt(routes::request)), getWithApprovers(people, callForApprovers),
+      explain(people, callAt(routes::requestExplain)), wraps(people, callAt(routes::requestWraps)),
       preview(people,
               [](const api::RequestDraft &draft) {
                   return ApiCall{.method = "POST",

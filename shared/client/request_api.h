@@ -94,6 +94,8 @@ public:
     const Method<api::Overview, int, QString> overview;
     /// The result includes the votes.
     const Method<api::AccessRequest, QUuid> get;
+    /// The same with `possibleApprovers`.
+    const Method<api::AccessRequest, QUuid> getWithApprovers;
     /// Returns all events, oldest first.
     void timeline(const QUuid &id, QObject *context,
                   PeopleCallback<Page<api::TimelineEvent>> callback) const;

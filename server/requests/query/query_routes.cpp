@@ -1,3 +1,4 @@
+#include "server/platform/rest/prefer_header.h"
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 #include "server/requests/query/policy_simulation.h"
@@ -65,7 +66,9 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         });
 
     routes.get(paths::request, [&](const Request &request) {
-        auto found = orRefuse(query.get(request.call, idOf(request)));
+        // Older servers ignore a preference, but would refuse a query parameter.
+        const bool withApprovers = preferenceOf(request, "approvers").has_value();
+        auto found = orRefuse(query.get(request.call, idOf(request), withApprovers));
         found.url = api::requestUrl(pagesUrl, found.id);
         return respondWith(found);
     });

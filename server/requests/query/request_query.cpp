@@ -2,6 +2,7 @@
 
 #include "server/inventory/automatic_discovery.h"
 #include "server/platform/common/not_found.h"
+#include "server/policies/policy_voters.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
@@ -120,7 +121,8 @@ storage::RequestFilter withSecretNamesRead(Transaction &tx, storage::RequestFilt
 
 } // namespace
 
-Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
+Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
+                                             bool withApprovers) const
 {
     const auto extras = call.actor.holdsSomewhere(model::permissions::secretApprove)
                             ? storage::RequestExtras::ForVoter
@@ -141,6 +143,12 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
             return domain::remindersOf(
                 *request, storage::voters::reminderFacts(tx, *request, m_hasMailServer,
                                                          storage::voters::Approvers::One));
+        });
+    if (withApprovers && request->isPending() && !request->quorum)
+        request->possibleApprovers = m_unitOfWork.readOnce([&](Transaction &tx) {
+            return api::PossibleApprovers{
+                .people = storage::voters::eligible(tx, id, domain::maxApproversNamed),
+                .roleName = request->snapshot.approverRoleName};
         });
     return api::AccessRequest(std::move(*request));
 }

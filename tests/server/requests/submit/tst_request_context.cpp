@@ -25,6 +25,7 @@ private Q_SLOTS:
     void nobodyIsNewAfterAThousandRequests();
     void lastChangeIsTheLastThatEnded();
     void onlyThoseWhoDecideGetTheHistory();
+    void approversAreNamedForThoseWhoAsk();
 
 private:
     /// Submits a patch in the project and returns the answer.
@@ -155,6 +156,36 @@ void TestRequestContext::onlyThoseWhoDecideGetTheHistory()
     QVERIFY(historyOf(request, u"admin"_s).isUndefined());
     m_fixture->approve(request[u"id"].toString());
     QVERIFY(historyOf(request).isUndefined());
+}
+
+void TestRequestContext::approversAreNamedForThoseWhoAsk()
+{
+    m_fixture->sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
+    for (const QString &name : {u"sam"_s, u"sue"_s})
+        m_fixture->addUser(name, {u"approver"_s, u"security"_s});
+    const QJsonObject request = submit(u"developer"_s, "g");
+    m_fixture->sql(
+        "UPDATE access_requests SET min_approvers = 2, approver_role_name = 'security', "
+        "approver_role_id = (SELECT id FROM roles WHERE name = 'security') WHERE id = '" +
+        idOf(request) + "'");
+    const auto possible = [&](const client::HttpHeaders &headers) {
+        return m_fixture->call("GET", pathOf(request), u"developer"_s, {}, headers)
+            .object()
+            .value("possible_approvers"_L1);
+    };
+    const client::HttpHeaders asking{{"Prefer"_ba, "approvers"_ba}};
+    QVERIFY(possible({}).isUndefined());
+    const QJsonValue before = possible(asking);
+    QCOMPARE(before[u"role_name"].toString(), u"security"_s);
+    QCOMPARE(before[u"people"].toArray().size(), 2);
+
+    QCOMPARE(m_fixture->post(pathOf(request) + u"/approve"_s, u"sam"_s).status, 200);
+    const QJsonValue after = possible(asking);
+    QCOMPARE(after[u"people"].toArray().size(), 1);
+    QCOMPARE(after[u"people"][0][u"display_name"].toString(), u"sue"_s);
+
+    QCOMPARE(m_fixture->post(pathOf(request) + u"/approve"_s, u"sue"_s).status, 200);
+    QVERIFY(possible(asking).isUndefined());
 }
 
 QTEST_GUILESS_MAIN(TestRequestContext)
