@@ -3,6 +3,7 @@
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/named_targets.h"
+#include "cli/requests/reveal_command.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/questions.h"
@@ -59,7 +60,7 @@ int changeByName(Session &session, const Invocation &typed)
     return submitChanges(session, given, targets);
 }
 
-int readByName(Session &session, const Invocation &typed, const Command &revealing)
+int readByName(Session &session, const Invocation &typed)
 {
     const auto timeout = timeoutOf(typed);
     const bool isToFile = typed.has(u"--out"_s);
@@ -78,7 +79,7 @@ int readByName(Session &session, const Invocation &typed, const Command &reveali
     // A file or a pipe gets the exact value of the only key.
     if (keys.size() == 1 && session.form() == OutputForm::Table && (isToFile || !terminalWidth()))
         given.options.insert(namedKeyOption, keys);
-    return revealing.run(session, given);
+    return revealValues(session, given, reads.front().current());
 }
 
 Command changeCommand()
@@ -122,9 +123,7 @@ Command readCommand()
             u"Request values, wait for the approval, and reveal them\n\nKeys as arguments must be known keys of the secret. Name others with --key. With one key, a file or a pipe gets its exact value. Ctrl+C and --timeout withdraw the request. “sbctl request read” does not wait."_s,
         .examples = {u"sbctl read shop/db PASSWORD"_s,
                      u"sbctl read shop/db --reason \"incident 4711\" -o env --out .env"_s},
-        .run = [revealing](Session &session, const Invocation &given) {
-            return readByName(session, given, revealing);
-        }};
+        .run = readByName};
 }
 
 } // namespace

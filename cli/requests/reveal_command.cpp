@@ -1,3 +1,5 @@
+#include "cli/requests/reveal_command.h"
+
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/value_text.h"
@@ -221,7 +223,18 @@ void tellIfOverdue(QObject *context)
     });
 }
 
-int reveal(Session &session, const Invocation &given)
+void warnBeforeReveal(const Session &session, const QUuid &id, const api::AccessRequest &known)
+{
+    if (known.id == id)
+        return warnOfValues(known);
+    // Values can expire, so a failure of this call does not hold them back.
+    if (const auto request = fetchRequest(session, id))
+        warnOfValues(*request);
+}
+
+} // namespace
+
+int revealValues(Session &session, const Invocation &given, const api::AccessRequest &known)
 {
     const bool isNamed = given.positionals.contains(requestArgument);
     // An unset variable must not use up the values of the newest request.
@@ -265,9 +278,7 @@ int reveal(Session &session, const Invocation &given)
     if (given.has(u"--out"_s))
         orStop(core::probePrivateFile(given.value(u"--out"_s), roomFor(wraps.size())),
                exit_codes::refused);
-    // Values can expire, so a failure of this call does not hold them back.
-    if (const auto request = fetchRequest(session, QUuid(requestId)))
-        warnOfValues(*request);
+    warnBeforeReveal(session, QUuid(requestId), known);
     std::vector<RevealedValue> values;
     for (const WrapInfo &wrap : wraps) {
         auto answer = session.wait<RevealedValue>(
@@ -292,8 +303,6 @@ int reveal(Session &session, const Invocation &given)
     opener.finish();
     return exitCode;
 }
-
-} // namespace
 
 std::vector<Command> revealCommands()
 {
@@ -320,7 +329,9 @@ std::vector<Command> revealCommands()
          .examples = {u"sbctl reveal d68d11b5"_s,
                       u"sbctl reveal d68d11b5 --key TLS_KEY --out key.pem"_s,
                       u"sbctl reveal d68d11b5 -o env --out .env"_s},
-         .run = reveal}};
+         .run = [](Session &session, const Invocation &given) {
+             return revealValues(session, given, {});
+         }}};
 }
 
 } // namespace sb::cli

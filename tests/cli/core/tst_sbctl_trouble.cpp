@@ -131,6 +131,35 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 2U);
     }
 
+    void readWarnsWithoutFetchingItsRequestAgain()
+    {
+        const QByteArray id = requestId.toLatin1();
+        const QByteArray path = "/api/v1/requests/" + id;
+        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
+            QByteArray body = request;
+            if (asked.target.startsWith("/api/v1/secret-names"))
+                body = R"({"secret_name":"eu:db","state":"present","location":)"
+                       R"({"provider_type":"file","cluster_name":"eu","effective_ref":"db"}})";
+            else if (asked.target == path)
+                body = R"({"id":")" + id + R"(","type":"read","status":"executed",)" +
+                       R"("warnings":["read_before_change"]})";
+            else if (asked.target.endsWith("/consume"))
+                body = R"({"wrap_id":")" + id + R"(","key_name":"K","value":"dg=="})";
+            else if (asked.target.startsWith(path))
+                body = R"([{"id":")" + id +
+                       R"(","key_name":"K","consumed":false,"expires_at":"2097-01-10T00:00:00Z"}])";
+            return ScriptedResponse{.body = body};
+        });
+        const Run ended = run(server, {u"read"_s, u"eu:db"_s, u"--reason"_s, u"x"_s});
+        QVERIFY2(ended.exitCode == 0, ended.error.constData());
+        QCOMPARE(ended.out, "K=v\n"_ba);
+        QVERIFY2(ended.error.contains("may be from before that change"), ended.error.constData());
+        int fetches = 0;
+        for (const ScriptedRequest &each : server.requests())
+            fetches += each.target == path ? 1 : 0;
+        QCOMPARE(fetches, 1);
+    }
+
     /// The value would be lost without further attempts, so they take long.
     void revealSaysThatTheServerDoesNotAnswer_data()
     {
