@@ -77,6 +77,11 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
     connect(&m_session, &Session::stateChanged, this, &MainWindow::followState);
     connect(&m_session, &Session::userChanged, this, &MainWindow::buildPages);
     connect(&m_session, &Session::refreshDue, this, &MainWindow::refreshPages);
+    m_session.pollWhile(this, [this] {
+        // In a dialog, the user may be about to vote or to reveal.
+        return !m_dialogs.isEmpty() || m_arePagesStale || !currentPage() ||
+               currentPage()->needsPolling();
+    });
     connect(&m_session, &Session::reachabilityChanged, this, [this] {
         if (const auto since = m_session.offlineSince())
             return m_offline->showOffline(*since, m_session.offlineStatus());

@@ -42,14 +42,17 @@ bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
     if (notice.content.value("actor"_L1).toString() == u"user:"_s + user || isStep(notice) ||
         notice.type.startsWith("wrap."_L1))
         return false;
+    const bool isApproved = notice.content.value("data"_L1)["became_approved"_L1].toBool();
+    // No notice tells of a vote that leaves its request pending.
+    if (notice.type == "request.approve"_L1 && !isApproved)
+        return false;
     // Servers up to version 0.4.0 do not name the requester.
     if (notice.content.value("requester_id"_L1).toString(user) == user)
         return true;
     // Only the requester is told how a request ends.
     static const QSet<QString> ends{u"request.transition"_s, u"request.reject"_s,
                                     u"request.cancel"_s, u"request.expire"_s};
-    return !ends.contains(notice.type) &&
-           !notice.content.value("data"_L1)["became_approved"_L1].toBool();
+    return !ends.contains(notice.type) && !isApproved;
 }
 
 } // namespace

@@ -78,6 +78,10 @@ public:
     /// Called whenever the data may have changed on the server. The page may refresh later.
     virtual void followChange(const HeardEvents & /*events*/) { refresh(); }
 
+    /// False while events tell of all that matters on the page, so that it may be loaded less
+    /// often.
+    [[nodiscard]] virtual bool needsPolling() const { return true; }
+
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }
 

@@ -64,6 +64,8 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
         if (mayHaveAsks ? mayChangeList(events) : mayChangeAnything(events))
             m_changes.noteChange();
     });
+    // A colleague who is asked for a value may not see its request, and then hears no event of it.
+    m_session.pollWhile(this, [this] { return !m_wanted.empty(); });
     connect(&m_session, &Session::stateChanged, this, [this] {
         m_call.cancel();
         m_wanted.clear();

@@ -360,6 +360,12 @@ bool InboxPage::mayChangeRows(const HeardEvents &events) const
                                       : mayChangeList(events);
 }
 
+bool InboxPage::needsPolling() const
+{
+    // Who sees a request only for an emergency hears no event of its end.
+    return m_hasEmergencies || RequestListPage::needsPolling();
+}
+
 void InboxPage::countWaiting()
 {
     const auto show = [this](int count) {

@@ -21,6 +21,8 @@ public:
 
     [[nodiscard]] bool refreshesInBackground() const override { return m_mayApprove; }
 
+    [[nodiscard]] bool needsPolling() const override;
+
     /// Shows the request with that id in a row of its own. `new` opens the form for a request,
     /// `waiting` that tab, and filters such as `status=failed&days=7` lead to the tab “All”.
     void open(const QString &argument) override;

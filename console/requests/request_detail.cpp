@@ -161,7 +161,8 @@ void RequestDetail::makeFooter()
     m_details->setCheckable(true);
     connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
         m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
-        m_policy->follow(m_request, isShown);
+        if (isShown)
+            m_policy->fetch(m_request.id);
         renderStory();
         scrollToTop();
     });
@@ -261,6 +262,7 @@ void RequestDetail::show(const api::AccessRequest &request, const RequestSet &se
     api::AccessRequest fetched = std::exchange(m_request, request);
     if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
         m_request.approvals = std::move(fetched.approvals);
+        m_request.possibleApprovers = std::move(fetched.possibleApprovers);
         m_request.warnings = std::move(fetched.warnings);
         m_request.warningTexts = std::move(fetched.warningTexts);
         m_request.warningLevels = std::move(fetched.warningLevels);
@@ -311,12 +313,6 @@ void RequestDetail::refresh()
         fetch();
 }
 
-void RequestDetail::refreshAll()
-{
-    m_policy->expire();
-    refresh();
-}
-
 void RequestDetail::followChange(const HeardEvents &events)
 {
     if (mayChangeRequest(events, m_request))
@@ -327,7 +323,7 @@ void RequestDetail::fetch()
 {
     m_fetched = m_request.id;
     QObject *context = m_get.start();
-    m_session.requests().get(
+    m_session.requests().getWithApprovers(
         m_request.id, context,
         m_get.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
             if (answer)
@@ -376,7 +372,8 @@ void RequestDetail::take(const api::AccessRequest &request)
         QAccessibleEvent alert(m_outcome, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }
-    m_policy->follow(m_request, m_details->isChecked());
+    if (m_details->isChecked())
+        m_policy->fetch(m_request.id);
     m_rollout->show(m_request);
     if (awaitsKeys(m_request))
         m_keysPause.start(keysPause);
@@ -522,7 +519,7 @@ void RequestDetail::renderStory()
         showHeadline(headline(), m_request, m_projectName,
                      m_request.maySeeSecret.value_or(false) ? open : nullptr);
         m_story->show(m_request);
-        m_thread->show(m_request, m_events, m_policy->explanation());
+        m_thread->show(m_request, m_events);
     } else {
         headline().title().show(m_problem.isEmpty() ? tr("Loading…")
                                                     : tr("The request could not be loaded"));

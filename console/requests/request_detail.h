@@ -33,8 +33,6 @@ public:
     void showId(const QUuid &id);
     /// Fetches the shown request again.
     void refresh();
-    /// Also fetches who can approve it.
-    void refreshAll();
     /// Refreshes after a rest, if the events can have changed the request.
     void followChange(const HeardEvents &events);
     /// Shows a request that another call has returned.

@@ -10,6 +10,7 @@
 #include "console/session/session.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
+#include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
@@ -85,7 +86,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     });
     connect(&panel().view(), &TableView::contextMenuWanted, this,
             [this](QMenu *menu, int row) { fillMenu(*menu, m_model.at(row)); });
-    connect(&panel(), &TablePanel::refreshWanted, m_detail, &RequestDetail::refreshAll);
+    connect(&panel(), &TablePanel::refreshWanted, m_detail, &RequestDetail::refresh);
     connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
     connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
         if (isInDetail(id))
@@ -180,7 +181,7 @@ void RequestListPage::refreshAll()
 {
     m_mayHaveEmergencies = true;
     TablePage::refreshAll();
-    m_detail->refreshAll();
+    m_detail->refresh();
 }
 
 void RequestListPage::followChange(const HeardEvents &events)
@@ -190,6 +191,15 @@ void RequestListPage::followChange(const HeardEvents &events)
         TablePage::followChange(events);
     if (!isHidden())
         m_detail->followChange(events);
+}
+
+bool RequestListPage::needsPolling() const
+{
+    const auto changes = [now = currentTime()](const api::AccessRequest &request) {
+        return changesUnheard(request, now);
+    };
+    return std::ranges::any_of(m_model.rows(), changes) ||
+           (!m_detail->shownId().isNull() && changes(m_detail->request()));
 }
 
 void RequestListPage::fetch(const client::PageRequest &page)
@@ -289,7 +299,9 @@ void RequestListPage::decide(const api::AccessRequest &request,
         decided(answer);
         tellAndFollow(answer, decisionNotice(answer));
         reload();
-        m_detail->refresh();
+        // The next request, if the page has gone on to it, is being fetched already.
+        if (m_detail->shownId() == answer.id)
+            m_detail->refresh();
     });
     connect(dialog, &QDialog::rejected, this, [this] {
         reload();

@@ -23,6 +23,7 @@ public:
     void refresh() override;
     void refreshAll() override;
     void followChange(const HeardEvents &events) override;
+    [[nodiscard]] bool needsPolling() const override;
 
     [[nodiscard]] RequestDetail &detail() { return *m_detail; }
 

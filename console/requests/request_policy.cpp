@@ -4,18 +4,9 @@
 #include "console/style/text_style.h"
 #include "console/tables/table_view.h"
 
-#include <chrono>
-
 #include <QVBoxLayout>
 
 namespace sb::console {
-
-namespace {
-
-/// Most users hear no event when somebody else gets or loses a role.
-constexpr std::chrono::minutes validityOfApprovers(5);
-
-} // namespace
 
 RequestPolicy::RequestPolicy(Session &session, const NameOf &projectName, QWidget *parent)
     : QWidget(parent), m_session(session),
@@ -36,31 +27,22 @@ RequestPolicy::RequestPolicy(Session &session, const NameOf &projectName, QWidge
 void RequestPolicy::clear()
 {
     m_call.cancel();
-    expire();
     m_explanation.reset();
     m_model->clear();
     m_text->show({});
 }
 
-void RequestPolicy::follow(const api::AccessRequest &request, bool needsAll)
+void RequestPolicy::fetch(const QUuid &requestId)
 {
-    // The details of a request with several groups name their approvers.
-    const bool knowsApprovers =
-        request.quorum || (!m_validity.hasExpired() && request.updatedAt == m_updatedAt &&
-                           request.approveCount == m_approveCount);
-    const bool isNeeded = needsAll || (request.isPending() && !knowsApprovers);
-    if (!isNeeded || request.id.isNull() || !m_session.isSignedIn())
+    if (requestId.isNull() || !m_session.isSignedIn())
         return;
-    m_updatedAt = request.updatedAt;
-    m_approveCount = request.approveCount;
-    m_validity = QDeadlineTimer(validityOfApprovers);
     QObject *context = m_call.start();
     m_session.requests().explain(
-        request.id, context,
+        requestId, context,
         m_call.ending<api::Explanation>([this](client::ApiResult<api::Explanation> answer) {
             // The details report errors, and their next load asks again.
             if (!answer)
-                return expire();
+                return;
             m_text->show(ruleText(*answer));
             m_model->setRows(answer->considered);
             m_explanation = std::move(*answer);

@@ -9,8 +9,6 @@
 
 #include <optional>
 
-#include <QDeadlineTimer>
-
 namespace sb::console {
 
 class RequestPolicy final : public QWidget
@@ -21,14 +19,8 @@ public:
     /// `session` must outlive the object.
     RequestPolicy(Session &session, const NameOf &projectName, QWidget *parent);
 
-    /// With `needsAll`, always fetches the explanation. Otherwise, only its approvers are needed,
-    /// and only while the request is pending.
-    void follow(const api::AccessRequest &request, bool needsAll);
-
-    /// The next `follow` does not rely on the approvers that are known.
-    void expire() { m_validity = QDeadlineTimer(); }
-
-    /// Call it before following another request.
+    void fetch(const QUuid &requestId);
+    /// Call it before fetching another request.
     void clear();
 
     [[nodiscard]] const std::optional<api::Explanation> &explanation() const
@@ -46,10 +38,6 @@ private:
     Session &m_session;
     CallSlot m_call{this};
     std::optional<api::Explanation> m_explanation;
-    /// Of the request at the last call.
-    core::Timestamp m_updatedAt = {};
-    int m_approveCount = 0;
-    QDeadlineTimer m_validity;
     RowTableModel<api::ConsideredPolicy> *m_model;
     TextBlock *m_text;
 };

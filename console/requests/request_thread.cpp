@@ -56,25 +56,23 @@ TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
     return step;
 }
 
-TimelineEntry stepOfVotes(const api::AccessRequest &request,
-                          const std::optional<api::Explanation> &explanation, const QUuid &userId)
+TimelineEntry stepOfVotes(const api::AccessRequest &request, const QUuid &userId)
 {
     constexpr qsizetype maxNamed = 8;
-    const api::Explanation rule = explanation.value_or(api::Explanation());
+    const auto possible = request.possibleApprovers.value_or(api::PossibleApprovers());
     QStringList people;
-    for (const api::EligibleApprover &each : rule.eligibleApprovers) {
+    for (const api::EligibleApprover &each : possible.people) {
         if (each.userId == userId)
             people.prepend(tr("%1 (you)").arg(each.displayName));
         else
             people.append(each.displayName);
     }
     TimelineEntry step =
-        openStep(neededText(request.requiredApprovals - request.approveCount,
-                            rule.workflow.value_or(api::AppliedWorkflow()).approverRoleName),
+        openStep(neededText(request.requiredApprovals - request.approveCount, possible.roleName),
                  people.mid(0, maxNamed));
     if (request.approveCount > 0)
         step.title.addItem(tr("%1 given").arg(voteCountText(request)), Stress::Muted);
-    if (explanation && people.isEmpty())
+    if (request.possibleApprovers && people.isEmpty())
         step.title.addItem(tr("Nobody can approve"), Stress::Alarm);
     else if (people.size() > maxNamed)
         step.title.addItem(tr("Others can approve, too"), Stress::Muted);
@@ -94,7 +92,6 @@ QString workOfAgent(const api::AccessRequest &request)
 
 /// Says whom the request waits for, and what follows.
 std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
-                                       const std::optional<api::Explanation> &explanation,
                                        const api::SignedInUser &user)
 {
     std::vector<TimelineEntry> steps;
@@ -104,7 +101,7 @@ std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
                 steps.push_back(stepOfGroup(group, request.mayDecide ? user.name() : QString()));
         }
         if (!request.quorum && request.approveCount < request.requiredApprovals)
-            steps.push_back(stepOfVotes(request, explanation, user.id));
+            steps.push_back(stepOfVotes(request, user.id));
         steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});
     } else if (request.status == api::RequestStatus::Approved) {
         steps.push_back(openStep(workOfAgent(request), {}));
@@ -152,8 +149,7 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
 }
 
 void RequestThread::show(const api::AccessRequest &request,
-                         const std::vector<api::TimelineEvent> &events,
-                         const std::optional<api::Explanation> &explanation)
+                         const std::vector<api::TimelineEvent> &events)
 {
     if (request.id != m_request.id) {
         m_commentCall.cancel();
@@ -161,7 +157,7 @@ void RequestThread::show(const api::AccessRequest &request,
     }
     m_request = request;
     m_events = events;
-    m_coming = comingSteps(request, explanation, m_session.user());
+    m_coming = comingSteps(request, m_session.user());
     renderEvents();
     const api::Reminders reminders = request.reminders.value_or(api::Reminders());
     for (const auto &[line, text] : {std::pair(m_reminder, reminders.remindText),

@@ -19,9 +19,7 @@ public:
     /// `session` must outlive the widget.
     explicit RequestThread(Session &session, QWidget *parent = nullptr);
 
-    /// `explanation` is empty until it has arrived.
-    void show(const api::AccessRequest &request, const std::vector<api::TimelineEvent> &events,
-              const std::optional<api::Explanation> &explanation);
+    void show(const api::AccessRequest &request, const std::vector<api::TimelineEvent> &events);
 
 Q_SIGNALS:
     /// The user has tried to reach the approvers or those on call.

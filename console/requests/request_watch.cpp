@@ -22,7 +22,8 @@ bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
 RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent), m_session(session)
 {
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
-        if (const auto id = core::uuidFromText(notice.requestId()); id && !isStep(notice))
+        const auto id = core::uuidFromText(notice.requestId());
+        if (id && !isStep(notice) && !isOwnAction(notice, m_session.user().id))
             look(*id);
     });
     connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {

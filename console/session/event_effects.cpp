@@ -40,6 +40,16 @@ bool isStep(const ChangeNotice &event)
     return event.type.startsWith("job."_L1) || event.type.startsWith("request.gitops"_L1);
 }
 
+bool isOwnAction(const ChangeNotice &event, const QUuid &user)
+{
+    const QString id = core::toText(user);
+    // A requester who approves their own request may do so in another program.
+    const bool isVote = event.type == "request.approve"_L1 &&
+                        event.content.value("requester_id"_L1).toString(id) != id;
+    return event.content.value("actor"_L1).toString() == u"user:"_s + id &&
+           (isVote || event.type == "request.submit"_L1);
+}
+
 bool mayChangeAnything(const HeardEvents &events)
 {
     return events.empty() || std::ranges::any_of(events, [](const ChangeNotice &event) {
@@ -77,6 +87,19 @@ bool mayAddEmergency(const HeardEvents &events)
                return event.type == "request.submit"_L1 || event.type == "request.place"_L1 ||
                       event.type == "value.enter"_L1;
            });
+}
+
+bool changesUnheard(const api::AccessRequest &request, core::Timestamp now)
+{
+    const auto hasPassed = [now](const std::optional<core::Timestamp> &time) {
+        return time && *time <= now;
+    };
+    if (request.isPending())
+        return request.expiresAt <= now || hasPassed(request.notBefore);
+    if (request.status == api::RequestStatus::Approved)
+        return !request.notBefore || hasPassed(request.notBefore);
+    return hasPassed(request.valuesExpireAt) ||
+           (request.accessIsRunning.value_or(false) && hasPassed(request.accessEndsAt));
 }
 
 } // namespace sb::console

@@ -16,6 +16,10 @@ using HeardEvents = std::vector<client::ChangeNotice>;
 /// True for a step of a job, a value or a rollout. Only the details of its request show it.
 [[nodiscard]] bool isStep(const client::ChangeNotice &event);
 
+/// True if the event is the submission or the vote for which `user` follows its request. Whoever
+/// follows a request fetches it once after that action.
+[[nodiscard]] bool isOwnAction(const client::ChangeNotice &event, const QUuid &user);
+
 /// True unless all events are about requests. A new grant, for example, can change every view.
 [[nodiscard]] bool mayChangeAnything(const HeardEvents &events);
 /// Other requests for the same secret count too, because they can cause warnings.
@@ -26,5 +30,9 @@ using HeardEvents = std::vector<client::ChangeNotice>;
                                   const std::vector<api::AccessRequest> &rows);
 /// True if the user may be able to approve a further request in an emergency.
 [[nodiscard]] bool mayAddEmergency(const HeardEvents &events);
+
+/// True if the request waits for an agent, or if one of its times has passed since it was loaded.
+/// No event, or only a late one, tells what becomes of the request then.
+[[nodiscard]] bool changesUnheard(const api::AccessRequest &request, core::Timestamp now);
 
 } // namespace sb::console

@@ -10,8 +10,10 @@ using std::chrono::milliseconds;
 
 /// Polling interval without the event stream.
 constexpr milliseconds pollEvery(4000);
-/// Polling interval with the event stream, for changes caused by time alone, which send no event.
+/// Polling interval with the event stream, while a change may come without an event.
 constexpr milliseconds lookEvery(60'000);
+/// Otherwise only one in so many polls is made. resources/web/main.js also waits five minutes.
+constexpr int pollsPerLook = 5;
 /// Random addition to both intervals, so that many clients do not poll at the same time.
 constexpr milliseconds pollSpread(2000);
 /// Events of one change arrive within this time.
@@ -28,10 +30,8 @@ LiveUpdates::LiveUpdates(crypto::RandomSource &random, QObject *parent)
         timer->setSingleShot(true);
     m_gather.setInterval(gatherTime);
     m_again.setInterval(refusalTime);
-    connect(&m_poll, &QTimer::timeout, this, [this] {
-        schedulePoll();
-        Q_EMIT lookDue({});
-    });
+    m_poll.setObjectName(QStringLiteral("poll"));
+    connect(&m_poll, &QTimer::timeout, this, &LiveUpdates::poll);
     connect(&m_gather, &QTimer::timeout, this,
             [this] { Q_EMIT lookDue(std::exchange(m_gathered, {})); });
     connect(&m_again, &QTimer::timeout, this, [this] {
@@ -95,6 +95,24 @@ void LiveUpdates::setLive(bool isLive)
     schedulePoll();
     Q_EMIT liveChanged(isLive);
     // Events may have been missed during the interruption.
+    lookAtAll();
+}
+
+void LiveUpdates::poll()
+{
+    schedulePoll();
+    // An open transaction in the database holds events back, and the stream's position stands still
+    // then. A quiet server looks the same, and can afford the calls.
+    const QString position = m_stream->lastEventId();
+    const bool hasMoved = std::exchange(m_polledAt, position) != position;
+    Q_EMIT aboutToPoll();
+    if (!m_isLive || !hasMoved || --m_pollsUntilLook <= 0)
+        lookAtAll();
+}
+
+void LiveUpdates::lookAtAll()
+{
+    m_pollsUntilLook = pollsPerLook;
     Q_EMIT lookDue({});
 }
 

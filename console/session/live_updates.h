@@ -30,7 +30,12 @@ public:
     /// True while the event stream is connected. Otherwise the server is polled.
     [[nodiscard]] bool isLive() const { return m_isLive; }
 
+    /// The next poll leads to `lookDue`, even if the stream has told of no change.
+    void lookAtNextPoll() { m_pollsUntilLook = 0; }
+
 Q_SIGNALS:
+    /// A receiver may call lookAtNextPoll().
+    void aboutToPoll();
     /// Displayed data may be out of date. Events that arrive together cause one signal.
     void lookDue(const sb::console::HeardEvents &events);
     /// The event stream was connected or lost.
@@ -42,11 +47,16 @@ Q_SIGNALS:
 private:
     void setLive(bool isLive);
     void schedulePoll();
+    void poll();
+    void lookAtAll();
 
     crypto::RandomSource &m_random;
     std::unique_ptr<client::EventStream> m_stream;
     bool m_isLive = false;
-    QTimer m_poll;
+    QTimer m_poll{this};
+    int m_pollsUntilLook = 0;
+    /// The stream's position at the last poll.
+    QString m_polledAt;
     QTimer m_gather;
     HeardEvents m_gathered;
     QTimer m_again;

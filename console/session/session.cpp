@@ -176,6 +176,14 @@ void Session::enter(const api::SignedInUser &user)
     Q_EMIT refreshDue();
 }
 
+void Session::pollWhile(QObject *context, const std::function<bool()> &isNeeded)
+{
+    connect(&m_live, &LiveUpdates::aboutToPoll, context, [this, isNeeded] {
+        if (isNeeded())
+            m_live.lookAtNextPoll();
+    });
+}
+
 void Session::hear(const client::ChangeNotice &notice)
 {
     if (notice.type.startsWith("role."_L1) || notice.type.startsWith("user_role."_L1))
@@ -270,6 +278,9 @@ void Session::observe(const client::CallReport &report)
     const ApiError *error = report.error;
     if (error && error->kind == ApiError::Kind::Cancelled)
         return;
+    // A view may have missed a change.
+    if (error && error->isTransient())
+        m_live.lookAtNextPoll();
     if (error && error->isServerAway()) {
         if (!isSignedIn())
             return;

@@ -10,6 +10,7 @@
 #include "console/session/proof_queue.h"
 #include "shared/api/signed_in_user.h"
 
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -112,6 +113,10 @@ public:
     /// True while the server sends events. Otherwise it is polled.
     [[nodiscard]] bool isLive() const { return m_live.isLive(); }
 
+    /// With events, `refreshDue` comes by itself only every five minutes. It comes every minute
+    /// while `context` exists and `isNeeded` returns true.
+    void pollWhile(QObject *context, const std::function<bool()> &isNeeded);
+
 Q_SIGNALS:
     void stateChanged(sb::console::Session::State state);
     void signInFailed(const sb::client::ApiError &error);
@@ -175,7 +180,7 @@ private:
     QTimer m_permissionCheck;
     CallSlot m_question{this};
     QPointer<QObject> m_endingCall;
-    LiveUpdates m_live{m_random};
+    LiveUpdates m_live{m_random, this};
     ProofQueue m_proofs;
 };
 

@@ -22,6 +22,8 @@ export function alikePage() {
   let members = [];
   /** @type {AccessRequest[]} */
   const voted = [];
+  /** @type {Map<ReturnType<typeof section>, AccessRequest[]>} */
+  let rows = new Map();
   let isDeciding = false;
   let isClosed = false;
   let lastLoad = 0;
@@ -52,6 +54,13 @@ export function alikePage() {
     return found.filter(({id}) => voted.some((each) => each.id === id)).reverse();
   }
 
+  function drawRows() {
+    for (const [{element, list}, requests] of rows) {
+      element.hidden = requests.length === 0;
+      update(list, ...requests.map((each) => row(each)));
+    }
+  }
+
   async function refresh() {
     const load = ++lastLoad;
     /** @type {[AccessRequest[], AccessRequest[], string]} */
@@ -62,10 +71,8 @@ export function alikePage() {
     members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
     if (members.length > 0) say(title, `${requesterName(members[0])} asks to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
     else if (voted.length === 0) say(told, 'No alike requests wait for your decision.');
-    for (const [{element, list}, requests] of new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]])) {
-      element.hidden = requests.length === 0;
-      update(list, ...requests.map((each) => row(each)));
-    }
+    rows = new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]]);
+    drawRows();
     update(actions, ...members.length === 0 ? [onwardLink()] : [
       button('Reject all…', () => decide('reject'), {'aria-keyshortcuts': 'R Shift+R'}),
       button('Approve all…', () => decide('approve'), {'class': 'primary', 'aria-keyshortcuts': 'A Shift+A'})]);
@@ -74,6 +81,8 @@ export function alikePage() {
   }
 
   return {title: 'Alike requests', layout: 'beside', content: [title, body], actions, refresh,
+    requests: () => [...rows.values()].flat(),
+    redraw: drawRows,
     // The next request is known only once the list is loaded.
     opened: () => followInbox(() => voted.length > 0 && members.length === 0 && update(actions, onwardLink())),
     close() {

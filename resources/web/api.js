@@ -34,7 +34,7 @@ export function isProblem(error, ...codes) {
   return error instanceof Problem && codes.includes(error.code);
 }
 
-/** @typedef {{method?: string, body?: unknown, key?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
+/** @typedef {{method?: string, body?: unknown, key?: string, prefer?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
 
 const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
 const apiFailure = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
@@ -86,10 +86,11 @@ export const sizeOf = (body) => new Blob([JSON.stringify(body)]).size;
  * @param {string} path Behind /api/v1/.
  * @param {Options} options
  */
-export async function send(path, {method = 'GET', body, key, signal = timeoutSignal()}) {
+export async function send(path, {method = 'GET', body, key, prefer, signal = timeoutSignal()}) {
   const headers = new Headers({'X-Secret-Broker': '1'});
   if (body !== undefined) headers.set('Content-Type', 'application/json');
   if (key) headers.set('Idempotency-Key', key);
+  if (prefer) headers.set('Prefer', prefer);
   const reply = await fetch(new URL(`api/v1/${path}`, root), {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'})
     .catch(() => Promise.reject(apiFailure()));
   setServerTime(reply.headers.get('Date'));
@@ -138,6 +139,11 @@ async function callSignedIn(path, options) {
  */
 export function get(path, query, seeHeaders) {
   return callSignedIn(query ? `${path}?${new URLSearchParams(query)}` : path, {seeHeaders});
+}
+
+/** @param {string} id Of a request. The answer has `possible_approvers`. */
+export function getWithApprovers(id) {
+  return callSignedIn(`requests/${id}`, {prefer: 'approvers'});
 }
 
 /**

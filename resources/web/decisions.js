@@ -36,21 +36,44 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
   return decided;
 }
 
-/** @param {AccessRequest} first Not every warning comes with an event, so the dialog looks again: at once, and while an agent is asked for the keys. */
-function liveFacts(first) {
+/**
+ * Not every warning comes with an event, and the page may be five minutes old. So the dialog looks again: at once, and while an agent is asked
+ * for the keys.
+ * @param {AccessRequest} first
+ * @param {HTMLElement} effect
+ * @param {(request: AccessRequest) => string | false} effectOf False leaves the effect as it is.
+ */
+function liveFacts(first, effect, effectOf) {
   const element = h('div', {'class': 'remarks', 'aria-live': 'polite'});
+  // While an agent is asked for the keys, the page loads all the time.
+  let isFresh = Boolean(first.key_changes?.is_refreshing);
   /** @param {AccessRequest} request */
   function show(request) {
     const isRefreshing = Boolean(request.key_changes?.is_refreshing);
     update(element, ...factsToDecide(request));
+    say(effect, effectOf(request) || (effect.textContent ?? ''));
     element.setAttribute('aria-busy', String(isRefreshing));
-    if (isRefreshing) setTimeout(() => element.isConnected && look(request), 1000);
+    if (isRefreshing) setTimeout(() => element.isConnected && lookQuietly(request), 1000);
+  }
+  async function look() {
+    show(await get(`requests/${first.id}`));
+    isFresh = true;
   }
   // After a failure, the dialog goes on saying what it knows.
-  const look = (/** @type {AccessRequest} */ known) => get(`requests/${first.id}`).then(show, () => show(known));
+  const lookQuietly = (/** @type {AccessRequest} */ known) => look().catch(() => show(known));
   show(first);
-  if (!first.key_changes?.is_refreshing) look(first);
-  return element;
+  if (!isFresh) lookQuietly(first);
+  return {
+    element,
+    /** Throws if the person has confirmed facts that were out of date. */
+    async check() {
+      if (isFresh) return;
+      const shownText = () => `${effect.textContent} ${element.textContent}`;
+      const before = shownText();
+      await look();
+      if (shownText() !== before) throw new Error('The request has changed meanwhile. Read the facts above, then approve again.');
+    },
+  };
 }
 
 /** @param {AccessRequest} request */
@@ -58,10 +81,13 @@ export function approve(request) {
   let shown = request;
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  const fields = [effect, liveFacts(request), field('Comment', comment, 'Optional. The requester sees it.')];
+  // The vote itself tells of other approvals.
+  const facts = liveFacts(request, effect, (now) => now.may_decide && now.approve_count === shown.approve_count && approvalEffect(now));
+  const fields = [effect, facts.element, field('Comment', comment, 'Optional. The requester sees it.')];
   const words = request.deletes_secret ? {title: 'Approve this delete?', submit: 'Approve delete', isDangerous: true}
     : {title: 'Approve this request?', submit: 'Approve'};
   return confirm(request, {...words, fields}, async (post) => {
+    await facts.check();
     try {
       // With the count, nobody gives the last approval without knowing it.
       return await post('approve', {approver_id: me().id, comment: comment.value.trim(), approve_count: shown.approve_count,
@@ -125,11 +151,13 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 /** @param {AccessRequest} request */
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
-  const effect = h('p', {class: 'note bad'},
-    `${progressText(request)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`);
-  const fields = [effect, liveFacts(request), field('Reason', reason, noValue)];
-  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
+  const effect = h('p', {class: 'note bad'});
+  const facts = liveFacts(request, effect, (now) => now.status === 'pending' &&
+    `${progressText(now)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`);
+  const fields = [effect, facts.element, field('Reason', reason, noValue)];
+  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, async (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
+    await facts.check();
     return post('emergency', {reason: reason.value.trim()});
   });
 }

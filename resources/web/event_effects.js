@@ -1,9 +1,20 @@
 // What an event of the server can have changed, so that the pages load nothing else. console/session/event_effects.cpp has the same rules.
+import {secondsUntil} from './time.js';
 
 /** @param {RequestEvent} event True for a step of a job, a value or a rollout. Only the page and the notice of its request show it. */
 export function isStep({type, actor}) {
   if (type === 'wrap.retrieve') return actor.startsWith('agent:');
   return /^(job\.|wrap\.|request\.gitops)/.test(type) && type !== 'wrap.expire';
+}
+
+/**
+ * True for the submission or the vote for which the person follows a request. Whoever follows a request loads it once after that action.
+ * A requester who approves their own request may do so in another program.
+ * @param {RequestEvent} event
+ * @param {string} userId
+ */
+export function isOwnAction({type, actor, requester_id: requester}, userId) {
+  return actor === `user:${userId}` && (type === 'request.submit' || type === 'request.approve' && requester !== userId);
 }
 
 /**
@@ -26,3 +37,15 @@ export function mayChangeQueue(event, rows) {
 
 /** @param {RequestEvent} event True if the person may be able to approve a further request in an emergency. */
 export const mayAddEmergency = ({type}) => ['request.submit', 'request.place', 'value.enter'].includes(type);
+
+/**
+ * True if the request waits for an agent, or if one of its times has passed since it was loaded.
+ * No event, or only a late one, tells what becomes of the request then.
+ * @param {AccessRequest} request
+ */
+export function changesUnheard(request) {
+  const hasPassed = (/** @type {string | undefined} */ time) => time !== undefined && secondsUntil(time) <= 0;
+  if (request.status === 'pending') return hasPassed(request.expires_at) || hasPassed(request.not_before);
+  if (request.status === 'approved') return !request.not_before || hasPassed(request.not_before);
+  return hasPassed(request.values_expire_at) || Boolean(request.access_is_running) && hasPassed(request.access_ends_at);
+}

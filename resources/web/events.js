@@ -7,6 +7,22 @@ import {onReturn} from './tabs.js';
 /** The server sends something at least every 15 seconds. */
 const maxSilenceMs = 35000;
 
+/** Empty while the stream is not open. */
+let position = '';
+let positionAtCheck = '';
+/** An event that is not about a request has come since the last check. */
+let hasOtherNews = false;
+
+/**
+ * Returns whether the stream has reported every change since the last call. An open transaction in the database holds events back, and the
+ * stream's position stands still then. A quiet server looks the same, and can afford the calls.
+ */
+export function checkStream() {
+  const hasReportedAll = position !== '' && position !== positionAtCheck && !hasOtherNews;
+  [positionAtCheck, hasOtherNews] = [position, false];
+  return hasReportedAll;
+}
+
 /**
  * Reads the stream until it ends or the tab is hidden. Browsers allow only six connections to a server.
  * @param {(event?: RequestEvent) => void} changed
@@ -27,14 +43,17 @@ async function listen(changed) {
       watchdog = setTimeout(stop, maxSilenceMs);
       const lines = (rest + piece.value).split('\n');
       rest = lines.pop() ?? '';
+      position = lines.filter((each) => each.startsWith('id: ')).pop() ?? position;
       for (const line of lines.filter((each) => each.startsWith('data: '))) {
         const event = JSON.parse(line.slice(6));
         if (event.request_id) changed(event);
         // A colleague who is asked for a value may not see its request.
         else if (event.type === 'value.ask') changed();
+        else hasOtherNews = true;
       }
     }
   } finally {
+    position = '';
     clearTimeout(watchdog);
     stop();
   }

@@ -111,6 +111,8 @@ export function noteForInbox(event) {
   return showsOnlyQueues && queued ? mayChangeQueue(event, queued) : !isStep(event);
 }
 
+export const listedRequests = () => [...allWaiting, ...shown?.requests ?? [], ...shown?.running ?? []];
+
 export async function refreshInbox() {
   queued = undefined;
   hasOnlyCounted = !currentLayout();
@@ -279,6 +281,7 @@ export function listPage() {
     title,
     layout: 'list',
     content: [top],
+    requests: () => [],
     opened() {
       drawInbox();
       part('scroller').scrollTop = scrollTop;

@@ -3,17 +3,19 @@ import {accountPage} from './account_page.js';
 import {alikePage} from './alike_page.js';
 import {showLinkPage} from './asked_values.js';
 import {button, fill, h, part} from './dom.js';
-import {watchRequests} from './events.js';
+import {changesUnheard} from './event_effects.js';
+import {checkStream, watchRequests} from './events.js';
 import {form, messageOf} from './forms.js';
 import {brand, showGate} from './gate.js';
-import {drawInbox, isListBehind, listPage, noteForInbox, refreshInbox, startInbox, tabs} from './inbox.js';
+import {drawInbox, isListBehind, listedRequests, listPage, noteForInbox, refreshInbox, startInbox, tabs} from './inbox.js';
 import {acceptInvitation} from './invitation_page.js';
 import {knownValuesPage} from './known_values_page.js';
 import {newPage} from './new_page.js';
-import {noteForNotices, refreshNotices} from './notices.js';
-import {load, reloader} from './reloads.js';
+import {followedRequests, noteForNotices, refreshNotices} from './notices.js';
+import {mayHave} from './open_lists.js';
+import {hasFailedLoad, load, reloader} from './reloads.js';
 import {requestPage} from './request_page.js';
-import {addressOf, currentPath, discardPage, mayChangePage, refreshPage, startRouter} from './router.js';
+import {addressOf, currentPath, discardPage, mayChangePage, redrawPage, refreshPage, requestsOfPage, startRouter} from './router.js';
 import {secretPage} from './secret_page.js';
 import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {holds, me, startSession} from './session.js';
@@ -39,6 +41,11 @@ function showHeader() {
     button('?', showShortcuts, {'class': 'quiet with-desktop help', 'aria-label': 'Keyboard shortcuts', 'title': 'Keyboard shortcuts'}));
 }
 
+const pollMs = 30000;
+/** While events tell of each change, only one in so many polls loads. console/session/live_updates.cpp also waits five minutes. */
+const pollsPerLoad = 10;
+let pollsSinceLoad = 0;
+
 const pageLoads = reloader(refreshPage);
 const inboxLoads = reloader(refreshInbox);
 const noticeLoads = reloader(refreshNotices);
@@ -53,6 +60,24 @@ function followChange(event) {
 function followAction() {
   noteForInbox();
   for (const each of [pageLoads, noticeLoads, inboxLoads]) each.afterAction();
+}
+
+/** True if something that the person sees can change without an event. */
+function needsPolling() {
+  const onPage = requestsOfPage();
+  // Who sees a request only for an emergency, or is only asked for its value, hears no event of its end.
+  return !onPage || mayHave.emergency || mayHave.wanted || [...onPage, ...listedRequests(), ...followedRequests()].some(changesUnheard);
+}
+
+function poll() {
+  if (checkStream() && !hasFailedLoad() && !needsPolling() && ++pollsSinceLoad < pollsPerLoad) {
+    // Keeps texts such as “5 minutes left” true.
+    drawInbox();
+    redrawPage();
+  } else {
+    pollsSinceLoad = 0;
+    followChange();
+  }
 }
 
 /** False for somebody who has chosen a list, and reloads it or opens it in a new tab. */
@@ -85,8 +110,7 @@ async function start() {
   document.addEventListener('keydown', followShortcut);
   startRouter(pageAt);
   watchRequests(followChange);
-  // Keeps texts such as “5 minutes left” true.
-  setInterval(() => followChange(), 30000);
+  setInterval(poll, pollMs);
 }
 
 // A browser may keep a page that was left, and show it again after a sign-out.

@@ -1,8 +1,10 @@
 // Notices below the page. Each follows a request that the person has created or decided, to its end.
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
+import {isOwnAction} from './event_effects.js';
 import {isOpen, progressText, resultTone, secretText, warningText} from './request_text.js';
 import {addressOf, currentPath} from './router.js';
+import {me} from './session.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
@@ -19,6 +21,8 @@ const maxFollowed = 50;
 
 /** @param {AccessRequest} request */
 const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
+/** @param {AccessRequest} request */
+const isOnPage = (request) => currentPath() === `requests/${request.id}`;
 
 /** @param {AccessRequest} request */
 export function follow(request, isQuiet = false) {
@@ -35,9 +39,12 @@ export function follow(request, isQuiet = false) {
   draw();
 }
 
-/** @param {AccessRequest} request Its own page shows it, so only a failure keeps its notice. */
+/** @param {AccessRequest} request Its own page has loaded it and shows it, so only a failure keeps its notice. */
 export function seen(request) {
-  if (!isOpen(request) && !hasGoneWrong(request)) followed.delete(request.id);
+  if (!followed.has(request.id)) return;
+  if (isOpen(request) || hasGoneWrong(request)) followed.set(request.id, request);
+  else followed.delete(request.id);
+  draw();
 }
 
 /**
@@ -59,7 +66,7 @@ function notice(request, from, tone, text) {
 
 function draw() {
   // On a phone, the page of a request may have its result out of sight.
-  const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && currentPath() !== `requests/${each.id}`);
+  const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && !isOnPage(each));
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
     ...others.slice(-maxShown).map((each) => notice(each, followed, resultTone(each),
@@ -69,16 +76,21 @@ function draw() {
 
 /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the notices must be refreshed. */
 export function noteForNotices(event) {
-  const ids = [...followed.keys()].filter((id) => !event || id === event.request_id);
+  const ids = [...followed.keys()].filter((id) => !event || id === event.request_id && !isOwnAction(event, me().id));
   for (const id of ids) stale.add(id);
   // After a failure, only a refresh removes its message.
   return !event || ids.length > 0;
 }
 
+export const followedRequests = () => [...followed.values()];
+
 export async function refreshNotices() {
   draw();
-  const due = [...followed.values()].filter((each) => isOpen(each) && stale.has(each.id));
+  const all = [...followed.values()].filter((each) => isOpen(each) && stale.has(each.id));
   stale.clear();
+  // The page loads its request by itself. The person may leave before that load ends, so the request stays stale.
+  for (const {id} of all.filter(isOnPage)) stale.add(id);
+  const due = all.filter((each) => !isOnPage(each));
   await Promise.all(due.map(async ({id}) => {
     try {
       const request = await get(`requests/${id}`);

@@ -21,6 +21,9 @@ const problems = new Map();
 export const restAfter = (loadMs, loadBeforeMs) =>
   Math.min(Math.max(10 * (Math.min(loadMs, loadBeforeMs) - networkMs), minRestMs), maxRestMs);
 
+/** True while the page says that it may be out of date. */
+export const hasFailedLoad = () => problems.size > 0;
+
 /** @param {() => unknown} refresh Runs at once. The page shows its failure. */
 export async function load(refresh) {
   try {

@@ -1,7 +1,7 @@
 // One request: a sentence, the change, its thread, and what the person can do. Opening it changes nothing.
 import {accessLeft} from './access.js';
 import {alikePath} from './alike_requests.js';
-import {get, isProblem, poster} from './api.js';
+import {get, getWithApprovers, isProblem, poster} from './api.js';
 import {createLink} from './asked_values.js';
 import {copy} from './clipboard.js';
 import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
@@ -22,23 +22,6 @@ import {me} from './session.js';
 import {threadItems} from './thread.js';
 import {undo, undoAgain} from './undo.js';
 import {counted, visible} from './words.js';
-
-/** Most people hear no event when somebody else gets or loses a role. */
-const approversValidMs = 5 * 60 * 1000;
-
-/** The server checks every policy for its answer, so the returned function asks again only after the request has changed, or after a while. */
-function approverFinder() {
-  let known = {state: '', until: 0, names: /** @type {string[]} */ ([])};
-  return async (/** @type {AccessRequest} */ request) => {
-    if (request.status !== 'pending' || request.quorum) return [];
-    const state = `${request.updated_at} ${request.approve_count}`;
-    if (state === known.state && performance.now() < known.until) return known.names;
-    /** @type {{eligible_approvers: {display_name: string}[]}} */
-    const explanation = await get(`requests/${request.id}/explain`);
-    known = {state, until: performance.now() + approversValidMs, names: explanation.eligible_approvers.map((each) => each.display_name)};
-    return known.names;
-  };
-}
 
 /** @param {AccessRequest} request */
 function remarks(request) {
@@ -98,6 +81,8 @@ function links(current) {
 export function requestPage(id) {
   /** @type {AccessRequest} */
   let request;
+  /** @type {{found: AccessRequest, project: string, events: TimelineEvent[]}} What the last load has brought. */
+  let loaded;
   let hasVoted = false;
   let isClosed = false;
   let lastLoad = 0;
@@ -117,7 +102,6 @@ export function requestPage(id) {
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
   const post = poster();
-  const approverNames = approverFinder();
 
   /** @param {(request: AccessRequest) => Promise<AccessRequest | undefined>} decision */
   async function decide(decision) {
@@ -185,6 +169,17 @@ export function requestPage(id) {
       hasVoted && !request.may_decide && onwardLink());
   }
 
+  function draw() {
+    if (body.hidden) return;
+    update(title, sentence(request));
+    update(notes, lockRemark(loaded.found), ...linkOffers(request), ...remarks(request));
+    update(changeList, ...change(request));
+    update(thread, ...threadItems(request, loaded.events));
+    update(detailList, ...details(request, loaded.project, loaded.events));
+    drawReminders();
+    drawState();
+  }
+
   function showMissing() {
     body.hidden = true;
     update(title, h('span', {}, 'Request not found'));
@@ -196,16 +191,16 @@ export function requestPage(id) {
     const load = ++lastLoad;
     /** @type {AccessRequest | undefined} */
     const found = /^[0-9a-f-]{36}$/i.test(id)
-      ? await get(`requests/${id}`).catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error)) : undefined;
+      ? await getWithApprovers(id).catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error)) : undefined;
     if (!found) {
       showMissing();
       return;
     }
     const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
-    const [project, approvers, events] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
-      get(`requests/${id}/timeline`), hasValues && values.load()]);
+    const [project, events] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`), hasValues && values.load()]);
     if (isClosed || load !== lastLoad) return;
     const isFirstLoad = !request;
+    loaded = {found, project, events};
     request = forBrowsers(found);
     seen(request);
     if (isFirstLoad) {
@@ -215,14 +210,8 @@ export function requestPage(id) {
     }
     body.hidden = false;
     setTitle(secretText(request));
-    update(title, sentence(request));
     if (request.key_changes?.is_refreshing) reloadSoon();
-    update(notes, lockRemark(found), ...linkOffers(request), ...remarks(request));
-    update(changeList, ...change(request));
-    update(thread, ...threadItems(request, events, approvers));
-    update(detailList, ...details(request, project, events));
-    drawReminders();
-    drawState();
+    draw();
   }
 
   return {
@@ -231,6 +220,8 @@ export function requestPage(id) {
     content: [h('div', {class: 'title'}, title, tags), body],
     actions,
     refresh,
+    requests: () => body.hidden ? [] : [request],
+    redraw: draw,
     follows: (event) => request ? mayChangeRequest(event, request) : event.request_id === id.toLowerCase() || !isStep(event),
     // While an access runs, the values can be revealed again.
     loss: () => request && accessLeft(request) ? '' : values.loss(),

@@ -33,6 +33,14 @@ export function mayChangePage(event) {
   return page?.follows?.(event) ?? !isStep(event);
 }
 
+export function requestsOfPage() {
+  return page?.requests?.();
+}
+
+export function redrawPage() {
+  page?.redraw?.();
+}
+
 /** Has the page and the list of requests loaded again, as after a change on the server. */
 export function reloadData() {
   window.dispatchEvent(new Event('stale'));

@@ -22,9 +22,9 @@ function happened({type, status, text = '', quote, at}, request) {
 
 /**
  * @param {string} text
- * @param {string} hint
+ * @param {string} [hint]
  */
-const missing = (text, hint) => h('li', {class: 'muted missing'}, h('p', {}, text), h('p', {class: 'hint'}, hint));
+const missing = (text, hint) => h('li', {class: 'muted missing'}, h('p', {}, text), hint && h('p', {class: 'hint'}, hint));
 
 /**
  * @param {string[]} names
@@ -32,18 +32,18 @@ const missing = (text, hint) => h('li', {class: 'muted missing'}, h('p', {}, tex
  */
 const whoCan = (names, hasMore) => names.length > 0 ? `Can approve: ${names.map(nameText).join(', ')}${hasMore ? ' and others' : ''}` : 'Nobody can approve.';
 
-/**
- * @param {AccessRequest} request
- * @param {string[]} approvers
- */
-function stillMissing({status, quorum, emergency, approve_count: given, required_approvals: needed}, approvers) {
+/** @param {AccessRequest} request */
+function stillMissing({status, quorum, possible_approvers: possible, emergency, approve_count: given, required_approvals: needed}) {
   if (emergency && !emergency.reviewed_at) {
     const reviewers = (emergency.reviewers ?? []).map(nameText).join(', ');
     return [missing('The review is open',
       reviewers ? `Can close it: ${reviewers}` : 'Nobody can close it. Ask an administrator to make another person an approver of this request.')];
   }
   if (status !== 'pending' || given >= needed) return [];
-  if (!quorum) return [missing(`${given} of ${counted(needed, 'approval')}`, whoCan(approvers.slice(0, 8), approvers.length > 8))];
+  if (!quorum) {
+    const names = possible?.people.map((each) => each.display_name);
+    return [missing(`${given} of ${counted(needed, 'approval')}`, names && whoCan(names.slice(0, 8), names.length > 8))];
+  }
   return quorum.groups.filter((group) => group.is_open).map((group) =>
     missing(`Needs ${group.min_approvers} from ${group.role_name ? `“${nameText(group.role_name)}”` : 'any approver'}`,
       whoCan(group.approvers, group.has_more_approvers)));
@@ -52,8 +52,7 @@ function stillMissing({status, quorum, emergency, approve_count: given, required
 /**
  * @param {AccessRequest} request
  * @param {TimelineEvent[]} events
- * @param {string[]} approvers The names of those who can still approve, unless the request has groups.
  */
-export function threadItems(request, events, approvers) {
-  return [...events.filter((event) => event.text).map((event) => happened(event, request)), ...stillMissing(request, approvers)];
+export function threadItems(request, events) {
+  return [...events.filter((event) => event.text).map((event) => happened(event, request)), ...stillMissing(request)];
 }

@@ -12,6 +12,7 @@ interface RequestEvent {
   type: string;
   actor: string;
   request_id: string;
+  requester_id: string;
   effective_ref: string;
   data: {target?: string};
 }
@@ -27,6 +28,10 @@ interface Page {
   refresh?(): Promise<void>;
   /** Whether the event can have changed the page. Unset: every event can, except a step. */
   follows?(event: RequestEvent): boolean;
+  /** The requests that the page shows. Unset: events do not tell of all that the page shows, so it is loaded every 30 seconds. */
+  requests?(): AccessRequest[];
+  /** Draws texts such as “5 minutes left” again, without a load. */
+  redraw?(): void;
   /** The page is in the document now. */
   opened?(): void;
   /** What is lost if the person leaves now. Empty: nothing. */
@@ -192,6 +197,7 @@ interface AccessRequest extends Warned {
   required_approvals: number;
   approve_count: number;
   quorum?: {groups: GroupVotes[]; missing: number; waits_for?: string; warning?: string};
+  possible_approvers?: {people: {display_name: string}[]};
   approvals?: {approver_id: string}[];
   may_decide: boolean;
   may_cancel?: boolean;

@@ -490,7 +490,7 @@ private Q_SLOTS:
             person.see(u"Waiting %1"_s.arg(waiting));
         }
         // The start of the page and its timer may cause a load each.
-        person.expect(uR"(['/timeline', '/explain', '/wanted-values'].every((end) =>
+        person.expect(uR"(['/timeline', '/wanted-values'].every((end) =>
             performance.getEntriesByType('resource').filter(({name}) => name.endsWith(end)).length <= 2))"_s);
         change(u"shop/prod/db"_s);
         person.see(u"Show the other request"_s);

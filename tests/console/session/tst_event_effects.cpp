@@ -1,4 +1,5 @@
 // Which events make the console load what.
+#include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/inbox_page.h"
 #include "console/session/event_effects.h"
 #include "shared/core/uuid_text.h"
@@ -6,12 +7,14 @@
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
 
+#include <memory>
 #include <utility>
 
 #include <QJsonDocument>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QTest>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
@@ -60,6 +63,65 @@ private:
     console::Session &m_session;
     QStringList m_calls;
     QStringList m_types;
+};
+
+QString askForOtherSecret(test::BrokerFixture &broker)
+{
+    return broker
+        .post(u"/api/v1/requests/read"_s, u"developer"_s,
+              R"({"target_provider_type":"file","target_secret_ref":"app/other",)"
+              R"("justification":"because","target_keys":[]})")
+        .object()
+        .value("id"_L1)
+        .toString();
+}
+
+/// The inbox of an approver with one request, and a clock that only the test moves.
+class WatchedInbox
+{
+public:
+    WatchedInbox()
+    {
+        fixture.signIn(u"approver"_s);
+        inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        if (!ConsoleFixture::waitFor([this] {
+                return fixture.session().isLive() && core::toText(inbox->detail().shownId()) == id;
+            }))
+            qFatal("the inbox does not show its request");
+        recorder = std::make_unique<CallRecorder>(fixture.session());
+        // The second poll finds the stream where it was. So it loads, and the five minutes begin.
+        (void)loadsAfterAMinute();
+        (void)loadsAfterAMinute();
+        recorder->calls();
+    }
+
+    /// Lets a minute pass at once. Returns whether the console then loads all that it shows.
+    bool loadsAfterAMinute()
+    {
+        bool loads = false;
+        const QObject listener;
+        QObject::connect(&fixture.session(), &console::Session::refreshDue, &listener,
+                         [&](const console::HeardEvents &events) { loads = events.empty(); });
+        if (!QMetaObject::invokeMethod(fixture.session().findChild<QTimer *>(u"poll"_s), "timeout"))
+            qFatal("the session has no timer");
+        return loads;
+    }
+
+    /// The same for a minute in which the stream moves on.
+    bool loadsAfterAnEvent()
+    {
+        const test::Reply made = fixture.broker.post(u"/api/v1/requests/%1/comments"_s.arg(id),
+                                                     u"developer"_s, R"({"text":"Any news?"})");
+        if (made.status != 201)
+            qFatal("no comment: %s", made.body.constData());
+        recorder->callsAfter(u"request.comment"_s);
+        return loadsAfterAMinute();
+    }
+
+    ConsoleFixture fixture;
+    const QString id = fixture.broker.submitPatch();
+    console::InboxPage *inbox = nullptr;
+    std::unique_ptr<CallRecorder> recorder;
 };
 
 } // namespace
@@ -126,6 +188,111 @@ private Q_SLOTS:
         QCOMPARE(changed.join(u' '), views);
     }
 
+    void theActionThatBeginsAFollowingIsKnown()
+    {
+        const QUuid user(QString::fromLatin1(test::requestId(1)));
+        const QString me = core::toText(user);
+        const auto isKnown = [&](const QString &type, const QString &actor,
+                                 const QString &requester) {
+            const QJsonObject content{{u"actor"_s, QString(u"user:"_s + actor)},
+                                      {u"requester_id"_s, requester}};
+            return console::isOwnAction({.type = type, .content = content}, user);
+        };
+        QVERIFY(isKnown(u"request.submit"_s, me, me));
+        QVERIFY(isKnown(u"request.approve"_s, me, u"other"_s));
+        QVERIFY(!isKnown(u"request.approve"_s, me, me));
+        QVERIFY(!isKnown(u"request.approve"_s, u"third"_s, u"other"_s));
+        QVERIFY(!isKnown(u"request.reject"_s, me, u"other"_s));
+    }
+
+    void someRequestsChangeWithoutAnEvent()
+    {
+        using Status = api::RequestStatus;
+        const core::Timestamp past{1};
+        const core::Timestamp now{2};
+        const core::Timestamp later{3};
+        const auto changes = [&](Status status,
+                                 std::optional<core::Timestamp> api::AccessRequest::*member,
+                                 std::optional<core::Timestamp> time) {
+            api::AccessRequest request;
+            request.status = status;
+            request.expiresAt = later;
+            request.accessIsRunning = true;
+            request.*member = time;
+            return console::changesUnheard(request, now);
+        };
+        QVERIFY(changes(Status::Approved, &api::AccessRequest::notBefore, std::nullopt));
+        QVERIFY(!changes(Status::Pending, &api::AccessRequest::notBefore, std::nullopt));
+        for (const auto &[status, member] :
+             {std::pair(Status::Pending, &api::AccessRequest::notBefore),
+              std::pair(Status::Approved, &api::AccessRequest::notBefore),
+              std::pair(Status::Executed, &api::AccessRequest::valuesExpireAt),
+              std::pair(Status::Executed, &api::AccessRequest::accessEndsAt)}) {
+            QVERIFY(changes(status, member, past));
+            QVERIFY(!changes(status, member, later));
+        }
+        api::AccessRequest overdue;
+        overdue.expiresAt = past;
+        QVERIFY(console::changesUnheard(overdue, now));
+        overdue.status = Status::Expired;
+        QVERIFY(!console::changesUnheard(overdue, now));
+    }
+
+    void theInboxLoadsEveryFiveMinutesWhileEventsCome()
+    {
+        WatchedInbox watched;
+        for (int minute = 1; minute <= 10; ++minute)
+            QCOMPARE(watched.loadsAfterAnEvent(), minute % 5 == 0);
+        QVERIFY(!watched.loadsAfterAnEvent());
+        // The stream stands still, as it does while events are held back.
+        QVERIFY(watched.loadsAfterAMinute());
+    }
+
+    void whatChangesWithoutAnEventIsLoadedEveryMinute()
+    {
+        WatchedInbox watched;
+        ConsoleFixture &fixture = watched.fixture;
+        test::clickOn(watched.inbox, u"approve"_s);
+        auto *dialog = fixture.dialog<console::DecideRequestDialog>();
+        QVERIFY(watched.loadsAfterAnEvent());
+        dialog->reject();
+        QVERIFY(!watched.loadsAfterAnEvent());
+
+        fixture.window().showPage(u"secrets"_s);
+        QVERIFY(watched.loadsAfterAnEvent());
+        fixture.window().showPage(u"inbox"_s);
+        QVERIFY(!watched.loadsAfterAnEvent());
+
+        // No agent takes the request.
+        fixture.broker.approve(watched.id);
+        watched.recorder->callsAfter(u"request.approve"_s);
+        QVERIFY(watched.loadsAfterAnEvent());
+    }
+
+    void aVoteThatEndsNothingIsNotFetchedForANotification()
+    {
+        WatchedInbox watched;
+        test::BrokerFixture &broker = watched.fixture.broker;
+        broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QString other = askForOtherSecret(broker);
+        watched.recorder->callsAfter(u"request.submit"_s);
+        QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(other), u"admin"_s).status, 200);
+        QCOMPARE(watched.recorder->callsAfter(u"request.approve"_s).filter(other), QStringList());
+    }
+
+    void afterAVoteTheNextRequestIsFetchedOnce()
+    {
+        WatchedInbox watched;
+        const QString next = askForOtherSecret(watched.fixture.broker);
+        watched.recorder->callsAfter(u"request.submit"_s);
+        test::clickOn(watched.inbox, u"approve"_s);
+        auto *dialog = watched.fixture.dialog<console::DecideRequestDialog>();
+        QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
+        test::clickOn(dialog, u"send"_s);
+        const QStringList calls = watched.recorder->callsAfter(u"request.approve"_s);
+        QCOMPARE(calls.filter(next + u"/timeline"_s).size(), 1);
+    }
+
     void theInboxLoadsOnlyWhatHasChanged()
     {
         ConsoleFixture fixture;
@@ -139,14 +306,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
         recorder.calls();
 
-        const QString other =
-            fixture.broker
-                .post(u"/api/v1/requests/read"_s, u"developer"_s,
-                      R"({"target_provider_type":"file","target_secret_ref":"app/other",)"
-                      R"("justification":"because","target_keys":[]})")
-                .object()
-                .value("id"_L1)
-                .toString();
+        const QString other = askForOtherSecret(fixture.broker);
         QStringList calls = recorder.callsAfter(u"request.submit"_s);
         QCOMPARE(inbox->panel().filter().rowCount(), 2);
         QCOMPARE(calls.filter(shown), QStringList());
@@ -170,12 +330,21 @@ private Q_SLOTS:
         QCOMPARE(recorder.calls().filter(shown + u"/explain"_s).size(), 1);
     }
 
+    void whatTheDetailsHaveToldIsNotFetchedAgain_data()
+    {
+        QTest::addColumn<bool>("hasGroups");
+        QTest::newRow("one group") << false;
+        QTest::newRow("two groups") << true;
+    }
+
     void whatTheDetailsHaveToldIsNotFetchedAgain()
     {
+        QFETCH(const bool, hasGroups);
         ConsoleFixture fixture;
-        fixture.broker.sql(R"(UPDATE workflow_definitions SET further_groups = (
-            SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
-            FROM roles WHERE name = 'admin'))");
+        if (hasGroups)
+            fixture.broker.sql(R"(UPDATE workflow_definitions SET further_groups = (
+                SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
+                FROM roles WHERE name = 'admin'))");
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));

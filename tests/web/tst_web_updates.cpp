@@ -1,0 +1,197 @@
+// When the pages load what. The test takes the place of their timer.
+#include "tests/web/visitor.h"
+#include "tests/web/web_fixture.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerFixture;
+
+namespace {
+
+/// Runs before the scripts of the page. `poll()` lets 30 seconds pass, and `loadsAll()` tells
+/// whether the page has begun to load everything since `calls` was emptied.
+const QString spy = uR"(
+    const [realInterval, realFetch] = [setInterval, fetch];
+    Object.assign(window, {calls: [], running: 0, heard: ''});
+    window.setInterval = (work, time) => time === 30000 ? void (window.poll = work) : realInterval(work, time);
+    window.load = (file) => import(new URL(file, document.querySelector('script[type=module]').src));
+    window.loadsAll = () => calls.some(({path}) => path.endsWith('/wanted-values'));
+    window.fetch = async (url, options) => {
+        const isPlainLook = /requests\/[0-9a-f-]{36}$/.test(url.pathname) && !options.headers.has('Prefer');
+        calls.push({path: url.pathname, isPlainLook});
+        if (isPlainLook && window.holdsLook) await new Promise(() => window.holdsLook = false);
+        ++running;
+        const reply = await realFetch(url, options).finally(() => --running);
+        if (url.pathname.endsWith('/events')) {
+            const note = new WritableStream({write: (text) => void (heard += text)});
+            reply.clone().body.pipeThrough(new TextDecoderStream()).pipeTo(note).catch(() => {});
+        }
+        return reply;
+    };)"_s;
+
+/// The argument is how many minutes the clock is ahead. Returns the first age in the list and in
+/// the thread.
+const QString pollLater = uR"(
+    const [realNow, minutes] = [Date.now, arguments[0]];
+    Date.now = () => realNow() + minutes * 60000;
+    poll();
+    Date.now = realNow;
+    return document.querySelector('.row time').innerText + ', ' + document.querySelector('.thread time').innerText)"_s;
+
+} // namespace
+
+class TestWebUpdates : public QObject
+{
+    Q_OBJECT
+
+    BrokerFixture &broker() { return *m_fixture->broker; }
+
+    /// An approver opens a new request of `requester` on a laptop.
+    test::Visitor &openRequest(const QString &requester = u"developer"_s)
+    {
+        m_id =
+            m_fixture->submit(requester, u"shop/prod/db"_s, QJsonObject{{u"PASSWORD"_s, u"new"_s}});
+        m_comments = 0;
+        test::Visitor &person = *m_person;
+        person.startAfresh();
+        person.setScreen(1366, 768);
+        person.open(m_fixture->directUrl + u"/requests/"_s + m_id);
+        person.press(u"Sign in with a password"_s);
+        person.type(u"E-mail address"_s, u"approver@example.org"_s);
+        person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
+        person.pressKey(u"\uE007"_s);
+        person.see(u"asks to change 1 key of shop/prod/db"_s);
+        person.miss(u"An agent is asked."_s);
+        person.expect(u"heard.includes('id: ')"_s);
+        return person;
+    }
+
+    void moveTheStream()
+    {
+        const QString path = u"/api/v1/requests/%1/comments"_s.arg(m_id);
+        QCOMPARE(broker().post(path, u"developer"_s, R"({"text":"Any news?"})").status, 201);
+        m_person->expect(u"heard.split('event: request.comment').length > %1"_s.arg(++m_comments));
+    }
+
+    /// The second poll finds the stream where it was. So it loads, and the five minutes begin.
+    void beginFiveMinutes()
+    {
+        moveTheStream();
+        m_person->browser.evaluate(u"poll(); poll()"_s);
+        m_person->expect(u"!(await load('open_lists.js')).mayHave.wanted && running === 0"_s);
+        m_person->browser.evaluate(u"calls = []"_s);
+    }
+
+    std::unique_ptr<test::WebFixture> m_fixture;
+    std::unique_ptr<test::Visitor> m_person;
+    QString m_id;
+    int m_comments = 0;
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::WebFixture>();
+        m_person = std::make_unique<test::Visitor>();
+        m_person->browser.command(
+            u"/goog/cdp/execute"_s,
+            {{u"cmd"_s, u"Page.addScriptToEvaluateOnNewDocument"_s},
+             {u"params"_s, QJsonObject{{u"source"_s, QString(u'{' + spy + u'}')}}}});
+    }
+
+    void cleanup()
+    {
+        if (broker().statusOf(m_id) == "pending"_L1)
+            QCOMPARE(
+                broker().post(u"/api/v1/requests/%1/cancel"_s.arg(m_id), u"developer"_s).status,
+                200);
+    }
+
+    void cleanupTestCase()
+    {
+        m_person.reset();
+        m_fixture.reset();
+    }
+
+    void theInboxLoadsEveryFiveMinutesWhileEventsCome()
+    {
+        test::Visitor &person = openRequest();
+        beginFiveMinutes();
+        QVERIFY(!QTest::currentTestFailed());
+        for (int polls = 1; polls < 10; ++polls) {
+            moveTheStream();
+            const QString times = person.browser.evaluate(pollLater, QJsonArray{30}).toString();
+            QVERIFY2(times.contains(QRegularExpression(u"^3\\d min, 3\\d minutes ago$"_s)),
+                     qPrintable(times));
+        }
+        moveTheStream();
+        person.expect(u"front.textContent.includes('This request has 11 comments.')"_s);
+        person.expect(u"!loadsAll()"_s);
+        person.browser.evaluate(u"poll()"_s);
+        person.expect(u"loadsAll()"_s);
+    }
+
+    void aStreamThatStandsStillKeepsTheShortInterval()
+    {
+        test::Visitor &person = openRequest();
+        beginFiveMinutes();
+        moveTheStream();
+        QVERIFY(!QTest::currentTestFailed());
+        person.browser.evaluate(u"poll(); poll()"_s);
+        person.expect(u"loadsAll()"_s);
+    }
+
+    void anExpiryIsLoadedAtTheNextPoll()
+    {
+        test::Visitor &person = openRequest();
+        beginFiveMinutes();
+        moveTheStream();
+        QVERIFY(!QTest::currentTestFailed());
+        person.browser.evaluate(pollLater, QJsonArray{365 * 24 * 60});
+        person.expect(u"loadsAll()"_s);
+
+        const QJsonValue changes = person.browser.evaluate(uR"(
+            const [past, later] = ['2000-01-01T00:00:00Z', '2099-01-01T00:00:00Z'];
+            return load('event_effects.js').then(({changesUnheard}) => [
+                changesUnheard({status: 'approved'}),
+                ...[['approved', 'not_before'], ['pending', 'not_before'], ['executed', 'values_expire_at'], ['executed', 'access_ends_at']]
+                    .map(([status, name]) => [past, later].map((time) => changesUnheard({status, access_is_running: true, [name]: time})))].join(' ')))"_s);
+        QCOMPARE(changes.toString(), u"true true,false true,false true,false true,false"_s);
+    }
+
+    void theDetailsNameTheApproversAndServeTheNotice()
+    {
+        test::Visitor &person = openRequest();
+        person.see(u"Can approve: "_s);
+        person.press(u"Approve…"_s);
+        person.expect(u"front.matches('.settled') && running === 0"_s);
+        person.expect(u"!calls.some(({path}) => path.endsWith('/explain'))"_s);
+        QVERIFY(!QTest::currentTestFailed());
+        person.browser.evaluate(u"calls = []"_s);
+        person.press(u"Approve"_s);
+        person.see(u"An agent has written 1 value."_s);
+        person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
+    }
+
+    /// It leaves its request behind, so it is the last.
+    void nobodyApprovesWhatThePageHasMissed()
+    {
+        broker().addUser(u"dora"_s, {u"developer"_s});
+        test::Visitor &person = openRequest(u"dora"_s);
+        QVERIFY(!QTest::currentTestFailed());
+        person.browser.evaluate(u"window.holdsLook = true"_s);
+        person.press(u"Approve…"_s);
+        person.see(u"Approve this request?"_s);
+        broker().sql("UPDATE users SET enabled = false WHERE email = 'dora@example.org'");
+        person.press(u"Approve"_s);
+        person.see(u"The request has changed meanwhile."_s);
+        person.see(u"Nothing happens until the account of the requester is enabled again."_s);
+        QCOMPARE(broker().count("approvals WHERE request_id = '" + m_id.toLatin1() + "'"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestWebUpdates)
+#include "tst_web_updates.moc"
