@@ -206,7 +206,8 @@ class Day:
         discoveries.cancel()
         cpu = [(after - before) / seconds for before, after in zip(cpu_before, self.cpu_seconds())]
         server_mib, mails = resident_mib(self.company.server.pid), self.company.mail.count - mails_before
-        await asyncio.wait(errands)
+        if errands:
+            await asyncio.wait(errands)
         self.traffic.tally = Tally()
         return Step(rate, tally, cpu, server_mib, mails)
 
@@ -225,7 +226,7 @@ def missed_limits(tally: Tally) -> list[str]:
               for kind, times in tally.calls.items() if kind not in WITHOUT_LIMIT and percentile(times, 0.99) >= CALL_LIMIT]
     missed += [f"{kind}: {count} failed, the first with {tally.problems[kind]}" for kind, count in tally.failures.items()]
     missed += [f"{name}: up to {percentile(tally.delays[name], 1) * 1000:,.0f} ms"
-               for name, limit in DELAY_LIMITS.items() if percentile(tally.delays[name], 1) > limit]
+               for name, limit in DELAY_LIMITS.items() if tally.submitted and percentile(tally.delays[name], 1) > limit]
     if tally.executed < tally.submitted:
         missed.append(f"{tally.submitted - tally.executed} requests are not executed")
     return missed
@@ -237,14 +238,16 @@ def report(step: Step) -> str:
              "| call | count | p50 | p99 | max | failed |", "|---|---|---|---|---|---|"]
     for kind, times in sorted(tally.calls.items(), key=lambda row: (row[0] in WITHOUT_LIMIT, -percentile(row[1], 0.99))):
         lines.append(f"| {kind} | {len(times):,} | {in_ms(times)} | {tally.failures[kind]} |")
-    lines += ["", "| from | count | p50 | p99 | max | limit |", "|---|---|---|---|---|---|"]
-    for name, limit in DELAY_LIMITS.items():
-        lines.append(f"| {name} | {len(tally.delays[name]):,} | {in_ms(tally.delays[name])} | {f'{limit * 1000:,}' if limit < math.inf else '–'} |")
+    if tally.submitted:
+        lines += ["", "| from | count | p50 | p99 | max | limit |", "|---|---|---|---|---|---|"]
+        for name, limit in DELAY_LIMITS.items():
+            times = tally.delays[name]
+            lines.append(f"| {name} | {len(times):,} | {in_ms(times)} | {f'{limit * 1000:,}' if limit < math.inf else '–'} |")
     server, database, generator = step.cpu
     return "\n".join([
         *lines, "",
         f"Requests: {tally.executed:,} of {tally.submitted:,} executed. Mails: {step.mails:,} delivered while requests arrived.",
-        f"CPU in cores: server {server:.2f}, PostgreSQL {database:.2f}, generator {generator:.2f}. The server has {step.server_mib:.0f} MiB.",
+        f"CPU in cores: server {server:.3f}, PostgreSQL {database:.3f}, generator {generator:.2f}. The server has {step.server_mib:.0f} MiB.",
         f"The generator's event loop lags by {percentile(tally.loop_lags, 0.99) * 1000:.0f} ms (p99), and by "
         f"{percentile(tally.loop_lags, 1) * 1000:.0f} ms at most. All times include that lag."])
 
@@ -277,13 +280,21 @@ def positive(text: str) -> float:
     return float(text)
 
 
+def not_negative(text: str) -> float:
+    if not 0 <= float(text) < math.inf:
+        raise argparse.ArgumentTypeError("must be 0 or a number above 0")
+    return float(text)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser()
     add_options(parser)
     parser.add_argument("--seconds", type=positive, default=120, help="for each rate, after a warm-up")
-    parser.add_argument("--rate", type=positive, default=5, help="requests a second")
+    parser.add_argument("--rate", type=not_negative, default=1, help="requests a second; 0 measures what open windows and agents cost")
     parser.add_argument("--raise", dest="raises", action="store_true", help="raises the rate in steps until a limit is missed")
     options = parser.parse_args()
+    if options.raises and not options.rate:
+        parser.error("--raise needs a rate above 0")
     # The clients have more connections than the usual limit of 1,024 files allows.
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))

@@ -102,13 +102,13 @@ class Client:
             return body
 
     async def events(self, call: bytes) -> AsyncIterator[bytes]:
-        """Yields an empty line once the stream is open, and then the data of each event. The end of a stream is a failure."""
+        """Yields an empty line once the stream is open, and then each line with a position or data. The end of a stream is a failure."""
         _, (reader, writer) = await self.measure(call, kind_of(call))
         with contextlib.closing(writer), contextlib.suppress(*BROKEN):
             yield b""
             # A chunk has whole events, so its size is just another line to skip.
             async for line in reader:
-                if line.startswith(b"data: "):
+                if line.startswith((b"id: ", b"data: ")):
                     yield line
         raise self.traffic.tally.fail(kind_of(call), "The server has ended the stream.")
 

@@ -19,7 +19,8 @@ WAITING = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true&limit
 EMERGENCIES = REQUESTS + "?may_use_emergency=true"
 CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
-APPROVERS_VALID_SECONDS = 300
+# While events tell of each change, a window loads everything only this often.
+LOAD_SECONDS = 300
 # The defaults of SB_CLAIM_CONCURRENCY and SB_CLAIM_INTERVAL.
 JOBS_AT_ONCE = 4
 CLAIM_PAUSE_SECONDS = 5
@@ -35,10 +36,14 @@ def rest_after(load_seconds: float, load_before: float) -> float:
 
 
 def is_step(event: Event) -> bool:
-    """This and the next two follow resources/web/event_effects.js and console/session/event_effects.cpp."""
+    """This and the next three follow resources/web/event_effects.js and console/session/event_effects.cpp."""
     if event["type"] == "wrap.retrieve":
         return bool(event["actor"].startswith("agent:"))
     return bool(event["type"].startswith(("job.", "wrap.", "request.gitops")) and event["type"] != "wrap.expire")
+
+
+def is_own_vote(event: Event, person: Person) -> bool:
+    return bool(event["type"] == "request.approve" and event["actor"] == f"user:{person.id}")
 
 
 def may_change_queue(event: Event, rows: bytes | None) -> bool:
@@ -54,8 +59,8 @@ def may_add_emergency(event: Event) -> bool:
     return "request_id" not in event or event["type"] in ("request.submit", "request.place", "value.enter")
 
 
-def is_open(request: bytes) -> bool:
-    return json.loads(request)["status"] in ("pending", "approved")
+def is_open(request: dict[str, Any]) -> bool:
+    return request["status"] in ("pending", "approved")
 
 
 def row_at(rows: bytes, start: int) -> dict[str, Any]:
@@ -66,6 +71,11 @@ def row_at(rows: bytes, start: int) -> dict[str, Any]:
 
 def first_id(rows: bytes) -> str:
     return str(row_at(rows, 1).get("id", ""))
+
+
+def id_of_another(rows: bytes, request_id: str) -> str:
+    first = first_id(rows)
+    return first if first != request_id else str(row_at(rows, rows.find(b',{"id":"') + 1).get("id", ""))
 
 
 async def every(seconds: float, first_after: float, load: Load) -> None:
@@ -132,13 +142,14 @@ class Inbox(abc.ABC):
         self.shown = ""
         # The last answer for the shown request.
         self.request: dict[str, Any] = {}
-        # The state of the request at the last call of `explain`, and until when its approvers count as known.
-        self.explained: tuple[object, float] = (None, 0)
+        # Of the event stream, now and at the last poll.
+        self.position = self.polled_position = b""
+        self.polls_since_load = 0
         self.is_loading_rows = False
         self.emergency_rows = b""
         self.may_have_emergencies = True
-        # The requests that the person has decided, until they end.
-        self.followed: set[str] = set()
+        # The last answer for each request that the person has decided, until it ends.
+        self.followed: dict[str, dict[str, Any]] = {}
         # The last list as JSON, and the moment at which its load began.
         self.rows = b""
         self.rows_asked_at = 0.0
@@ -166,8 +177,29 @@ class Inbox(abc.ABC):
         await self.wait_for(lambda: bool(self.rows))
 
     async def listen(self) -> None:
-        async for event in self.client.events(encode("GET", "/api/v1/events", self.headers)):
-            self.hear(json.loads(event.partition(b"data: ")[2]) if event else {})
+        async for line in self.client.events(encode("GET", "/api/v1/events", self.headers)):
+            if line.startswith(b"id: "):
+                self.position = line
+            else:
+                self.hear(json.loads(line.partition(b"data: ")[2]) if line else {})
+
+    def start_polls(self, seconds: int, phase: float) -> None:
+        """The window has been open for a while, so a run shorter than five minutes has its share of the loads."""
+        polls_per_load = round(LOAD_SECONDS / seconds)
+
+        async def poll() -> None:
+            has_moved, self.polled_position = self.position != self.polled_position, self.position
+            self.polls_since_load += 1
+            if self.needs_polling() or not has_moved or self.polls_since_load >= polls_per_load:
+                self.polls_since_load = 0
+                self.hear({})
+
+        self.polls_since_load, share = int(phase * polls_per_load), phase * polls_per_load % 1
+        self.traffic.start(every(seconds, seconds * share, poll))
+
+    def needs_polling(self) -> bool:
+        """No request of this day reaches its expiry or has a later time."""
+        return self.emergency_rows.strip() not in (b"", b"[]") or self.request.get("status") == "approved" or b'"status":"approved"' in self.rows
 
     async def get(self, path: str, kind: str = "") -> bytes:
         return await self.client.send(encode("GET", path, self.headers), kind)
@@ -188,15 +220,20 @@ class Inbox(abc.ABC):
         path = self.request["location"]["effective_ref"] if self.request.get("id") == self.shown else None
         return not is_step(event) and (path is None or event.get("effective_ref", path) == path)
 
-    async def explain_if_changed(self, request: dict[str, Any]) -> None:
-        state = request["id"], request["updated_at"], request["approve_count"]
-        if request["status"] == "pending" and (state != self.explained[0] or time.monotonic() > self.explained[1]):
-            self.explained = state, time.monotonic() + APPROVERS_VALID_SECONDS
-            await self.get(f"{REQUESTS}/{request['id']}/explain")
+    async def get_shown(self, request_id: str) -> None:
+        self.request = json.loads(await self.client.send(encode("GET", f"{REQUESTS}/{request_id}", {**self.headers, "Prefer": "approvers"})))
+
+    def is_going_on(self, request: dict[str, Any]) -> bool:
+        return is_open(request)
+
+    def note_followed(self, request: dict[str, Any]) -> None:
+        if not self.is_going_on(request):
+            self.followed.pop(request["id"], None)
+        elif request["id"] in self.followed:
+            self.followed[request["id"]] = request
 
     async def check_followed(self, request_id: str) -> None:
-        if not is_open(await self.get(f"{REQUESTS}/{request_id}")):
-            self.followed.discard(request_id)
+        self.note_followed(json.loads(await self.get(f"{REQUESTS}/{request_id}")))
 
     async def load_rows(self) -> None:
         asked_at = time.monotonic()
@@ -229,8 +266,7 @@ class Inbox(abc.ABC):
 
     async def approve(self, request_id: str, earlier_approvals: int) -> None:
         body = {"approver_id": self.person.id, "comment": "", "approve_count": earlier_approvals}
-        await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body))
-        self.followed.add(request_id)
+        self.followed[request_id] = json.loads(await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body)))
         self.after_vote(request_id)
 
 
@@ -247,25 +283,36 @@ class BrowserInbox(Inbox):
         # Nobody is asked for a value, so that list is always empty.
         self.may_have_wanted = True
         self.awaits_keys = False
+        self.has_other_news = False
 
     def start_timers(self, phase: float) -> None:
-        async def tick() -> None:
-            self.hear({})
+        self.start_polls(30, phase)
 
-        self.traffic.start(every(30, 30 * phase, tick))
+    def needs_polling(self) -> bool:
+        has_other_news, self.has_other_news = self.has_other_news, False
+        return has_other_news or super().needs_polling() or any(each["status"] == "approved" for each in self.followed.values())
+
+    def is_going_on(self, request: dict[str, Any]) -> bool:
+        return is_open(request) or "values_expire_at" in request
 
     def hear(self, event: Event) -> None:
         if event and "request_id" not in event:
+            self.has_other_news = True
             return
         if self.may_change_shown(event):
             self.page.after_change()
-        if stale := {each for each in self.followed if event.get("request_id", each) == each}:
+        if stale := {each for each in self.followed if not event or (event["request_id"] == each and not is_own_vote(event, self.person))}:
             self.stale_notices |= stale
             self.notices.after_change()
         self.may_have_emergencies |= may_add_emergency(event)
         self.may_have_wanted |= not event
         if may_change_queue(event, None if self.is_loading_rows else self.rows) or may_change_queue(event, self.emergency_rows):
             self.list.after_change()
+
+    async def show(self, request_id: str) -> None:
+        # A notice takes over the request whose page the person leaves.
+        self.notices.after_action()
+        await super().show(request_id)
 
     def after_vote(self, request_id: str) -> None:
         self.stale_notices.add(request_id)
@@ -279,15 +326,17 @@ class BrowserInbox(Inbox):
         await asyncio.gather(self.load_rows(), self.get_emergencies("&with_summary=true&limit=1000"), *wanted)
 
     async def load_notices(self) -> None:
-        due, self.stale_notices = self.stale_notices & self.followed, set()
-        await asyncio.gather(*map(self.check_followed, due))
+        due = self.stale_notices & self.followed.keys()
+        self.stale_notices = due & {self.shown}
+        await asyncio.gather(*map(self.check_followed, due - {self.shown}))
 
     async def load_shown(self) -> None:
         if not self.shown:
             return
-        path = f"{REQUESTS}/{self.shown}"
-        request = self.request = json.loads(await self.get(path))
-        await asyncio.gather(self.get(path + "/timeline"), *([] if "quorum" in request else [self.explain_if_changed(request)]))
+        await self.get_shown(self.shown)
+        request = self.request
+        await self.get(f"{REQUESTS}/{request['id']}/timeline")
+        self.note_followed(request)
         if request.get("key_changes", {}).get("is_refreshing") and not self.awaits_keys:
             self.awaits_keys = True
             self.traffic.start(self.reload_soon())
@@ -299,7 +348,7 @@ class BrowserInbox(Inbox):
 
 
 class ConsoleInbox(Inbox):
-    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail, request_policy and request_watch in console/."""
+    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail and request_watch in console/."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         super().__init__(traffic, person, person.headers, reach)
@@ -319,11 +368,11 @@ class ConsoleInbox(Inbox):
         self.watch = without_rest(traffic, lambda: self.fetch_each(self.to_watch))
 
     def start_timers(self, phase: float) -> None:
-        async def tick() -> None:
-            self.hear({})
-
-        self.traffic.start(every(61, 61 * phase, tick))
+        self.start_polls(61, phase)
         self.traffic.start(every(60, 60 * phase, lambda: self.get("/api/v1/users/me")))
+
+    def needs_polling(self) -> bool:
+        return self.is_deciding or super().needs_polling()
 
     def hear(self, event: Event) -> None:
         self.gathered.append(event)
@@ -336,13 +385,16 @@ class ConsoleInbox(Inbox):
         if self.may_lead_to_notice(event) and len(self.to_notify) < MAX_TO_NOTIFY:
             self.to_notify[event["request_id"]] = None
             self.notifier.after_change()
-        if event["request_id"] in self.followed:
+        if event["request_id"] in self.followed and not is_own_vote(event, self.person):
             self.watch_again(event["request_id"])
 
     def may_lead_to_notice(self, event: Event) -> bool:
         if event["actor"] == f"user:{self.person.id}" or event["type"].startswith("wrap."):
             return False
-        is_end = event["type"] in ("request.transition", "request.reject", "request.cancel", "request.expire") or event["data"].get("became_approved")
+        is_approved = event["data"].get("became_approved")
+        if event["type"] == "request.approve" and not is_approved:
+            return False
+        is_end = event["type"] in ("request.transition", "request.reject", "request.cancel", "request.expire") or is_approved
         return event.get("requester_id", self.person.id) == self.person.id or not is_end
 
     def watch_again(self, *request_ids: str) -> None:
@@ -371,6 +423,9 @@ class ConsoleInbox(Inbox):
 
     def after_vote(self, request_id: str) -> None:
         self.is_deciding = False
+        # The page goes on to the next request.
+        self.shown = id_of_another(self.rows, request_id) or request_id
+        self.shown_row = self.find_shown_row()
         self.watch_again(request_id)
         self.list.after_action()
         self.details.after_action()
@@ -386,9 +441,11 @@ class ConsoleInbox(Inbox):
 
     async def load_list(self) -> None:
         await self.load_rows()
-        if self.shown.encode() not in self.rows and not self.is_deciding:
-            # Without another row, the details go on showing the outcome.
-            self.shown = first_id(self.rows) or self.shown
+        # Without another row, the details go on showing the outcome.
+        if self.shown.encode() not in self.rows and not self.is_deciding and first_id(self.rows):
+            # A notice tells why the request has left the inbox.
+            self.traffic.start(self.get(f"{REQUESTS}/{self.shown}"))
+            self.shown = first_id(self.rows)
         if (row := self.find_shown_row()) and row != self.shown_row:
             self.shown_row = row
             self.details.after_action()
@@ -397,14 +454,8 @@ class ConsoleInbox(Inbox):
         self.emergencies.after_change()
 
     async def load_shown(self) -> None:
-        async def load_request(path: str) -> None:
-            self.request = json.loads(await self.get(path))
-            if "quorum" not in self.request:
-                await self.explain_if_changed(self.request)
-
         if self.shown:
-            path = f"{REQUESTS}/{self.shown}"
-            await asyncio.gather(load_request(path), self.get(path + "/timeline?limit=1000"))
+            await asyncio.gather(self.get_shown(self.shown), self.get(f"{REQUESTS}/{self.shown}/timeline?limit=1000"))
 
 
 class RunningAgent:
@@ -452,7 +503,7 @@ class RunningAgent:
 
 
 class Sbctl(Client):
-    """One command of a developer at a terminal. Follows named_targets, request_targets and awaited_read in cli/requests."""
+    """One command of a developer at a terminal. Follows named_targets, request_targets, awaited_read and reveal_command in cli/requests."""
 
     def __init__(self, traffic: Traffic, team: Team, person: Person):
         super().__init__(traffic)
@@ -479,9 +530,11 @@ class Sbctl(Client):
         path = f"{REQUESTS}/{request_id}"
         pause = 0.1
         await asyncio.sleep(pause)
-        while is_open(await self.get(path)):
+        while is_open(json.loads(await self.get(path))):
             pause = min(2 * pause, 1)
             await asyncio.sleep(pause)
+        # The first call checks that each key has a value, while the request can still be withdrawn.
+        await self.get(path + "/wraps")
         wraps = json.loads(await self.get(path + "/wraps"))
         for wrap in wraps:
             await self.send(post(f"{path}/wraps/{wrap['id']}/consume", self.person.headers, None))
