@@ -40,9 +40,9 @@ if("server" IN_LIST SB_PROGRAMS OR "agent" IN_LIST SB_PROGRAMS)
 endif()
 if(NOT SB_PROGRAMS STREQUAL "server")
     find_package(yaml-cpp 0.7 REQUIRED)
-    # Version 0.8 has renamed its target.
-    if(NOT TARGET yaml-cpp)
-        add_library(yaml-cpp ALIAS yaml-cpp::yaml-cpp)
+    # Version 0.7 has only the target's old name.
+    if(NOT TARGET yaml-cpp::yaml-cpp)
+        add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
     endif()
 endif()
 if("server" IN_LIST SB_PROGRAMS)

@@ -25,6 +25,6 @@ endif()
 set_source_files_properties(json_schema.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
 
 # The server reads no YAML.
-if(TARGET yaml-cpp)
-    sb_add_library(sb_yaml SOURCES yaml_reader.cpp yaml_tree.cpp PUBLIC sb_codec PRIVATE yaml-cpp)
+if(TARGET yaml-cpp::yaml-cpp)
+    sb_add_library(sb_yaml SOURCES yaml_reader.cpp yaml_tree.cpp PUBLIC sb_codec PRIVATE yaml-cpp::yaml-cpp)
 endif()
