@@ -4,6 +4,7 @@ import glob
 import os
 import re
 import subprocess
+import textwrap
 
 BUILD = os.environ["SB_BUILD_DIR"]
 SOURCE = os.environ["SB_SOURCE_DIR"]
@@ -92,6 +93,13 @@ def commands_of(page, heading):
     """Returns the shell blocks of a section of docs/PAGE.md."""
     with open(f"{SOURCE}/docs/{page}.md", encoding="utf-8") as file:
         return commands_in(file.read(), heading)
+
+
+def container_blocks(heading, language="sh"):
+    """Returns the blocks in docs/containers.md between a heading of any level and the next one."""
+    with open(f"{SOURCE}/docs/containers.md", encoding="utf-8") as file:
+        section = re.search(rf"^#+ {heading}\n(.*?)(?=^##|\Z)", file.read(), re.M | re.S).group(1)
+    return [textwrap.dedent(block) for block in re.findall(rf"^ *```{language}\n(.*?)^ *```", section, re.M | re.S)]
 
 
 def settings_in_docs(program):

@@ -15,12 +15,13 @@ import tempfile
 import textwrap
 import unittest
 
-from package_fixture import BUILD, SOURCE, run, settings_in_docs
+from package_fixture import BUILD, SOURCE, container_blocks, run, settings_in_docs
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import until  # noqa: E402
 from cluster import Kubernetes, programs  # noqa: E402
 from conda import installed  # noqa: E402
+from openbao import OpenBao, program as bao_program  # noqa: E402
 
 CHART = f"{SOURCE}/packaging/helm/secret-broker"
 HELM = installed(f"{BUILD}/tests", "helm-4.2.0", "kubernetes-helm=4.2.0")
@@ -420,6 +421,89 @@ class Chart(unittest.TestCase):
         done = self.helm({}, "template", "another", CHART, "--skip-tests", *files)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.accepted(done.stdout)
+
+    def apply_the_manual(self, namespace, *blocks):
+        """Creates the objects of the release `secret-broker` from blocks of values, in a new namespace."""
+        self.cluster.kubectl("create", "namespace", namespace)
+        self.cluster.kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/warn=restricted")
+        # This server has no controller that creates it.
+        self.cluster.kubectl("--namespace", namespace, "create", "serviceaccount", "default")
+        files = []
+        for number, block in enumerate(blocks):
+            files += ["--values", f"{self.place.name}/{namespace}-{number}.yaml"]
+            with open(files[-1], "w", encoding="utf-8") as file:
+                file.write(block)
+        done = self.helm({}, "template", "secret-broker", CHART, "--namespace", namespace, "--skip-tests", *files)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.cluster.kubectl("--namespace", namespace, "create", "--filename", "-", given=done.stdout)
+
+    def get(self, namespace, name):
+        return json.loads(self.cluster.kubectl("--namespace", namespace, "get", name, "--output", "json"))
+
+    def type(self, namespace, commands, **variables):
+        """Runs commands beside the manifests. Without nodes, no container starts. So test_image.py runs those of `kubectl exec`."""
+        kubectl = f'kubectl() {{ [[ $1 == exec || $* == *condition=* ]] || {self.cluster.bin}/kubectl --namespace {namespace} "$@"; }}'
+        done = subprocess.run(["bash", "-ec", f"{kubectl}\n{commands}"], cwd=f"{SOURCE}/packaging/kubernetes",
+                              env={**self.environment(), **variables}, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def test_backup_and_restore_of_the_manual(self):
+        self.apply_the_manual("restored", *container_blocks("Kubernetes", "yaml"))
+        server = self.get("restored", "deployment/secret-broker-server")
+        (backup,), (stop, _, start, _) = container_blocks("Backup and restore"), container_blocks("Restore")
+        said = self.type("restored", backup + stop)
+        self.assertIn('"backup-now" deleted', said)
+        self.assertNotIn("Warning", said)
+        self.assertEqual(self.get("restored", "deployment/secret-broker-server")["spec"]["replicas"], 0)
+        awaited = dict(label.split("=") for label in re.search(r"--selector (\S+)", stop)[1].split(","))
+        self.assertLessEqual(awaited.items(), pod_of(server)["metadata"]["labels"].items())
+
+        job = self.get("restored", "cronjob/secret-broker-backup")["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        restore = self.get("restored", "pod/secret-broker-restore")["spec"]
+        migration = pod_of(self.get("restored", "job/secret-broker-migration"))["spec"]
+        claim = self.get("restored", "persistentvolumeclaims")["items"][0]["metadata"]["name"]
+        for pod, secret in ((job, pod_of(server)["spec"]["volumes"][0]["projected"]["sources"][0]["secret"]["name"]),
+                            (restore, migration["volumes"][0]["secret"]["secretName"])):
+            volumes = {volume["name"]: volume for volume in pod["volumes"]}
+            self.assertEqual(volumes["secrets"]["secret"]["secretName"], secret)
+            self.assertEqual(volumes["backups"]["persistentVolumeClaim"]["claimName"], claim)
+            self.assertEqual(pod["initContainers"][0]["image"], migration["containers"][0]["image"])
+        self.assertIn(" ".join(migration["containers"][0]["command"]), container_blocks("Restore")[1])
+
+        self.type("restored", start)
+        self.assertEqual(self.get("restored", "pods")["items"], [])
+        self.assertEqual(self.get("restored", "deployment/secret-broker-server")["spec"]["replicas"], server["spec"]["replicas"])
+
+    def test_the_agent_for_vault_of_the_manual(self):
+        agent = container_blocks("An agent", "yaml")[0].partition("  kubernetes:")[0]
+        self.apply_the_manual("vault", *container_blocks("Kubernetes", "yaml"), agent, *container_blocks("An agent for Vault", "yaml"))
+        deployment = self.get("vault", "deployment/secret-broker-agent")
+        pod, settings = pod_of(deployment)["spec"], environment_of(deployment)
+        self.assertTrue(pod["automountServiceAccountToken"])
+        self.assertLessEqual(set(settings), settings_in_docs("sb-agent")[0])
+
+        command = bao_program(f"{BUILD}/tests")
+        bao = OpenBao(command, tempfile.mkdtemp(dir=self.place.name))
+        self.addCleanup(bao.stop)
+        bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
+        with open(f"{SOURCE}/docs/tutorial.md", encoding="utf-8") as page:
+            policy = re.search(r"(?s)vault policy write secret-broker-agent .*?\nEND\n", page.read())[0]
+        (commands,) = container_blocks("An agent for Vault")
+        for example, real in (("https://kubernetes.example.org:6443", self.cluster.url), ("cluster-ca.crt", f"{self.place.name}/ca.crt"),
+                              ("NAMESPACE", "vault")):
+            self.assertIn(example, commands)
+            commands = commands.replace(example, real)
+        self.type("vault", f'vault() {{ {command} "$@"; }}\n{policy}{commands}', BAO_ADDR=bao.url, BAO_TOKEN=bao.token)
+
+        def login(account):
+            token = self.cluster.kubectl("--namespace", "vault", "create", "token", account).strip()
+            status, answer = bao.call("POST", "auth/kubernetes/login", {"role": settings["SB_VAULT_KUBERNETES_ROLE"], "jwt": token})
+            return status == 200 and answer["auth"]["client_token"]
+
+        token = until(lambda: login(pod["serviceAccountName"]), "the pod's account logs in")
+        until(lambda: bao.call("POST", f"{settings['SB_VAULT_KV_MOUNT']}/data/app/db", {"data": {"A": "1"}}, token)[0] == 200, "it may write")
+        self.assertFalse(login("secret-broker-server"))
 
     def test_values_have_their_effect(self):
         objects = self.objects(EVERYTHING)

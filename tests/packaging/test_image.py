@@ -8,22 +8,34 @@ import glob
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
-from package_fixture import BUILD, SOURCE, built_commit, make_packages, run
+from package_fixture import BUILD, SOURCE, built_commit, container_blocks, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import free_port, until_told  # noqa: E402
 from openbao import OpenBao, program  # noqa: E402
+from pypi import installed  # noqa: E402
+
+sys.path.insert(0, installed(f"{BUILD}/tests", "pyyaml-6.0.2", "PyYAML==6.0.2"))
+import yaml  # noqa: E402
 
 USER = 10001
 PASSWORD = "a long enough password"
 PEOPLE = {"admin": "ada@example.org", "approver": "ben@example.org", "developer": "dora@example.org"}
 UNPRIVILEGED = ("--read-only", "--read-only-tmpfs=false", "--cap-drop", "all", "--security-opt", "no-new-privileges")
+
+
+def manifest(name):
+    """Returns the last object of a file in packaging/kubernetes."""
+    with open(f"{SOURCE}/packaging/kubernetes/{name}.yaml", encoding="utf-8") as file:
+        return list(yaml.safe_load_all(file))[-1]
 
 
 class Image(unittest.TestCase):
@@ -43,6 +55,10 @@ class Image(unittest.TestCase):
         cls.podman("load", "--input", cls.archive)
         cls.image = json.loads(cls.podman("images", "--format", "json"))[0]["Names"][0]
 
+    def setUp(self):
+        self.place = tempfile.mkdtemp(dir=self.directory)
+        os.chmod(self.place, 0o755)
+
     @classmethod
     def build(cls):
         """Returns the digest that scripts/image prints."""
@@ -60,22 +76,27 @@ class Image(unittest.TestCase):
             raise AssertionError(f"podman {' '.join(arguments)}: {done.returncode} {done.stdout} {done.stderr}")
         return done.stdout
 
-    def options(self, settings, folder):
-        """Returns the options of `podman run`. The folder is the only place where the container can write."""
-        os.makedirs(f"{self.directory}/{folder}", mode=0o700, exist_ok=True)
-        os.chown(f"{self.directory}/{folder}", USER, USER)
+    def folder(self, name):
+        """Returns the path of a folder that belongs to the containers' user."""
+        path = f"{self.place}/{name}"
+        os.makedirs(path, mode=0o700, exist_ok=True)
+        os.chown(path, USER, USER)
+        return path
+
+    def options(self, settings, *volumes):
+        """Returns the options of `podman run`. The volumes are the only places where the container can write."""
         return ["run", "--rm", "--interactive", *UNPRIVILEGED, "--network", "host", "--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1000:1000",
-                "--volume", f"{self.directory}/{folder}:/data", *(f"--env={name}={value}" for name, value in settings.items()), self.image]
+                *(f"--volume={volume}" for volume in volumes), *(f"--env={name}={value}" for name, value in settings.items()), self.image]
 
     def once(self, settings, *command, given=None, folder="once"):
-        return self.podman(*self.options(settings, folder), *command, given=given)
+        return self.podman(*self.options(settings, f"{self.folder(folder)}:/data"), *command, given=given)
 
     def start(self, name, settings, *command):
         """Starts a container and returns the path of its log. SIGTERM must end it."""
-        path = f"{self.directory}/{name}.log"
+        path = f"{self.place}/{name}.log"
         with open(path, "w", encoding="utf-8") as log:
-            process = subprocess.Popen(self.podman_command(*self.options(settings, name), *command), stdin=subprocess.DEVNULL,
-                                       stdout=log, stderr=log)
+            process = subprocess.Popen(self.podman_command(*self.options(settings, f"{self.folder(name)}:/data"), *command),
+                                       stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
         def stop():
             process.terminate()
@@ -86,13 +107,13 @@ class Image(unittest.TestCase):
 
     def start_postgres(self):
         """Returns the address of a new PostgreSQL, without user and database."""
-        data, port = f"{self.directory}/postgres", free_port()
+        data, port = f"{self.place}/postgres", free_port()
         as_postgres = ("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups")
         programs = sorted(glob.glob("/usr/lib/postgresql/*/bin"))[-1]
         os.makedirs(data, mode=0o700)
         shutil.chown(data, "postgres", "postgres")
-        run(*as_postgres, f"{programs}/initdb", "-D", data, "-U", "sb_owner", "-A", "trust", "-E", "UTF8", "--no-locale", cwd="/")
-        with open(f"{self.directory}/postgres.log", "w", encoding="utf-8") as log:
+        run(*as_postgres, f"{programs}/initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", cwd="/")
+        with open(f"{self.place}/postgres.log", "w", encoding="utf-8") as log:
             process = subprocess.Popen([*as_postgres, f"{programs}/postgres", "-D", data, "-c", f"port={port}", "-c", "listen_addresses=127.0.0.1",
                                         "-c", "unix_socket_directories="], stdout=log, stderr=log, cwd="/")
 
@@ -101,7 +122,7 @@ class Image(unittest.TestCase):
             process.wait()
 
         self.addCleanup(stop)
-        until_told(f"{self.directory}/postgres.log", "database system is ready to accept connections")
+        until_told(f"{self.place}/postgres.log", "database system is ready to accept connections")
         return f"127.0.0.1:{port}"
 
     def sbctl(self, role, *arguments, given=None):
@@ -113,39 +134,108 @@ class Image(unittest.TestCase):
         self.sbctl("developer", "request", "watch", number)
         return number
 
-    def test_the_first_request(self):
-        os.makedirs(f"{self.directory}/bao")
-        bao = OpenBao(program(f"{BUILD}/tests"), f"{self.directory}/bao")
+    def install(self):
+        """Prepares the database as the manual does for the chart, and a key service. Returns OpenBao and the server's settings."""
+        os.makedirs(f"{self.place}/bao")
+        bao = OpenBao(program(f"{BUILD}/tests"), f"{self.place}/bao")
         self.addCleanup(bao.stop)
         bao.must("POST", "sys/mounts/transit", {"type": "transit"})
         bao.must("POST", "transit/keys/secret-broker", {"type": "aes256-gcm96"})
         bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
-        database = self.start_postgres()
-        owner = {"DATABASE_URL": f"postgresql://sb_owner@{database}/postgres"}
-        run("psql", owner["DATABASE_URL"], "--command", "CREATE ROLE sb_app LOGIN")
-        self.once(owner, "sb-server", "migrate", "--app-role", "sb_app")
+        self.database = self.start_postgres()
+        self.sql("postgres", container_blocks("Kubernetes", "sql")[0].replace("…", "password"))
+        self.once({"DATABASE_URL": self.url_of("sb_owner")}, "sb-server", "migrate", "--app-role", "sb_app")
 
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
-        settings = {"API_ADDR": f"127.0.0.1:{port}", "DATABASE_URL": f"postgresql://sb_app@{database}/postgres", "SB_JWT_SECRET": 32 * "s",
-                    "SB_KMS_BACKEND": "vault-transit", "SB_KMS_VAULT_ADDR": bao.url, "SB_KMS_VAULT_TOKEN": bao.token,
-                    "SB_KMS_VAULT_KEY": "secret-broker", "SB_DRAIN_DELAY": "0s"}
-        for role, email in PEOPLE.items():
-            self.once(settings, "sb-server", "user", "add", "--email", email, "--role", role, "--password-stdin", given=PASSWORD)
+        return bao, {"API_ADDR": f"127.0.0.1:{port}", "DATABASE_URL": self.url_of("sb_app"), "SB_JWT_SECRET": 32 * "s",
+                     "SB_KMS_BACKEND": "vault-transit", "SB_KMS_VAULT_ADDR": bao.url, "SB_KMS_VAULT_TOKEN": bao.token,
+                     "SB_KMS_VAULT_KEY": "secret-broker", "SB_DRAIN_DELAY": "0s"}
+
+    def url_of(self, role):
+        return f"postgresql://{role}:password@{self.database}/secret_broker"
+
+    def sql(self, database, statements):
+        return run("psql", f"postgresql://postgres@{self.database}/{database}", "--no-psqlrc", "--tuples-only", "--no-align",
+                   "--set", "ON_ERROR_STOP=1", input=statements)
+
+    def add_user(self, settings, role):
+        self.once(settings, "sb-server", "user", "add", "--email", PEOPLE[role], "--role", role, "--password-stdin", given=PASSWORD)
+
+    def test_the_first_request(self):
+        bao, settings = self.install()
+        for role in PEOPLE:
+            self.add_user(settings, role)
         log = self.start("server", settings)
         until_told(log, self.url)
         for role, email in PEOPLE.items():
             self.sbctl(role, "login", email, "--password-stdin", given=PASSWORD)
 
         self.sbctl("admin", "agent", "create", "one", "--provider", "vault", "--identity-file", "/data/identity.json")
-        os.makedirs(f"{self.directory}/agent")
-        shutil.move(f"{self.directory}/admin/identity.json", f"{self.directory}/agent/identity.json")
+        os.makedirs(f"{self.place}/agent")
+        shutil.move(f"{self.place}/admin/identity.json", f"{self.place}/agent/identity.json")
         self.start("agent", {"SB_CP_ENDPOINT": self.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": "/data/identity.json",
                              "SB_LOCAL_ADDR": f"127.0.0.1:{free_port()}", **bao.settings()}, "sb-agent")
         self.approved("patch", "vault", "app/db", "--value-stdin", "PASSWORD", given="first")
         self.assertEqual(bao.secret("app/db")[0], {"PASSWORD": "first"})
         number = self.approved("read", "vault", "app/db", "--key", "PASSWORD")
         self.assertIn("first", self.sbctl("developer", "reveal", number, "--key", "PASSWORD"))
+
+    def in_container(self, pod, container, *command):
+        """Runs a command with the variables and volumes of a pod's container. A volume is a folder with the name of its source."""
+        sources = {volume["name"]: volume.get("secret", {}).get("secretName") or volume.get("persistentVolumeClaim", {}).get("claimName")
+                   or f"empty-{id(pod)}" for volume in pod["volumes"]}
+        volumes = [f"{self.folder(sources[mount['name']])}:{mount['mountPath']}:{'ro' if mount.get('readOnly') else 'rw'}"
+                   for mount in container["volumeMounts"]]
+        # PostgreSQL's image is Debian with PostgreSQL. This machine's programs stand in for it, so the test needs no registry.
+        if "/postgres:" in container["image"]:
+            volumes.append("/usr:/usr:ro")
+        return self.podman(*self.options({each["name"]: each["value"] for each in container.get("env", [])}, *volumes), *command)
+
+    def run_containers(self, pod, kind):
+        for container in pod[kind]:
+            self.in_container(pod, container, *container["command"])
+
+    def execute(self, pod, commands):
+        """Runs each `kubectl exec` of the commands in the pod, and returns the output."""
+        containers = {container["name"]: container for container in pod["spec"]["containers"]}
+        default = pod["metadata"]["annotations"]["kubectl.kubernetes.io/default-container"]
+        found = re.findall(rf"(?m)^ *kubectl exec {pod['metadata']['name']} (?:--container (\w+) )?-- (.*?)(?: &&)?$", commands)
+        self.assertTrue(found, commands)
+        return "".join(self.in_container(pod["spec"], containers[name or default], *shlex.split(command)) for name, command in found)
+
+    def test_backup_and_restore_of_the_manual(self):
+        _, settings = self.install()
+        self.add_user(settings, "admin")
+        for secret, role in (("broker", "sb_app"), ("broker-owner", "sb_owner")):
+            path = f"{self.folder(secret)}/DATABASE_URL"
+            with open(path, "w", encoding="utf-8") as file:
+                # With the line break that an editor adds.
+                print(self.url_of(role), file=file)
+            os.chown(path, 0, USER)
+            os.chmod(path, 0o440)
+        for name, days in (("expired", 32), ("kept", 29)):
+            run("touch", "--date", f"@{int(time.time()) - days * 86400}", f"{self.folder('secret-broker-backups')}/{name}.dump")
+
+        job = manifest("backup")["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        self.run_containers(job, "initContainers")
+        self.run_containers(job, "containers")
+        self.add_user(settings, "developer")
+
+        pod = manifest("restore")
+        self.run_containers(pod["spec"], "initContainers")
+        stop, restore, _, recover = container_blocks("Restore")
+        made, kept = self.execute(pod, stop).split()
+        self.assertEqual(kept, "kept.dump")
+        self.sql("postgres", "ALTER ROLE sb_owner CREATEDB")
+        said = self.execute(pod, restore.replace("/FILE", f"/{made}"))
+        self.assertIn("The old database secret_broker is now called", said)
+        self.assertIn("Ended all that was open", said)
+        self.assertEqual(self.sql("secret_broker", "SELECT email FROM users").split(), [PEOPLE["admin"]])
+        self.assertIn("Ended all that was open", self.execute(pod, recover))
+
+        until_told(self.start("server", settings), self.url)
+        self.sbctl("admin", "login", PEOPLE["admin"], "--password-stdin", given=PASSWORD)
 
     def test_the_same_packages_give_the_same_image(self):
         before = run("sha256sum", self.archive)
