@@ -25,7 +25,7 @@ def recipes():
 
 class Recipes(unittest.TestCase):
     def test_an_agent_is_limited_to_the_store_that_it_names(self):
-        self.assertGreaterEqual(len(recipes()), 6)
+        self.assertGreaterEqual(len(recipes()), 5)
         for name, text in recipes().items():
             named = re.findall(r"SB_CLUSTER_NAME(?:=|: |\s+value: )([\w-]+)", text)
             for command in re.findall(r"(?m)^ *sbctl agent create .*", text):

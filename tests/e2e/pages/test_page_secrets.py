@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the recipes of docs/secrets.md, and checks what they claim."""
+"""Types the recipes of docs/secrets.md and docs/stores.md, and checks what they claim."""
 
 import json
 import unittest
@@ -16,8 +16,8 @@ class Secrets(DailyUse):
         for name, days in (("kafka", 400), ("sms", 86)):
             self.order_vault("eu", "put", f"kv/data/shop/prod/{name}", json.dumps({"A": "1"}), days)
         self.follow(recipes_of("secrets", "Discovery")[0])
-        for heading in ("Find a secret", "Stores"):
-            self.follow_section("secrets", heading, "dora")
+        self.follow_section("secrets", "Find a secret", "dora")
+        self.follow_section("stores", "Stores", "dora")
         self.follow(*recipes_of("secrets", "Keys"), "dora", exit_code=1)
         self.assertEqual(self.sbctl_json("ada", "request", "list"), [])
         self.reveal("shop/db")
@@ -38,7 +38,7 @@ class Secrets(DailyUse):
         self.assertNotIn("shop/prod/db", self.type(find.commands))
 
         self.follow_section("secrets", "How often")
-        self.follow_section("secrets", "Renaming a store")
+        self.follow_section("stores", "Renaming a store")
         self.assertRegex(self.type("sbctl store list"), "vault +prod-eu +1 +8 +kv +6 h")
         self.carry_out(self.change("eu:shop/db", "--generate", "PASSWORD"))
 
