@@ -92,8 +92,8 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     showFacts();
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
-    m_keysPause.setSingleShot(true);
-    connect(&m_keysPause, &QTimer::timeout, this, &DecideRequestDialog::look);
+    m_lookPause.setSingleShot(true);
+    connect(&m_lookPause, &QTimer::timeout, this, &DecideRequestDialog::look);
     connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
         if (mayChangeRequest(events, m_request))
             look();
@@ -223,12 +223,26 @@ void DecideRequestDialog::look()
     m_session.requests().get(
         m_request.id, context,
         m_look.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
+            // The page's facts can be five minutes old, and may lack a warning.
+            if (!answer && !m_hasLooked && m_decision == Decision::Approve)
+                return tellNotLoaded(answer.error());
+            // The user has been reading the page's facts meanwhile.
+            if (!m_hasLooked && !problem().isEmpty()) {
+                clearProblem();
+                settle();
+            }
             if (answer && !call().isRunning())
                 follow(*answer);
-            // Without an answer, the server still refuses to approve a request that has changed.
             m_hasLooked = true;
             settled();
         }));
+}
+
+void DecideRequestDialog::tellNotLoaded(const client::ApiError &error)
+{
+    showProblem(tr("You can approve when the request has been loaded. %1").arg(problemText(error)));
+    if (error.isTransient())
+        m_lookPause.start(keysPause);
 }
 
 void DecideRequestDialog::follow(const api::AccessRequest &request)
@@ -249,7 +263,7 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
     if (m_hasLooked && (m_effect->text() != before || hasNewWarning))
         settle();
     if (awaitsKeys(request))
-        m_keysPause.start(keysPause);
+        m_lookPause.start(keysPause);
 }
 
 void DecideRequestDialog::showOutcome(const QString &text)

@@ -41,6 +41,7 @@ private:
     void settled();
     /// Fetches the request. If it was decided elsewhere, the dialog can no longer send.
     void look();
+    void tellNotLoaded(const client::ApiError &error);
     void follow(const api::AccessRequest &request);
     void showOutcome(const QString &text);
     /// True when an approved request is rejected, which stops it.
@@ -54,9 +55,9 @@ private:
     QPlainTextEdit *m_text;
     CallSlot m_look{this};
     QTimer m_settling;
-    /// Runs while an agent is asked for the keys.
-    QTimer m_keysPause;
-    /// The current state has arrived, or it cannot be fetched.
+    /// Runs while an agent is asked for the keys, and after the first fetch has failed.
+    QTimer m_lookPause;
+    /// The current state has arrived. For a rejection, a failed attempt is enough.
     bool m_hasLooked = false;
     /// Server's reason for rejecting the call.
     QString m_refusal;

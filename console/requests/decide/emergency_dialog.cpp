@@ -1,8 +1,11 @@
 #include "console/requests/decide/emergency_dialog.h"
 
 #include "console/requests/decision_text.h"
+#include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
+
+#include <utility>
 
 namespace sb::console {
 
@@ -30,11 +33,15 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text,
              tr("Everyone who can see the request reads it. Do not put a value here."));
-    m_keysPause.setSingleShot(true);
-    m_keysPause.callOnTimeout(this, &EmergencyDialog::look);
+    m_lookPause.setSingleShot(true);
+    m_lookPause.callOnTimeout(this, &EmergencyDialog::look);
     showRequest(request);
     m_text->setFocus();
-    connect(&m_session, &Session::refreshDue, this, &EmergencyDialog::look);
+    sendButton().setEnabled(!m_awaitsRequest);
+    connect(&m_session, &Session::refreshDue, this, [this, request](const HeardEvents &events) {
+        if (mayChangeRequest(events, request))
+            look();
+    });
     look();
 }
 
@@ -54,19 +61,32 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
         m_effect->show(Tone::Warning, emergencyApprovalEffect(request));
     sendButton().setAccessibleDescription(m_effect->text());
     if (awaitsKeys(request))
-        m_keysPause.start(keysPause);
+        m_lookPause.start(keysPause);
 }
 
 void EmergencyDialog::look()
 {
     QObject *context = m_look.start();
-    m_session.requests().get(m_requestId, context,
-                             m_look.ending<api::AccessRequest>(
-                                 [this](const client::ApiResult<api::AccessRequest> &answer) {
-                                     // Without an answer, the facts from the details stay.
-                                     if (answer)
-                                         showRequest(*answer);
-                                 }));
+    m_session.requests().get(
+        m_requestId, context,
+        m_look.ending<api::AccessRequest>(
+            [this](const client::ApiResult<api::AccessRequest> &answer) { take(answer); }));
+}
+
+void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &answer)
+{
+    if (answer) {
+        showRequest(*answer);
+        if (std::exchange(m_awaitsRequest, false)) {
+            clearProblem();
+            sendButton().setEnabled(true);
+        }
+    } else if (m_awaitsRequest) {
+        showProblem(tr("You can approve when the request has been loaded. %1")
+                        .arg(problemText(answer.error())));
+        if (answer.error().isTransient())
+            m_lookPause.start(keysPause);
+    }
 }
 
 void EmergencyDialog::send()

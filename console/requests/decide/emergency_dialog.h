@@ -27,6 +27,7 @@ private:
     void showRequest(const api::AccessRequest &request);
     /// Fetches the request, because lists lack its warnings and new ones can arise.
     void look();
+    void take(const client::ApiResult<api::AccessRequest> &answer);
 
     Session &m_session;
     QUuid m_requestId;
@@ -36,8 +37,10 @@ private:
     Banner *m_effect;
     QPlainTextEdit *m_text;
     CallSlot m_look{this};
-    /// Runs while an agent is asked for the keys.
-    QTimer m_keysPause;
+    /// Runs while an agent is asked for the keys, and after the first fetch has failed.
+    QTimer m_lookPause;
+    /// An approval waits for the first fetch, because the page's facts can be five minutes old.
+    bool m_awaitsRequest = !m_isReview;
     OrderToApprove *m_order =
         new OrderToApprove(m_session, lock::Role::Emergency, sendButton(), this);
 };

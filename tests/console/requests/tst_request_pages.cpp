@@ -307,6 +307,7 @@ private Q_SLOTS:
             auto *dialog = fixture.dialog<EmergencyDialog>();
             QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s), text);
             const QPointer<QDialog> open = dialog;
+            QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
             clickOn(dialog, u"send"_s);
             test::waitUntilClosed(open);
             QVERIFY(

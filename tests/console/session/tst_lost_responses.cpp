@@ -6,6 +6,7 @@
 #include "console/login/change_password_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -240,6 +241,30 @@ private Q_SLOTS:
         ConsoleFixture::click(waitForSend(dialog));
         test::waitUntilClosed(open);
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
+    }
+
+    void nobodyApprovesARequestThatWasNotLoaded()
+    {
+        Fixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        fixture.proxy.spoil("GET /api/v1/requests/" + id.toLatin1(), {.status = 500});
+        fixture.signIn(u"approver"_s);
+        console::DecideRequestDialog *vote = openApprove(fixture);
+        console::EmergencyDialog emergency(
+            fixture.session(), fixture.page<console::InboxPage>(u"inbox"_s)->detail().request());
+        emergency.show();
+        // No refresh may help the dialogs.
+        const QSignalBlocker noEvents(fixture.session());
+        const std::vector<console::FormDialog *> dialogs{vote, &emergency};
+        for (console::FormDialog *dialog : dialogs) {
+            QTRY_VERIFY(dialog->problem().startsWith(u"You can approve when the request has"_s));
+            QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
+        }
+        fixture.proxy.spoilNothing();
+        for (console::FormDialog *dialog : dialogs) {
+            QTRY_VERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
+            QCOMPARE(dialog->problem(), QString());
+        }
     }
 
     void anAgentWhoseSecretGotLostIsNotMadeTwice()
