@@ -39,6 +39,22 @@ QString rejectTip(bool isPending)
                      : tr("Ends the approved request, if it is not too late");
 }
 
+/// Servers up to version 0.5.0 name the approvers of one group only in the explanation.
+bool lacksApprovers(const api::AccessRequest &request)
+{
+    return request.isPending() && !request.quorum && !request.possibleApprovers;
+}
+
+api::AccessRequest withExplainedApprovers(api::AccessRequest request,
+                                          const std::optional<api::Explanation> &explanation)
+{
+    if (explanation && lacksApprovers(request))
+        request.possibleApprovers = api::PossibleApprovers{
+            .people = explanation->eligibleApprovers,
+            .roleName = explanation->workflow.value_or(api::AppliedWorkflow()).approverRoleName};
+    return request;
+}
+
 } // namespace
 
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
@@ -328,6 +344,10 @@ void RequestDetail::fetch()
         m_get.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
             if (answer)
                 take(*answer);
+            // With the details open, `take` has asked already.
+            if (answer && answer->id == m_request.id && lacksApprovers(*answer) &&
+                !m_details->isChecked())
+                m_policy->fetch(m_request.id);
             if (std::exchange(m_isAskedAgain, false))
                 return refresh();
             if (answer || m_fetched != m_request.id || answer.error().status == 401 ||
@@ -519,7 +539,7 @@ void RequestDetail::renderStory()
         showHeadline(headline(), m_request, m_projectName,
                      m_request.maySeeSecret.value_or(false) ? open : nullptr);
         m_story->show(m_request);
-        m_thread->show(m_request, m_events);
+        m_thread->show(withExplainedApprovers(m_request, m_policy->explanation()), m_events);
     } else {
         headline().title().show(m_problem.isEmpty() ? tr("Loading…")
                                                     : tr("The request could not be loaded"));

@@ -187,6 +187,33 @@ private Q_SLOTS:
         QVERIFY(!window.findChild<console::TrustCertificateDialog *>());
     }
 
+    /// Version 0.5.0 ignores `Prefer: approvers`.
+    void anOlderServerNamesTheApproversInItsExplanation()
+    {
+        const QByteArray one = lists + '/' + test::requestId(0);
+        QByteArray pending = test::requestOf(0, "pending");
+        pending.insert(1, test::json("'required_approvals':1,"));
+        ScriptedBroker broker;
+        broker.answer("GET /api/v1/events", {.status = 404});
+        broker.answer(lists, {.body = '[' + pending + ']'});
+        broker.answer(one, {.body = pending});
+        broker.answer(one + "/timeline", {.body = "[]"});
+        const QByteArray anyId = test::requestId(1);
+        broker.answer(one + "/explain",
+                      {.body = test::json(
+                           "{'location':{'provider_type':'file'},'workflow':{'id':'" + anyId +
+                           "','approver_role_name':'security'},'eligible_approvers':[{'user_id':'" +
+                           anyId + "','display_name':'sam'}]}")});
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(isSignedIn(console));
+        console::InboxPage *inbox = inboxOf(console);
+        QTRY_COMPARE(test::approversIn(inbox), u"sam"_s);
+        QVERIFY(std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
+                                    [](const console::TextBlock *step) {
+                                        return step->text() == u"Needs 1 from security"_s;
+                                    }));
+    }
+
     void listsRefreshAfterTheNextLogin()
     {
         ScriptedBroker broker;
