@@ -102,9 +102,9 @@ private Q_SLOTS:
              {u"params"_s, QJsonObject{{u"source"_s, QString(u'{' + spy + u'}')}}}});
     }
 
-    void cleanup()
+    void init()
     {
-        if (broker().statusOf(m_id) == "pending"_L1)
+        if (!m_id.isEmpty() && broker().statusOf(m_id) == "pending"_L1)
             QCOMPARE(
                 broker().post(u"/api/v1/requests/%1/cancel"_s.arg(m_id), u"developer"_s).status,
                 200);
@@ -176,7 +176,7 @@ private Q_SLOTS:
         person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
     }
 
-    /// It leaves its request behind, so it is the last.
+    /// init() cannot withdraw the request of this test, so the test is the last.
     void nobodyApprovesWhatThePageHasMissed()
     {
         broker().addUser(u"dora"_s, {u"developer"_s});
