@@ -54,19 +54,19 @@ class SignIn(PageTest):
         disable, report = re.findall(r"(?m)^   (sbctl .*)", section_of("sign-in", "When somebody leaves"))
 
         def change(person, value):
-            request = self.sbctl_json(person, "request", "patch", "file", "app/db", *value, "--reason", "new", typed="Ada knows this")["id"]
+            request = self.sbctl_json(person, "request", "patch", "file", "app/db", *value, "--reason", "new", typed="Dora knows this")["id"]
             self.sbctl("ben", "request", "approve", request)
             self.sbctl(person, "request", "watch", request)
 
-        change("ada", ("--value-stdin", "PASSWORD"))
+        change("dora", ("--value-stdin", "PASSWORD"))
         self.type(disable, "admin2")
-        self.type("sbctl whoami", exit_code=3)
+        self.type("sbctl whoami", "dora", exit_code=3)
         self.assertRegex(self.type(report, "admin2", exit_code=1), "app/db +PASSWORD")
         change("admin2", ("--generate", "PASSWORD"))
         self.type(report, "admin2")
 
     def test_the_page(self):
-        self.open_site(ben="approver")
+        self.open_site(ben="approver", dora="developer")
         self.forgotten_password()
         self.locked_out()
         self.password_of_the_administrator()
