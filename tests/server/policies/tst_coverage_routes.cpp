@@ -83,6 +83,7 @@ private Q_SLOTS:
     void aNamedEnvironmentCanGetWeaker();
     void aFirstMountIsAudited();
     void grantsThatGainAreNamed();
+    void aGrantNamesItsSecretsAndChangesNoRules();
     void aPathIsHeldAgainstTheSecrets();
     void theLintFailsOnlyForDeadPaths();
     void aSimulationTellsOfAnUnseenSecret();
@@ -398,6 +399,22 @@ void TestCoverageRoutes::grantsThatGainAreNamed()
         eachOf(effect[u"gains"], u"text"_s),
         QStringList{
             u"The grant of “leads” to ada@example.org and 1 more (project=shop) gains 1 secret."_s});
+}
+
+void TestCoverageRoutes::aGrantNamesItsSecretsAndChangesNoRules()
+{
+    const Reply granted = change(
+        "POST", "/user-roles",
+        R"({"user_id":")" + m_fixture->idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) +
+            R"(","role_id":"{roles:leads}","scope":{"secret_ref_prefix":"shop/prod/"}})");
+    QVERIFY2(granted.status == 201, granted.body.constData());
+    const QJsonValue effect = granted.json()[u"effect"];
+    QCOMPARE(textsOf(effect[u"paths"][0][u"secret_names"]),
+             (QStringList{u"eu:shop/prod/db"_s, u"eu:shop/prod/stripe"_s}));
+    QVERIFY(effect[u"rows"].toArray().isEmpty() && effect[u"gains"].toArray().isEmpty());
+    QCOMPARE(textsOf(effect[u"lines"]), QStringList());
+    QVERIFY(!effect[u"is_weaker"].toBool() && !effect[u"is_partial"].toBool());
+    QCOMPARE(weakenings(), 0);
 }
 
 void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
