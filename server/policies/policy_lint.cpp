@@ -203,9 +203,10 @@ private:
     [[nodiscard]] bool takesFrom(std::size_t before, const Policy &later,
                                  const api::Environment &environment) const
     {
-        Selector both = m_rules[before].policy->selector;
-        if (!mayBeFor(both, environment) || !mayBeFor(later.selector, environment))
+        const Selector &earlier = m_rules[before].policy->selector;
+        if (!mayBeFor(later.selector, environment) || !mayBeFor(earlier, environment))
             return false;
+        Selector both = earlier;
         both.insert(later.selector.begin(), later.selector.end());
         both.insert({{projectKey, environment.projectId.toString(QUuid::WithoutBraces)},
                      {environmentKey, environment.name},

@@ -82,9 +82,9 @@ public:
     /// type, project and environment.
     [[nodiscard]] bool areClaimedBy(const EnvironmentTarget &target) const
     {
-        return beginsWith(prefix(), target.secretRefPrefix, &target.providerType) &&
-               (!target.clusterName || (m_cluster && *target.clusterName == *m_cluster)) &&
-               (!target.kvMount || (m_mount && *target.kvMount == *m_mount));
+        return (!target.clusterName || (m_cluster && *target.clusterName == *m_cluster)) &&
+               (!target.kvMount || (m_mount && *target.kvMount == *m_mount)) &&
+               beginsWith(prefix(), target.secretRefPrefix, &target.providerType);
     }
 
     /// Returns whether the target matches something that the selector matches.
