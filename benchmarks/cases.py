@@ -8,7 +8,7 @@ import os
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Literal, TypeVar
 
 from large_company import LargeCompany, large_company
 from load import CONNECTIONS, Caller, Headers, encode, post, send, send_all, senders
@@ -22,6 +22,7 @@ AGENT = {"stores": [{"provider_type": "vault", "cluster_name": "eu"}], "abilitie
 
 # Returns the callers for one round of so many calls.
 Round = Callable[[int], list[Caller]]
+Program = Literal["server", "database"]
 
 
 class Company:
@@ -106,6 +107,11 @@ def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
 
 def rounds_of(calls: Iterator[bytes]) -> Round:
     return lambda count: senders(itertools.islice(calls, count))
+
+
+def rounds_in_series(calls: Iterator[bytes]) -> Round:
+    """Uses one connection, for calls that take long or that wait for each other."""
+    return lambda count: senders(itertools.islice(calls, count))[:1]
 
 
 # Each function below creates the data for `total` calls.
@@ -208,6 +214,19 @@ def empty_inbox(company: LargeCompany, total: int) -> Round:
     return repeated_list(company, company.staff["security"].headers, "may_decide=true&with_reviews=true&with_summary=true&limit=1000", 0)
 
 
+def lint_with_gaps(company: LargeCompany, total: int) -> Round:
+    # Each team watches one environment.
+    psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
+    call = encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)
+    if (gaps := json.dumps(send(company.port, call)).count("has a gap")) != len(company.teams):
+        raise SystemExit(f"The lint has {gaps} gaps instead of {len(company.teams)}.")
+    return rounds_in_series(itertools.repeat(call))
+
+
+def grant_for_folder(company: LargeCompany, total: int) -> Round:
+    return rounds_in_series(post("/api/v1/user-roles", company.staff["admin"].headers, grant) for grant in company.folder_grants())
+
+
 AnyCompany = TypeVar("AnyCompany", Company, LargeCompany)
 
 
@@ -223,20 +242,22 @@ class Case(Generic[AnyCompany]):
     prepare: Callable[[AnyCompany, int], Round]
     # If set, the baseline is the measured server itself, with this data.
     prepare_baseline: Callable[[AnyCompany, int], Round] | None = None
-    # For a baseline that is too slow for the same number of calls.
-    baseline_rate: int | None = None
+    # Whose CPU time the ratio compares.
+    counted: tuple[Program, ...] = ("server", "database")
 
 
 CASES: list[Case[Any]] = [
-    Case("read", "a pending patch by ID", 1.2, 1500, small, read),
-    Case("submit", "submit a patch with 3 values", 0.9, 500, small, submit),
-    Case("approve", "approve a patch", 0.9, 400, small, approve),
+    Case("read", "a pending patch by ID", 0.9, 1500, small, read),
+    Case("submit", "submit a patch with 3 values", 0.95, 500, small, submit),
+    Case("approve", "approve a patch", 0.95, 400, small, approve),
     Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
-    Case("summaries", "list of 50 requests with summaries", 1.05, 200, small, list_with_summaries),
-    Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),
+    Case("summaries", "list of 50 requests with summaries", 0.9, 200, small, list_with_summaries),
+    Case("claim", "claim and complete a job", 0.95, 400, small, claim_and_complete),
     Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, small, read_in_crowd, read),
-    Case("large-nobody", "submit when nobody can approve", 10, 100, large, submit_for_nobody, baseline_rate=8),
-    Case("large-read", "the requester's read, with a mail server", 5, 200, large, read_with_mail, baseline_rate=16),
-    Case("large-groups", "list of 10 requests with two groups", 5, 100, large, list_with_two_groups, baseline_rate=8),
-    Case("large-inbox", "an empty inbox beside the requests for another role", 10, 100, large, empty_inbox, baseline_rate=8),
+    Case("large-nobody", "submit when nobody can approve", 0.9, 100, large, submit_for_nobody),
+    Case("large-read", "the requester's read, with a mail server", 0.9, 200, large, read_with_mail),
+    Case("large-groups", "list of 10 requests with two groups", 0.9, 100, large, list_with_two_groups),
+    Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
+    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 2, 1, large, lint_with_gaps, counted=("database",)),
+    Case("large-grant", "a grant for a folder (the server's time)", 1.5, 2, large, grant_for_folder, counted=("server",)),
 ]

@@ -1,4 +1,4 @@
-"""Fills the tables of today's version or of 0.4.0 with a company. See "The large company" in benchmarks/README.md.
+"""Fills the tables of today's version or of 0.5.0 with a company. See "The large company" in benchmarks/README.md.
 
 Every object has a number, and its ID follows from that number. So nobody has to look it up.
 """
@@ -120,9 +120,7 @@ RULES = f"""
 """
 
 
-def store_rows(with_store_ids: bool) -> str:
-    column, value = (", store_id", ", pg_temp.id('store', store)") if with_store_ids else ("", "")
-    return f"""
+STORES = f"""
     INSERT INTO stores (id, provider_type, name, default_mount, default_mount_since, last_discovery_at)
         SELECT pg_temp.id('store', n), 'vault', 'store-' || n, '{MOUNT}', now() - interval '3 years', now() FROM generate_series(0, :stores - 1) n;
     INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at)
@@ -132,18 +130,17 @@ def store_rows(with_store_ids: bool) -> str:
                sha256(n::text::bytea), 'x25519', jsonb_build_array(jsonb_build_object('provider_type', 'vault', 'cluster_name', 'store-' || n))
         FROM generate_series(0, :stores - 1) n;
     INSERT INTO secrets (id, cluster_name, provider_type, provider_config, secret_ref, labels, version, changed_at, form, key_count, key_names,
-                         keys_known_at{column})
+                         keys_known_at, store_id)
         SELECT pg_temp.id('secret', team * {SECRETS_PER_TEAM} + n), 'store-' || store, 'vault', '{{"kvMount": "{MOUNT}"}}',
                pg_temp.folder(team) || pg_temp.environment(n) || '/secret-' || n, jsonb_build_object('team', 't' || team, 'tier', 'gold'),
                '1', now() - n * interval '1 day', 'keys', {len(KEYS)}, array_to_string(ARRAY{KEYS}, E'\\n'),
-               now() - interval '1 hour'{value}
+               now() - interval '1 hour', pg_temp.id('store', store)
         FROM generate_series(0, :teams - 1) team, generate_series(0, {SECRETS_PER_TEAM} - 1) n, LATERAL (SELECT team / {TEAMS_PER_STORE}) s (store);
-    """
+"""
 
 
-def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
+def history_rows(requests_per_team: int) -> str:
     """Two years of work, oldest first. The teams take turns, and each does the same in its turn."""
-    column, value = (", store_id", ", pg_temp.id('store', store)") if with_store_ids else ("", "")
     return f"""
     CREATE TEMP TABLE history AS
         SELECT n, turn, pg_temp.id('request', n) AS id, pg_temp.person(n % :teams, turn % {len(DEVELOPERS)}) AS requester,
@@ -168,7 +165,7 @@ def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
             workflow_name, min_approvers, approver_role_id, approver_role_name, further_groups, emergency_role_id, emergency_role_name,
             is_emergency, remind_after_seconds, notification_channels, allow_self_approval, require_justification, wrap_ttl_created_seconds,
             wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds, request_ttl_seconds, job_id, expires_at, decided_at, finished_at, created_at,
-            updated_at, kv_mount, is_default_mount{column})
+            updated_at, kv_mount, is_default_mount, store_id)
         SELECT id, requester, type, status, 'OPS-1234: rotate the password, as planned', 'OPS-1234', 'vault', ref, ref,
                jsonb_build_array(key), 'store-' || store, secret_id, pg_temp.id('project', team), h.environment, h.environment, true,
                pg_temp.id('policy ' || r.environment, r.n), r.name, pg_temp.id('workflow ' || r.environment, r.n), r.name, r.min_approvers,
@@ -179,7 +176,8 @@ def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
                is_emergency, 4 * 3600, '["email:approvers", "email:requester"]', false, true, 604800, 3600, 300, 1209600,
                CASE WHEN status IN ('executed', 'failed') THEN pg_temp.id('job', h.n) END,
                at + CASE status WHEN 'pending' THEN interval '1 year' ELSE interval '14 days' END,
-               CASE WHEN status <> 'pending' THEN at END, CASE WHEN status <> 'pending' THEN at END, at, at, '{MOUNT}', true{value}
+               CASE WHEN status <> 'pending' THEN at END, CASE WHEN status <> 'pending' THEN at END, at, at, '{MOUNT}', true,
+               pg_temp.id('store', store)
         FROM history h
         JOIN rules r ON r.environment = h.environment AND r.n = CASE h.environment WHEN 'prod' THEN team / {TEAMS_PER_UNIT} ELSE 0 END;
     INSERT INTO request_reminders SELECT id, now() + interval '1 year' FROM history WHERE status = 'pending';
@@ -198,9 +196,9 @@ def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
                CASE status WHEN 'executed' THEN at END, CASE type WHEN 'read' THEN requester END
         FROM history WHERE type = 'patch' OR status = 'executed';
     INSERT INTO sync_jobs (id, job_type, status, request_id, correlation_id, secret_id, scope_provider, scope_cluster, claimed_by, claimed_at,
-                           finished_at, created_at, updated_at{column})
+                           finished_at, created_at, updated_at, store_id)
         SELECT pg_temp.id('job', n), type, CASE status WHEN 'failed' THEN 'failed' ELSE 'succeeded' END, id, id, secret_id, 'vault',
-               'store-' || store, pg_temp.id('agent', store), at, at, at, at{value}
+               'store-' || store, pg_temp.id('agent', store), at, at, at, at, pg_temp.id('store', store)
         FROM history WHERE status IN ('executed', 'failed');
     INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, occurred_at)
         SELECT 'user:' || actor, action, 'request:' || id, CASE WHEN turn % 100 = 2 THEN 'denied' ELSE 'success' END, id,
@@ -211,16 +209,10 @@ def history_rows(with_store_ids: bool, requests_per_team: int) -> str:
     """
 
 
-def has_store_ids(database: str) -> bool:
-    """False for the tables of version 0.4.0."""
-    return psql(database, "SELECT to_regclass('store_aliases') IS NOT NULL") == "t"
-
-
 def seed(database: str, size: float, requests_per_team: int = REQUESTS_PER_TEAM) -> None:
     """Adds the company to a database. Its owner must be a superuser."""
     stores = stores_at(size)
     teams = stores * TEAMS_PER_STORE
-    with_store_ids = has_store_ids(database)
     # Without triggers and foreign keys, and with the indexes built at the end, this takes a fraction of the time.
     psql(database, f"""
         \\set stores {stores}
@@ -234,7 +226,7 @@ def seed(database: str, size: float, requests_per_team: int = REQUESTS_PER_TEAM)
             SELECT indexrelid::regclass::text AS name, pg_get_indexdef(indexrelid) AS definition FROM pg_index
             WHERE indrelid = ANY (ARRAY{LARGE_TABLES}::regclass[]) AND NOT indisunique;
         SELECT 'DROP INDEX ' || name FROM indexes \\gexec
-        {FUNCTIONS}{PEOPLE}{RULES}{store_rows(with_store_ids)}{history_rows(with_store_ids, requests_per_team)}
+        {FUNCTIONS}{PEOPLE}{RULES}{STORES}{history_rows(requests_per_team)}
         SELECT definition FROM indexes \\gexec
         COMMIT;
         DISCARD TEMP;

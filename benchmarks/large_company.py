@@ -171,17 +171,23 @@ class LargeCompany:
         self.teams = [Team(number, self.agents[number // rows.TEAMS_PER_STORE]) for number in range(len(self.agents) * rows.TEAMS_PER_STORE)]
         # By their role for the whole company: admin, approver, auditor and security.
         self.staff = {role: Person("staff", number) for number, role in enumerate(rows.STAFF)}
-        # Each store has just been discovered, so its next discovery is due in an hour.
+        # Each store has just been discovered, however old the kept data is. So no watch has a gap, and the next discovery is due in an hour.
         psql(server.owner, """
+            UPDATE discoveries SET started_at = now(), finished_at = now();
             INSERT INTO sync_jobs (job_type, status, correlation_id, discover_target, is_automatic, finished_at)
             SELECT 'discover', 'succeeded', gen_random_uuid(), 'store:' || id, true, now() FROM stores""")
         self.send_heartbeats()
         # Autovacuum would do this at some time during the run.
-        psql(server.owner, "ANALYZE agents, stores" + (", store_agents" if rows.has_store_ids(server.owner) else ""))
+        psql(server.owner, "ANALYZE agents, stores, store_agents")
 
     def send_heartbeats(self) -> None:
         """Keeps all agents online for five minutes."""
         send_all(self.port, [agent.heartbeat() for agent in self.agents])
+
+    def folder_grants(self) -> Iterator[dict[str, Any]]:
+        """Returns the bodies of new grants. Each gives a developer a role for the folder of one team."""
+        return ({"user_id": person.id, "role_id": id_of("security", 0), "scope": {"secret_ref_prefix": team.folder}}
+                for home in self.teams for person in home.developers for team in self.teams)
 
     def describe(self) -> str:
         teams = len(self.teams)

@@ -18,8 +18,11 @@ from large_company import LargeCompany, add_options, large_company
 from processes import RESTING, psql
 
 AIM_MS = 50
-# Coverage and effect look at all secrets and rules.
-RULES_AIM_MS = 500
+# The coverage looks at all secrets and rules. A change of a rule does so before and after the change.
+COVERAGE_AIM_MS = 500
+CHANGE_AIM_MS = 1000
+COVERAGE = [("admin", "coverage"), ("project's", "coverage"), ("admin", "coverage/folders")]
+DRY_RUN = "/api/v1/dry-run"
 # Approvers whose permission covers only a folder, a store or a project. Each also lists the secrets there.
 SCOPED = ["team's", "cluster's", "project's"]
 TEAM = 7
@@ -82,8 +85,8 @@ def pages(company: LargeCompany):
             yield route.format(f"{{{name}}}"), role, "/api/v1/" + route.format(secret)
 
 
-def rule_calls(company: LargeCompany):
-    """Returns (name, role, path, body) for coverage and effect."""
+def rule_changes(company: LargeCompany):
+    """Returns (name, role, path, bodies) for dry runs and for changes that are saved."""
     policy, environment = id_of("policy prod", TEAM // TEAMS_PER_UNIT), id_of("prod", TEAM)
     workflow = psql(company.server.owner, "SELECT id FROM workflow_definitions WHERE name = 'standard'")
     changes = {
@@ -93,9 +96,11 @@ def rule_calls(company: LargeCompany):
         "a mistyped target": {"method": "PUT", "path": f"/api/v1/environments/{environment}/targets", "body": {
             "targets": [{"provider_type": "vault", "secret_ref_prefix": "unit-1/taem-7/prod/"}]}},
     }
-    reads = [(route, role, "/api/v1/" + route, None)
-             for role, route in [("admin", "coverage"), ("project's", "coverage"), ("admin", "coverage/folders")]]
-    return reads + [("dry-run: " + name, "admin", "/api/v1/dry-run", json.dumps({"calls": [call]})) for name, call in changes.items()]
+    policies = ({"name": f"folder {number}", "workflow_id": workflow, "priority": 500, "selector": {"secret_ref_prefix": team.folder}}
+                for number, team in enumerate(itertools.cycle(company.teams)))
+    return [*(("dry-run: " + name, "admin", DRY_RUN, itertools.repeat({"calls": [call]})) for name, call in changes.items()),
+            ("saved: a grant for a folder", "admin", "/api/v1/user-roles", company.folder_grants()),
+            ("saved: a policy for a folder", "admin", "/api/v1/policies", policies)]
 
 
 class Refused(Exception):
@@ -111,14 +116,15 @@ class Client:
         self.headers = {role: company.server.login(role) for role in company.server.users}
         self.headers |= {role: person.headers for role, person in zip(SCOPED, [team.approvers[1], team.agent.keeper, team.approvers[0]])}
 
-    def get(self, role, path, dry_run=None):
-        """Returns (milliseconds, Link header). Sends a POST if there is the body of a dry run."""
+    def call(self, role, path, bodies=None):
+        """Returns (milliseconds, Link header). With `bodies`, it sends the next one in a POST."""
+        content = json.dumps(next(bodies)) if bodies else None
         began = time.perf_counter()
-        self.connection.request("POST" if dry_run else "GET", path, dry_run, {**self.headers[role], "Content-Type": "application/json"})
+        self.connection.request("POST" if content else "GET", path, content, {**self.headers[role], "Content-Type": "application/json"})
         answer = self.connection.getresponse()
         body = answer.read()
         took = (time.perf_counter() - began) * 1000
-        if answer.status != 200 or dry_run and not json.loads(body).get("effect", {}).get("rows"):
+        if answer.status not in (200, 201) or path == DRY_RUN and not json.loads(body).get("effect", {}).get("rows"):
             raise Refused(f"{path}: {answer.status} {body[:300]!r}")
         return took, answer.headers.get("Link")
 
@@ -127,14 +133,14 @@ def following(link):
     return link[1:link.index(">")] if link else None
 
 
-def measure(client, role, path, calls, dry_run=None):
+def measure(client, role, path, calls, bodies=None):
     """Measures after a warm-up. Half of the calls read the first page, the others follow the links."""
     times = []
     here = path
     for _ in range(10):
-        client.get(role, path, dry_run)
+        client.call(role, path, bodies)
     for number in range(calls):
-        took, link = client.get(role, here, dry_run)
+        took, link = client.call(role, here, bodies)
         times.append(took)
         here = (following(link) if number % 2 else None) or path
     return times
@@ -143,10 +149,10 @@ def measure(client, role, path, calls, dry_run=None):
 def measure_all(client, cases, calls):
     """Returns (name, role, times) for each case."""
     rows: list[tuple[str, str, list[float]]] = []
-    for name, role, path, dry_run in cases:
+    for name, role, path, bodies in cases:
         print(f"{len(rows) + 1:4} {role:10} {name}", file=sys.stderr)
         try:
-            rows.append((name, role, measure(client, role, path, calls, dry_run)))
+            rows.append((name, role, measure(client, role, path, calls, bodies)))
         except Refused as refusal:
             print(refusal, file=sys.stderr)
             rows.append((name, role, [math.inf]))
@@ -171,17 +177,25 @@ def main():
     parser = argparse.ArgumentParser()
     add_options(parser)
     parser.add_argument("--calls", type=int, default=200, help="per list and filter")
+    parser.add_argument("--only", type=lambda text: text.split(","), default=[""], help="only the calls whose name has one of these words")
     options = parser.parse_args()
     with large_company(options.programs, options.size, options.keep, SB_GITOPS_ENABLED="true", **RESTING) as company:
-        print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; milliseconds, aim: p99 < {AIM_MS}\n", flush=True)
+        print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; milliseconds", flush=True)
         client = Client(company)
-        lists = measure_all(client, [(*page, None) for page in pages(company)], options.calls)
-        rules = measure_all(client, rule_calls(company), max(1, options.calls // 4))
-        print(f"{table(lists, AIM_MS)}\n\nCoverage and effect, aim: p99 < {RULES_AIM_MS}\n\n{table(rules, RULES_AIM_MS)}")
-        missed = sum(late(times) >= aim for rows, aim in ((lists, AIM_MS), (rules, RULES_AIM_MS)) for _, _, times in rows)
-        if missed:
-            raise SystemExit(f"\n{missed} of {len(lists) + len(rules)} missed the aim.")
-        print(f"\nAll {len(lists) + len(rules)} met the aim.")
+        few = max(1, options.calls // 4)
+        kept = []
+        for title, aim, calls, cases in [
+                ("Lists", AIM_MS, options.calls, [(*page, None) for page in pages(company)]),
+                ("Coverage", COVERAGE_AIM_MS, few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
+                ("Changes of rules", CHANGE_AIM_MS, few, rule_changes(company))]:
+            if rows := measure_all(client, [case for case in cases if any(word in case[0] for word in options.only)], calls):
+                print(f"\n{title}, aim: p99 < {aim}\n\n{table(rows, aim)}", flush=True)
+                kept += [late(times) < aim for _, _, times in rows]
+        if not kept:
+            raise SystemExit("No call has such a name.")
+        if not all(kept):
+            raise SystemExit(f"\n{kept.count(False)} of {len(kept)} missed the aim.")
+        print(f"\nAll {len(kept)} met the aim.")
 
 
 if __name__ == "__main__":

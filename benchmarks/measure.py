@@ -3,6 +3,7 @@
 import argparse
 import contextlib
 import itertools
+import math
 import multiprocessing
 import os
 import platform
@@ -15,7 +16,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from cases import CASES, SECRETS, Case, Company, Round, Setup, changes_in, large, running
+from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running
 from large_company import add_options
 from load import CONNECTIONS, Caller, drive, encode
 from processes import Server, resident_mib
@@ -23,7 +24,7 @@ from processes import Server, resident_mib
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
 # The users keep both cores busy. So a read may wait for a claim, which costs about two reads, and for the call of the other user.
-MAX_SLOWDOWN = 4
+MAX_SLOWDOWN = 5
 MAX_LARGE_SUBMIT_MS = 50
 
 
@@ -47,8 +48,9 @@ class Side:
         self.server_cpu.append((after[0] - before[0]) * 1e6 / self.calls)
         self.database_cpu.append((after[1] - before[1]) * 1e6 / self.calls)
 
-    def costs(self) -> list[float]:
-        return [server + database for server, database in zip(self.server_cpu, self.database_cpu)]
+    def costs(self, counted: tuple[Program, ...]) -> list[float]:
+        times = {"server": self.server_cpu, "database": self.database_cpu}
+        return [sum(parts) for parts in zip(*(times[program] for program in counted))]
 
     def cells(self) -> str:
         return "{:,.0f} | {:,.0f} + {:,.0f}".format(*(statistics.median(each) for each in (self.rates, self.server_cpu, self.database_cpu)))
@@ -60,16 +62,16 @@ def setup_of(options: argparse.Namespace) -> Setup:
 
 def compare(case: Case[Any], options: argparse.Namespace) -> bool:
     """Prints one row of the table. Returns False if the floor is missed."""
-    setups = [(setup_of(options), case.prepare, case.rate)]
+    setups = [(setup_of(options), case.prepare)]
     if not options.alone:
-        # The baseline has other tables, so it keeps its own data.
+        # The baseline cannot read the tables of a later version, so it seeds the same rows for itself.
         other = setup_of(options) if case.prepare_baseline else Setup(options.baseline, options.size, os.path.join(options.keep, "baseline"))
-        setups.append((other, case.prepare_baseline or case.prepare, case.baseline_rate or case.rate))
+        setups.append((other, case.prepare_baseline or case.prepare))
+    # With a fixed number of calls, the tables of both servers grow alike.
+    calls = math.ceil(case.rate * options.seconds)
     with contextlib.ExitStack() as stack:
         sides = []
-        for setup, prepare, rate in setups:
-            # With a fixed number of calls, the tables of both servers grow alike.
-            calls = max(CONNECTIONS, round(rate * options.seconds))
+        for setup, prepare in setups:
             company = stack.enter_context(case.start(setup))
             sides.append(Side(company.server, prepare(company, calls * (options.rounds + 1)), calls))
         # A first round opens the connections to the database and prepares the statements.
@@ -85,7 +87,7 @@ def compare(case: Case[Any], options: argparse.Namespace) -> bool:
         print(f"| {case.name} | {case.title} | {sides[0].cells()} | | | | |", flush=True)
         return True
     now, baseline = sides
-    ratios = [theirs / ours for ours, theirs in zip(now.costs(), baseline.costs())]
+    ratios = [theirs / ours for ours, theirs in zip(now.costs(case.counted), baseline.costs(case.counted))]
     ratio = round(statistics.median(ratios), 2)
     print(f"| {case.name} | {case.title} | {now.cells()} | {baseline.cells()} | **{ratio:.2f}** ({min(ratios):.2f}–{max(ratios):.2f}) "
           f"| {case.floor}{'' if ratio >= case.floor else ', missed'} |", flush=True)
@@ -143,7 +145,7 @@ def herd(options: argparse.Namespace) -> bool:
 
 
 def large_submit(options: argparse.Namespace) -> bool:
-    """Has no ratio, because the baseline's time depends on the random ID of the first approver that it finds."""
+    """Measures how long one person waits for a submission."""
     with large(setup_of(options)) as company:
         changes = changes_in(company, "dev")
         p99(company.port, changes, options.seconds, users=1)

@@ -33,11 +33,14 @@ class Runs(unittest.TestCase):
         output = self.run_to(r"^(All \d{3} kept|Missed: \d+ of \d{3})", "growth.py", "--rounds", "1", *self.keep)
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
-    def test_a_server_is_not_five_times_as_fast_as_itself(self):
-        output = self.run_to(r"^Missed: .*large-nobody, large-read, large-groups, large-inbox", "measure.py", "--baseline", PROGRAMS,
-                             "--only", "summaries,large-nobody,large-read,large-groups,large-inbox,large-submit", "--rounds", "1",
-                             "--seconds", "0.1", *self.keep)
-        self.assertIn("| summaries |", output)
+    def test_a_comparison_names_each_case_below_its_floor(self):
+        cases = ["summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant"]
+        output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", PROGRAMS,
+                             "--only", ",".join([*cases, "large-submit"]), "--rounds", "1", "--seconds", "0.1", *self.keep)
+        rows = re.findall(r"(?m)^\| ([\w-]+) \|.*\*\*([\d.]+)\*\*.*\| ([\d.]+)(?:, missed)? \|$", output)
+        self.assertEqual([name for name, _, _ in rows], cases, output)
+        self.assertEqual([name for name in cases if name in output.splitlines()[-1]],
+                         [name for name, ratio, floor in rows if float(ratio) < float(floor)], output)
         self.assertIn("p99 of a submission", output)
 
     def test_a_day_comes_to_its_end(self):
