@@ -2479,7 +2479,7 @@ CREATE TABLE users (
 -- - not_listed: a discovery could not list this folder or secret.
 -- - no_targets: the environment has no target.
 -- A place counts only for the environment whose target wins there.
--- Last changed in 0102_stores_as_rows.sql.
+-- Last changed in 0124_gaps_by_prefix.sql.
 CREATE VIEW watch_gaps AS
  WITH watched AS (
          SELECT w.environment_id
@@ -2570,7 +2570,8 @@ CREATE VIEW watch_gaps AS
    FROM gaps g
   WHERE (g.target_id = ( SELECT t.id
            FROM store_targets t
-          WHERE ((t.provider_type = g.provider_type) AND starts_with(g.place, t.secret_ref_prefix) AND ((t.cluster_name IS NULL) OR (t.cluster_name = g.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = g.kv_mount)))
+          WHERE ((t.provider_type = g.provider_type) AND (t.secret_ref_prefix = ANY (ARRAY( SELECT "left"(g.place, size.size) AS "left"
+                   FROM unnest(( SELECT sb_prefix_lengths() AS sb_prefix_lengths)) size(size)))) AND ((t.cluster_name IS NULL) OR (t.cluster_name = g.cluster_name)) AND ((t.kv_mount IS NULL) OR (t.kv_mount = g.kv_mount)))
           ORDER BY (length(t.secret_ref_prefix)) DESC, (num_nonnulls(t.cluster_name, t.kv_mount)) DESC, (t.cluster_name IS NULL)
          LIMIT 1))
 UNION
