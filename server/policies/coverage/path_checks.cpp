@@ -148,7 +148,8 @@ public:
         return checks;
     }
 
-    /// Much faster than a check, which counts the secrets of all stores.
+    /// Whether the rule covers any secret. Much faster than `checkOf`, which counts the secrets of
+    /// all stores.
     [[nodiscard]] bool coversAny(const TypedPath &path) const
     {
         const Scope place = placeIn(path.scope);
@@ -202,7 +203,8 @@ private:
         return spots;
     }
 
-    /// A folder may have the name of its mount. So the rule is dead only if the secrets show that.
+    /// Looks for a mount at the start of the rule's path. A folder may have the same name as its
+    /// mount, so the rule counts as dead only if the known secrets show that the mount was meant.
     void findLeadingMount(const TypedPath &path, PathCheck &check) const
     {
         const auto guesses =
@@ -235,15 +237,16 @@ private:
         return wouldMatch;
     }
 
-    /// Returns the values of `key` with which the rule would cover something, if no spot has the
-    /// typed one. Of several, it returns the one that is spelt alike.
+    /// If no spot has the rule's value for `key`, returns a value with which the rule would cover a
+    /// secret. Of several such values, returns the one that is spelt like the rule's value.
+    /// Otherwise returns an empty text.
     [[nodiscard]] QString otherValue(const TypedPath &path, const Scope &place,
                                      const QString &key) const
     {
         const QString typed = ruleIn(place, key);
         if (typed.isEmpty() || !spotsOf({{key, typed}}).empty())
             return {};
-        // The slash marks the end of each name.
+        // `respelledPrefix` compares prefixes, so a slash marks the end of each value.
         std::vector<QString> fitting;
         for (const Spot &spot : m_spots) {
             const QString value = placeValue(spot.bare, key).value_or(QString());
@@ -268,7 +271,7 @@ private:
         const auto name = api::readSecretName(prefix);
         for (const Spot *spot : spotsOf(place)) {
             const Location &at = spot->bare.location;
-            // The name as the server prints it, with its store.
+            // The person may have pasted a secret's whole name, with its store, as the path.
             if (name && name->store && (!name->mount || name->mount == at.kvMount) &&
                 (spot->bare.storeNames.contains(*name->store) || *name->store == at.providerType)) {
                 Scope meant = withRule(place, refPrefixKey, name->path);
@@ -312,7 +315,8 @@ private:
         const QString store = ruleIn(check.place, clusterKey);
         if (m_isPartial || store.isEmpty() || !spotsOf({{clusterKey, store}}).empty())
             return {};
-        // People write rules before they connect the first store.
+        // An unknown store name is a mistake only if a store of the type exists, because people
+        // write rules before they connect the first store.
         if (!spotsOf(withRule({}, providerKey, ruleIn(check.place, providerKey))).empty())
             check.state = PathState::NearMiss;
         return u"No store has the name %1."_s.arg(core::quoted(store));

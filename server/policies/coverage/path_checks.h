@@ -1,4 +1,4 @@
-// Holds the path, store and mount of each rule against the known secrets.
+// Checks the path, store and mount of each rule against the known secrets.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -6,7 +6,7 @@
 namespace sb::domain {
 
 /// Returns the policies, targets and grants in force that cover none of the secrets, mistakes
-/// first. `secrets` are all known ones.
+/// first. `secrets` must be all known secrets.
 [[nodiscard]] std::vector<api::PathCheck>
 pathsCoveringNothing(const RuleSet &rules, const std::vector<SecretArea> &secrets);
 
