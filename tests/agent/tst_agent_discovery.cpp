@@ -100,11 +100,11 @@ private Q_SLOTS:
         writeFile(u"pay/deep/er/queue"_s);
         writeFile(u"payroll/x"_s);
         // None of these files is a secret.
-        QFile(m_fixture->root.filePath(u".lock"_s)).open(QIODevice::WriteOnly);
-        QFile(m_fixture->root.filePath(u"pay/.db.json.new"_s)).open(QIODevice::WriteOnly);
-        QFile(m_fixture->root.filePath(u"pay/notes.txt"_s)).open(QIODevice::WriteOnly);
+        QVERIFY(QFile(m_fixture->root.filePath(u".lock"_s)).open(QIODevice::WriteOnly));
+        QVERIFY(QFile(m_fixture->root.filePath(u"pay/.db.json.new"_s)).open(QIODevice::WriteOnly));
+        QVERIFY(QFile(m_fixture->root.filePath(u"pay/notes.txt"_s)).open(QIODevice::WriteOnly));
         QTemporaryDir outside;
-        QFile(outside.filePath(u"leak.json"_s)).open(QIODevice::WriteOnly);
+        QVERIFY(QFile(outside.filePath(u"leak.json"_s)).open(QIODevice::WriteOnly));
         QVERIFY(QFile::link(outside.path(), m_fixture->root.filePath(u"linked"_s)));
         QVERIFY(QFile::link(outside.filePath(u"leak.json"_s),
                             m_fixture->root.filePath(u"link.json"_s)));
