@@ -43,6 +43,8 @@ def lines_above(schema):
 class SchemaDump(DatabaseTest):
     def schema_of(self, database):
         text = re.sub(r"(?m)^(SET |SELECT pg_catalog).*\n", "", self.dump("--schema-only", database=database))
+        # From version 18 on, PostgreSQL names each NOT NULL after its column, and prints the name once the column is renamed.
+        text = re.sub(r"CONSTRAINT \w+ NOT NULL", "NOT NULL", text)
         return re.sub(r"\n\n+", "\n\n", text.replace("public.", "")).strip() + "\n"
 
     def reloaded(self, schema, prefix):

@@ -15,6 +15,7 @@
 #include <QTest>
 #include <QUrl>
 #include <QUrlQuery>
+#include <QVersionNumber>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -38,16 +39,33 @@ QString shown(const storage::Database &database, const QString &setting)
     return value;
 }
 
+QString pgBouncerPath()
+{
+    QString program = QStandardPaths::findExecutable(
+        u"pgbouncer"_s, {u"/usr/sbin"_s, u"/usr/local/sbin"_s, u"/usr/bin"_s});
+    if (program.isEmpty())
+        qFatal("the package pgbouncer is needed (scripts/test-packages.txt)");
+    return program;
+}
+
+/// From 1.21 on, PgBouncer can keep the prepared statements of its clients apart. Returns the
+/// setting that turns this off, which earlier versions would refuse.
+QByteArray settingToShareStatements()
+{
+    QProcess process;
+    process.start(pgBouncerPath(), {u"--version"_s});
+    process.waitForFinished();
+    const auto version =
+        QVersionNumber::fromString(QString::fromUtf8(process.readAll()).section(u' ', 1));
+    return version >= QVersionNumber(1, 21) ? "max_prepared_statements = 0" : "";
+}
+
 /// A real PgBouncer in front of a new database. An error aborts the test.
 class Pooler
 {
 public:
     explicit Pooler(const QByteArray &settings)
     {
-        const QString program = QStandardPaths::findExecutable(
-            u"pgbouncer"_s, {u"/usr/sbin"_s, u"/usr/local/sbin"_s, u"/usr/bin"_s});
-        if (program.isEmpty())
-            qFatal("the package pgbouncer is needed (scripts/test-packages.txt)");
         const QString users = m_dir.filePath(u"users"_s);
         const QString ini = m_dir.filePath(u"ini"_s);
         // PgBouncer refuses to run as root, so its user needs access to the directory.
@@ -61,8 +79,8 @@ public:
             !QFile::setPermissions(m_dir.path(), QFile::Permissions::fromInt(0x7777)))
             qFatal("cannot write the files of PgBouncer");
         m_process.setProcessChannelMode(QProcess::MergedChannels);
-        m_process.start(program, ::geteuid() == 0 ? QStringList{u"-u"_s, u"postgres"_s, ini}
-                                                  : QStringList{ini});
+        m_process.start(pgBouncerPath(), ::geteuid() == 0 ? QStringList{u"-u"_s, u"postgres"_s, ini}
+                                                          : QStringList{ini});
         // The file of the socket is there before anything listens.
         const auto isListening = [&] {
             QLocalSocket socket;
@@ -164,7 +182,7 @@ private Q_SLOTS:
     /// The second run meets the prepared statements of the first.
     void otherCommandsNameThePooler()
     {
-        const Pooler pooler("pool_mode = transaction");
+        const Pooler pooler("pool_mode = transaction\n" + settingToShareStatements());
         const test::Settings settings{{u"DATABASE_URL"_s, pooler.url()}};
         QCOMPARE(test::runServer({u"migrate"_s}, settings).exitCode, 0);
         const test::Ended second = test::runServer({u"migrate"_s}, settings);
