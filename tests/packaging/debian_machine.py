@@ -36,7 +36,8 @@ mount -t sysfs -o ro sysfs "$tree/sys"
 mount -t tmpfs tmpfs "$tree/run"
 mount -t tmpfs tmpfs "$tree/tmp"
 mount -t tmpfs -o mode=1777 tmpfs "$tree/dev/shm"
-if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+# The systemd of testing knows only the second version of cgroups.
+if [ -e /sys/fs/cgroup/cgroup.controllers ] || [ "$2" = testing ]; then
     mount -t cgroup2 cgroup2 "$tree/sys/fs/cgroup"
 else
     mount -t tmpfs -o mode=755 cgroup "$tree/sys/fs/cgroup"
@@ -130,6 +131,7 @@ class DebianMachine:
         source = tarball(suite)
         self.tree = tempfile.mkdtemp(prefix=f"{suite}-", dir=CACHE)
         told("tar", "--extract", "--directory", self.tree, "--file", source)
+        self._suite = suite
         self._outer = None
         self._init = None
 
@@ -144,7 +146,7 @@ class DebianMachine:
     def boot(self):
         self._outer = subprocess.Popen(
             ["unshare", "--mount", "--pid", "--fork", "--cgroup", "--uts", "--ipc", "--net", "--kill-child", "--",
-             "bash", "-c", BOOT, "boot", self.tree],
+             "bash", "-c", BOOT, "boot", self.tree, self._suite],
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.STDOUT)
         deadline = time.monotonic() + 180
         while True:
