@@ -7,6 +7,7 @@
 #include "shared/codec/object_members.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/base64_text.h"
+#include "shared/core/number_text.h"
 
 #include <algorithm>
 
@@ -196,8 +197,8 @@ Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
     if (value->bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,
-            u"The secret would be larger than AWS accepts: %L1 bytes with all its keys."_s.arg(
-                most));
+            u"The secret would be larger than AWS accepts: %1 bytes with all its keys."_s.arg(
+                core::withCommas(most)));
     return value;
 }
 

@@ -7,6 +7,7 @@
 #include "agent/providers/bundle.h"
 #include "agent/providers/retry.h"
 #include "shared/contract/limits.h"
+#include "shared/core/number_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -135,9 +136,9 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
     if (values.size() > contract::maxKeysOfRead)
         return failure(
             ErrorCode::InvalidValue,
-            u"The secret has %L1 keys, but a request can read at most %L2. Request only the keys "
-            "that you need."_s.arg(values.size())
-                .arg(contract::maxKeysOfRead));
+            u"The secret has %1 keys, but a request can read at most %2. Request only the keys "
+            "that you need."_s.arg(core::withCommas(values.size()),
+                                   core::withCommas(contract::maxKeysOfRead)));
     if (const auto sealed = tools.order ? sealAll(*tools.order, values) : Result<void>(); !sealed)
         return failure(sealed);
     auto note = postAll(tools, job, *work, values, stop);

@@ -8,6 +8,7 @@
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_writer.h"
 #include "shared/codec/object_members.h"
+#include "shared/core/number_text.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -195,8 +196,8 @@ Result<void> checkSize(const SecretBytes &content)
     // The size would tell the requester the length of values that they may not see.
     return failure(
         ErrorCode::InvalidValue,
-        u"The Secret would be larger than Kubernetes accepts: %L1 bytes with all its keys."_s.arg(
-            most));
+        u"The Secret would be larger than Kubernetes accepts: %1 bytes with all its keys."_s.arg(
+            core::withCommas(most)));
 }
 
 QByteArray dataPatch(const QJsonObject &notes, const QString &version, const SecretBytes &changes)

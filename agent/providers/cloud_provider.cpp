@@ -8,6 +8,7 @@
 #include "shared/codec/object_members.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/base64_text.h"
+#include "shared/core/number_text.h"
 
 #include <chrono>
 
@@ -107,8 +108,8 @@ Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
     if (bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,
-            u"The secret would be larger than the store accepts: %L1 bytes with all its keys."_s
-                .arg(most));
+            u"The secret would be larger than the store accepts: %1 bytes with all its keys."_s.arg(
+                core::withCommas(most)));
     const QString fault =
         api::validateStoreValue(m_type, api::keyOfPlainSecret.toString(), bytes, 1);
     if (!fault.isEmpty())

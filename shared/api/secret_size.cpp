@@ -4,6 +4,7 @@
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_fault.h"
 #include "shared/codec/json_writer.h"
+#include "shared/core/number_text.h"
 
 namespace sb::api {
 
@@ -46,10 +47,10 @@ QString validateStoreSize(QStringView providerType, const std::vector<NewValue> 
     }
     if (bytes <= *most)
         return {};
-    return u"The new values have %L1 bytes%2. The store accepts %L3 for a secret with all its "
-           "keys."_s.arg(bytes)
+    return u"The new values have %1 bytes%2. The store accepts %3 for a secret with all its "
+           "keys."_s.arg(core::withCommas(bytes))
                .arg(isJson ? u" as JSON, with their keys, quotes and escapes"_s : QString())
-               .arg(*most);
+               .arg(core::withCommas(*most));
 }
 
 } // namespace sb::api

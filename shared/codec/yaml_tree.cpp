@@ -2,6 +2,7 @@
 
 #include "shared/codec/json_scan.h"
 #include "shared/core/json_pointer.h"
+#include "shared/core/number_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -92,8 +93,8 @@ std::optional<QString> YamlTree::begin(int line, const Node &node)
         throw YamlMisfit(line, u"The file has more than 100,000 values. Each use of an alias "
                                "counts."_s);
     if (m_bytes > m_maxBytes)
-        throw YamlMisfit(line, u"The file has more than %L1 KiB of text. Each use of an alias "
-                               "counts."_s.arg(m_maxBytes / 1024));
+        throw YamlMisfit(line, u"The file has more than %1 KiB of text. Each use of an alias "
+                               "counts."_s.arg(core::withCommas(m_maxBytes / 1024)));
     if (std::ssize(m_open) + node.levels > maxJsonDepth)
         throw YamlMisfit(line, u"There are more than 32 levels."_s);
     if (expectsKey() && !node.text)
