@@ -22,6 +22,7 @@ using core::Result;
 namespace {
 
 const std::string standardTag = "tag:yaml.org,2002:";
+const QString strayComma = u"There is a comma outside all brackets. Remove it."_s;
 
 /// Converts an unquoted scalar. Numbers in other notations, such as 007, stay text, because names
 /// can look like that.
@@ -66,9 +67,10 @@ public:
     void OnDocumentStart(const YAML::Mark &mark) override
     {
         const std::string_view rest = textAt(mark);
-        // The parser never passes this comma. It would find empty documents without an end.
+        // Before version 0.9, the parser never passes this comma. It would find empty documents
+        // without an end.
         if (rest.starts_with(','))
-            throw YamlMisfit(mark.line + 1, u"There is a comma outside all brackets. Remove it."_s);
+            throw YamlMisfit(mark.line + 1, strayComma);
         if (m_tree.hasContent())
             m_surplus.emplace(mark.line + 1,
                               rest.starts_with("---")
@@ -270,6 +272,9 @@ QString yamlCauseIn(std::string_view utf8, const YAML::Exception &error)
         return u"Comments start with #."_s;
     if (error.msg == YAML::ErrorMsg::EOF_IN_SCALAR)
         return u"A closing quote is missing before this place."_s;
+    if (error.mark.column == 0 && text.mid(error.mark.pos).startsWith(',') &&
+        error.msg.starts_with("plain value"))
+        return strayComma;
     // The parser may report the error one line too late.
     const int line = error.mark.line;
     for (const QByteArray &each : text.split('\n').mid(std::max(line - 1, 0), line > 0 ? 2 : 1)) {

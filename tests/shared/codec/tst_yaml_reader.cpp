@@ -146,8 +146,6 @@ private Q_SLOTS:
         row("a: 1\n\xef\xbb\xbf"
             "a: 2\n",
             u"line 2: “a” is here twice."_s);
-        row(", a", u"line 1: There is a comma outside all brackets. Remove it."_s);
-        row("{\"a\": 1}\n,", u"line 2: There is a comma outside all brackets. Remove it."_s);
         row("a:\n\xc2\xa0\xc2\xa0"
             "b: 1\n",
             u"line 2: A key begins with a no-break space. Indent with spaces."_s);
@@ -176,6 +174,28 @@ private Q_SLOTS:
         QCOMPARE(read.error().message, message);
     }
 
+    /// From version 0.9 on, yaml-cpp refuses this comma itself, before it has read the document.
+    void aCommaOutsideBracketsIsNamed()
+    {
+        const auto first = readYaml(", a", YamlReading::Typed);
+        QVERIFY(!first);
+        QVERIFY(first.error().message.startsWith("line 1"_L1));
+        QVERIFY2(first.error().message.endsWith("a comma outside all brackets. Remove it."_L1),
+                 qPrintable(first.error().message));
+
+        const QByteArray trailing = "{\"a\": \"x\"}\n,";
+        QVERIFY(!readYaml(trailing, YamlReading::Typed));
+        for (const YamlReading reading :
+             {YamlReading::Typed, YamlReading::Lenient, YamlReading::LenientLastKey}) {
+            const auto read = readYaml(trailing, reading);
+            const QString message = read ? read->slips.at(0).message : read.error().message;
+            QVERIFY2(message.startsWith("line 2"_L1), qPrintable(message));
+            QVERIFY(message.contains("a comma outside"_L1) ||
+                    message.contains("must not be followed"_L1));
+            QVERIFY(!read || read->value[u"a"] == "x"_L1);
+        }
+    }
+
     void aLenientReadingNamesWhatItIgnores_data()
     {
         QTest::addColumn<QByteArray>("bytes");
@@ -190,8 +210,6 @@ private Q_SLOTS:
         row("{\"a\": \"x\",\n\"a\": [1]}", u"line 2: “a” is here twice."_s);
         row("a: x\n---\na: y\n", second);
         row("a: x\n---\n[: \"", second);
-        row("{\"a\": \"x\"}\n,",
-            u"line 2: There is a comma outside all brackets. Remove it."_s + rest);
         row("  a: x\nb: y\n", u"Check its indentation."_s + rest);
         row("a: !s3cret x", u"put the value in quotes. The word is ignored."_s);
         row("a: x\nb: \"y\nc: z\n", u"line 2: The closing quote is missing. The rest of"_s);
