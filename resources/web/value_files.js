@@ -58,7 +58,7 @@ export function fileText(bytes, name) {
  * @param {Uint8Array} bytes
  */
 export function download(name, bytes) {
-  const href = URL.createObjectURL(new Blob([bytes], {type: 'application/octet-stream'}));
+  const href = URL.createObjectURL(new Blob([/** @type {BlobPart} */ (bytes)], {type: 'application/octet-stream'}));
   h('a', {href, download: name}).click();
   // Some browsers read it only after a question.
   setTimeout(() => URL.revokeObjectURL(href), 60000);

@@ -54,7 +54,7 @@ private Q_SLOTS:
         const QStringList pages =
             QDir(sourceRoot() + u"/docs"_s).entryList({u"*.md"_s}, QDir::Files);
         for (const QString &page : pages)
-            QTest::newRow(qPrintable(page)) << u"docs/"_s + page;
+            QTest::newRow(qPrintable(u"docs/"_s + page)) << u"docs/"_s + page;
     }
 
     void linksLeadSomewhere()

@@ -83,7 +83,7 @@ void TestJobClaim::scopesDecideWhoGetsAJob()
 {
     QFETCH(QJsonObject, agent);
     QFETCH(QJsonObject, job);
-    static JobFixture fixture;
+    JobFixture fixture;
     fixture.sql("UPDATE sync_jobs SET status = 'expired'");
     const QUuid mine = fixture.mint(agent);
     const QUuid id = fixture.discover(job);
