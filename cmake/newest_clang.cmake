@@ -1,6 +1,6 @@
 # Chooses the newest installed Clang, which builds in half the time of g++. Without one, CMake takes the system's compiler.
-# The variable CXX overrides the choice.
-if(NOT DEFINED ENV{CXX})
+# The variable CXX and -DCMAKE_CXX_COMPILER override the choice.
+if(NOT DEFINED ENV{CXX} AND NOT CMAKE_CXX_COMPILER)
     set(clang_names)
     # Versions before 16 lack parts of C++20 that the sources use.
     foreach(version RANGE 16 60)

@@ -129,8 +129,11 @@ endif()
 if("agent" IN_LIST SB_PROGRAMS)
     sb_package(agent secret-broker-agent sb-agent 8)
     sb_service(agent SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key)
-    # The image needs the release that the package is built for.
+    # The image needs the release that the package is built for. Debian testing has a name, but no number.
     cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_ID)
+    if(NOT SB_DEBIAN_RELEASE)
+        cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_CODENAME)
+    endif()
     configure_file(kubernetes/Containerfile Containerfile @ONLY)
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/Containerfile kubernetes/agent.yaml kubernetes/discovery.yaml
         DESTINATION share/doc/secret-broker-agent/examples/kubernetes COMPONENT agent)
@@ -161,6 +164,11 @@ if("console" IN_LIST SB_PROGRAMS)
         COMPONENT console)
 endif()
 
-add_custom_target(package_files ALL DEPENDS ${package_files})
+# The bills of materials need dpkg. A system without it still builds the programs and the tests.
+find_program(SB_DPKG_QUERY dpkg-query)
+if(SB_DPKG_QUERY)
+    set(by_default ALL)
+endif()
+add_custom_target(package_files ${by_default} DEPENDS ${package_files})
 
 include(packages.cmake)

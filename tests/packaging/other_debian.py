@@ -1,6 +1,6 @@
 """Builds, tests and packs the sources on another release of Debian, with its own compilers, Qt and PostgreSQL.
 
-In a clean tree they build without warnings and pass the fast tests. The resulting packages can be
+In a clean tree they build without warnings and pass the tests. The resulting packages can be
 installed there, and lead to a first request on a clean machine.
 """
 
@@ -44,13 +44,14 @@ class OtherDebian(unittest.TestCase):
         # The tarball can be older than the archive.
         self.run_there("apt-get update && apt-get dist-upgrade --yes")
         # The build treats warnings as errors, so it has none.
-        self.pass_tests("--fast")
+        self.pass_tests("")
         # Qt's HTTP server differs much between the versions.
-        self.pass_tests("-- -R '^tst_(http_abuse|http_load|http_stream|waiting_claims)$'")
+        self.pass_tests("-- -R tst_http_abuse")
         self.run_there(f"{PLACE}/scripts/package /root/packages")
         self.run_there(f"apt-get install --yes --no-install-recommends /root/packages/*_{self.label}_*.deb")
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
             self.assertRegex(self.run_there(f"QT_QPA_PLATFORM=offscreen /usr/bin/{program} --version"), rf"^{program} \d")
+        self.assertRegex(self.run_there(f"cat {PLACE}/build/package/packaging/Containerfile"), r"FROM debian:\w+-slim")
         try_out(self, self.suite, glob.glob(f"{self.tree}/root/packages/*.deb"))
 
 

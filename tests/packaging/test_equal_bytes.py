@@ -4,7 +4,6 @@
 import filecmp
 import glob
 import os
-import platform
 import shutil
 import subprocess
 import sys
@@ -34,10 +33,9 @@ class EqualBytes(unittest.TestCase):
             subprocess.run([f"{tree}/scripts/package", f"{directory}/theirs"], env={**os.environ, "CCACHE_DISABLE": "1"}, check=True)
 
             self.assertEqual((len(ours), len(os.listdir(f"{directory}/theirs"))), (4, 4))
-            release = platform.freedesktop_os_release()
             for name, path in ours.items():
                 with self.subTest(name):
-                    (again,) = glob.glob(f"{directory}/theirs/secret-broker-{name}_*_{release['ID']}{release['VERSION_ID']}_*.deb")
+                    (again,) = glob.glob(f"{directory}/theirs/secret-broker-{name}_*.deb")
                     if not filecmp.cmp(path, again, shallow=False):
                         self.fail(differences(tempfile.mkdtemp(dir=directory), path, again))
 

@@ -48,3 +48,4 @@ imitate clang++-19 ''
 imitate clang++-21 ''
 says '/clang\+\+-21>' cmake -P "$bin/choose.cmake"
 CXX=g++ says '<>' cmake -P "$bin/choose.cmake"
+says '<g\+\+>' cmake -DCMAKE_CXX_COMPILER=g++ -P "$bin/choose.cmake"

@@ -29,6 +29,7 @@ ApiServer::ApiServer([[maybe_unused]] std::chrono::milliseconds idle)
 #if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
     QHttpServerConfiguration settings;
     // By default, Qt closes an idle connection after 15 s. It tells clients this time in a header.
+    // Qt also counts a refused connection as idle, so this time cuts `maxLinger` short.
     settings.setKeepAliveTimeout(std::chrono::ceil<std::chrono::seconds>(idle));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 11, 0)
     // ClientConnection limits a body by its route, and explains the refusal. Qt's limits for a head

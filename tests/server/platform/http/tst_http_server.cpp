@@ -26,6 +26,7 @@ private Q_SLOTS:
     void tooLargeIsRefusedAtOnce();
     void bodies_data();
     void bodies();
+    void tooManyChunksAreRefusedWithAReason();
     void onlyTheFirstOfAPipelineRuns();
     void responsesTellTheTruthAboutTheConnection();
     void webSocketsAreRefused();
@@ -209,6 +210,18 @@ void TestHttpServer::bodies()
                                 QString::fromLatin1(answer)));
         }
     }
+}
+
+/// Newer versions of Qt have a limit of the same size, and give no reason.
+void TestHttpServer::tooManyChunksAreRefusedWithAReason()
+{
+    const HttpFixture fixture;
+    const QByteArray chunk = "100000\r\n" + QByteArray(0x100000, 'b') + "\r\n";
+    const QByteArray answer = ask(fixture, "POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: "
+                                           "good\r\nTransfer-Encoding: chunked\r\n\r\n" +
+                                               chunk.repeated(33) + "0\r\n\r\n");
+    QVERIFY2(answer.startsWith("HTTP/1.1 413"), answer.constData());
+    QVERIFY2(answer.contains("accepts up to 32768 KiB"), answer.constData());
 }
 
 /// The others belong to nobody, and the client repeats them on another connection.
