@@ -217,9 +217,11 @@ void TestHttpServer::tooManyChunksAreRefusedWithAReason()
 {
     const HttpFixture fixture;
     const QByteArray chunk = "100000\r\n" + QByteArray(0x100000, 'b') + "\r\n";
-    const QByteArray answer = ask(fixture, "POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: "
-                                           "good\r\nTransfer-Encoding: chunked\r\n\r\n" +
-                                               chunk.repeated(33) + "0\r\n\r\n");
+    const auto socket = connected(fixture);
+    socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n"
+                  "Transfer-Encoding: chunked\r\n\r\n" +
+                  chunk.repeated(33) + "0\r\n\r\n");
+    const QByteArray answer = receive(*socket, "}", 60'000);
     QVERIFY2(answer.startsWith("HTTP/1.1 413"), answer.constData());
     QVERIFY2(answer.contains("accepts up to 32768 KiB"), answer.constData());
 }
