@@ -18,7 +18,7 @@ enum NavigationRole { IdRole = Qt::UserRole + 1, IconRole, CountRole };
 
 void drawCount(QPainter &painter, const QRect &entry, int count)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const QString text = count > 999 ? u"999+"_s : QString::number(count);
     painter.setFont(fontOf(TextRole::Chip));
     const int height = scaled(20);
@@ -35,7 +35,7 @@ void drawCount(QPainter &painter, const QRect &entry, int count)
 
 void drawEntry(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const QRect entry = option.rect.adjusted(0, 0, 0, -2);
     const bool isCurrent = option.state.testFlag(QStyle::State_Selected);
     if (isCurrent || option.state.testFlag(QStyle::State_MouseOver))
@@ -64,7 +64,7 @@ public:
             drawEntry(*painter, option, index);
         } else {
             painter->setFont(fontOf(TextRole::Section));
-            painter->setPen(coloursFor(currentPalette()).muted);
+            painter->setPen(currentColours().muted);
             painter->drawText(option.rect.adjusted(10, spacing::one, 0, 0),
                               Qt::AlignLeft | Qt::AlignVCenter, index.data().toString());
         }

@@ -25,7 +25,7 @@ public:
 protected:
     void paintEvent(QPaintEvent *) override
     {
-        const Colours &colours = coloursFor(currentPalette());
+        const Colours &colours = currentColours();
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(hasFocus() ? colours.accent : colours.border);
@@ -53,7 +53,7 @@ public:
 protected:
     void paintEvent(QPaintEvent *) override
     {
-        const Colours &colours = coloursFor(currentPalette());
+        const Colours &colours = currentColours();
         QPainter painter(this);
         if (hasFocus() || underMouse())
             drawSelection(painter, rect(), colours.surface, hasFocus());

@@ -200,12 +200,12 @@ void Bar::drawDays(QPainter &painter) const
             place.translate(0, -2);
         }
         if (place.height() == 0)
-            painter.fillRect(place.adjusted(0, -3, 0, 0), coloursFor(currentPalette()).border);
+            painter.fillRect(place.adjusted(0, -3, 0, 0), currentColours().border);
         x += step;
     }
     const QRect names(0, ground + spacing::half, width(), scaled(20));
     painter.setFont(fontOf(TextRole::Small));
-    painter.setPen(coloursFor(currentPalette()).muted);
+    painter.setPen(currentColours().muted);
     painter.drawText(names, Qt::AlignLeft | Qt::AlignVCenter, m_days.front().name);
     painter.drawText(names, Qt::AlignRight | Qt::AlignVCenter, m_days.back().name);
 }

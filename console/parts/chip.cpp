@@ -28,7 +28,7 @@ void drawPill(QPainter &painter, const QRect &place, const QColor &colour)
 /// Returns the colour of a pill that stands on `ground`.
 QColor groundOf(Tone tone, const QColor &ground)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const QColor back = toneBackground(tone, currentPalette());
     const bool isFaint = ground == colours.selection && (back == ground || back == colours.hover);
     return isFaint ? colours.surface : back;
@@ -80,7 +80,7 @@ void drawInitials(QPainter &painter, const QRect &place, const QString &name)
 
 void drawBadge(QPainter &painter, const QRect &place, const Badge &badge, const QColor &ground)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const Tone tone = badge.tone.value_or(Tone::Muted);
     painter.save();
     if (badge.isRound())

@@ -82,7 +82,7 @@ void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor 
 /// Draws the ranges one after the other. The first one without room is cut.
 void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole role)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     if (title.marks.empty())
         return drawLine(painter, room, title.text, role, colours.text, Qt::ElideMiddle);
     qsizetype at = 0;
@@ -116,13 +116,13 @@ void drawAside(QPainter &painter, QRect &room, const QString &text)
     const int width = std::min(QFontMetrics(fontOf(TextRole::Small)).horizontalAdvance(text),
                                room.width() * 3 / 5);
     drawLine(painter, room.adjusted(room.width() - width, 0, 0, 0), text, TextRole::Small,
-             coloursFor(currentPalette()).muted, Qt::ElideRight);
+             currentColours().muted, Qt::ElideRight);
     room.setRight(room.right() - width - gapInLine);
 }
 
 void drawOneLine(QPainter &painter, QRect room, const ListRow &row, const QColor &ground)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     if (!row.time.isEmpty()) {
         drawLine(painter, room, row.time, TextRole::Small, colours.muted, Qt::ElideRight);
         room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(row.time) + gapInLine);
@@ -143,7 +143,7 @@ void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QC
 {
     if (row.kind == RowKind::Name || row.kind == RowKind::Event)
         return drawOneLine(painter, place.adjusted(12, 0, -12, 0), row, ground);
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const bool hasThree = row.kind == RowKind::ThreeLines;
     QRect first(place.topLeft() + QPoint(12, scaled(hasThree ? 9 : 10)),
                 QSize(place.width() - 24, scaled(hasThree ? 22 : 20)));
@@ -177,7 +177,7 @@ void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QC
 
 void drawGroupHeading(QPainter &painter, QRect room, const ListRow &row)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     room.setTop(room.bottom() - scaled(27));
     const int chip =
         row.groupChip.text.isEmpty() ? 0 : widthOfChips({row.groupChip}) + spacing::half;
@@ -222,7 +222,7 @@ void drawSelection(QPainter &painter, const QRect &place, const QColor &ground, 
     constexpr qreal radius = 7;
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus ? coloursFor(currentPalette()).accent : ground);
+    painter.setPen(hasFocus ? currentColours().accent : ground);
     painter.setBrush(ground);
     painter.drawRoundedRect(QRectF(place).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
     painter.restore();
@@ -235,7 +235,7 @@ RowDelegate::RowDelegate(RowAt rowAt, QObject *parent)
 void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                         const QModelIndex &index) const
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     const ListRow row = m_rowAt(index);
     const int above = std::max(0, option.rect.height() - heightOf(row));
     const QRect place = option.rect.adjusted(spacing::one, above, -spacing::one, -1);

@@ -195,7 +195,7 @@ void Timeline::paintEvent(QPaintEvent *)
         const int top = step.widget->y();
         if (above)
             painter.fillRect(side / 2 - 1, *above + 1, 2, top - *above - 2,
-                             coloursFor(currentPalette()).border);
+                             currentColours().border);
         drawMarker(painter, {0, top, side, side}, step.entry);
         above = top + side;
     }

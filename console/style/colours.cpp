@@ -78,6 +78,11 @@ QPalette currentPalette()
     return QGuiApplication::palette();
 }
 
+const Colours &currentColours()
+{
+    return coloursFor(currentPalette());
+}
+
 QColor toneColour(Tone tone, const QPalette &palette)
 {
     const Colours &colours = coloursFor(palette);

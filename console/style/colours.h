@@ -46,6 +46,7 @@ struct Colours
 
 /// Returns the palette that the application uses now.
 [[nodiscard]] QPalette currentPalette();
+[[nodiscard]] const Colours &currentColours();
 
 /// Only Production is amber, so that it stands out. Warning and Bad are both red, and
 /// differ in their icon.

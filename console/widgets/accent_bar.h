@@ -11,7 +11,7 @@ namespace sb::console {
 inline void drawAccentBar(QPainter &painter, QRect row)
 {
     row.setWidth(3);
-    painter.fillRect(row, coloursFor(currentPalette()).accent);
+    painter.fillRect(row, currentColours().accent);
 }
 
 } // namespace sb::console

@@ -34,7 +34,7 @@ protected:
 
     void paintEvent(QPaintEvent *) override
     {
-        const Colours &colours = coloursFor(currentPalette());
+        const Colours &colours = currentColours();
         const int keys = style()->styleHint(QStyle::SH_UnderlineShortcut, nullptr, this)
                              ? Qt::TextShowMnemonic
                              : Qt::TextHideMnemonic;

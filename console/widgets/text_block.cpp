@@ -46,7 +46,7 @@ QTextCursor cursorAround(QTextDocument *document, const Sentence::Mark &mark)
 
 QTextCharFormat formatOf(Stress stress, const QString &address)
 {
-    const Colours &colours = coloursFor(currentPalette());
+    const Colours &colours = currentColours();
     QTextCharFormat format;
     if (stress == Stress::Bold || stress == Stress::Alarm)
         format.setFontWeight(QFont::DemiBold);
@@ -145,7 +145,7 @@ void TextBlock::focusLink(qsizetype number)
     m_focusedLink = number >= 0 && number < std::ssize(m_links) ? number : -1;
     QList<ExtraSelection> marked;
     if (m_focusedLink >= 0) {
-        const Colours &colours = coloursFor(currentPalette());
+        const Colours &colours = currentColours();
         marked.append({m_links[static_cast<std::size_t>(number)].range, {}});
         marked.back().format.setBackground(colours.accent);
         marked.back().format.setForeground(colours.accentText);

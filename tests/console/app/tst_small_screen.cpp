@@ -140,7 +140,7 @@ private Q_SLOTS:
         console::Theme theme;
         for (const auto look : {console::LookChoice::Dark, console::LookChoice::Light}) {
             theme.apply(look);
-            const Colours &colours = console::coloursFor(console::currentPalette());
+            const Colours &colours = console::currentColours();
             QLineEdit field;
             field.ensurePolished();
             QCOMPARE(field.palette().color(QPalette::PlaceholderText), colours.muted);

@@ -30,7 +30,7 @@ QColor colourAt(QWidget &widget, const QPoint &place)
 
 QColor accent()
 {
-    return console::coloursFor(console::currentPalette()).accent;
+    return console::currentColours().accent;
 }
 
 /// Searches, and opens the first result that begins with `title`.
@@ -74,7 +74,7 @@ private Q_SLOTS:
         auto *pages = ConsoleFixture::child<QListWidget>(&fixture.window(), u"navigation"_s);
         const QRect page = pages->visualItemRect(pages->currentItem());
         QCOMPARE(colourAt(*pages->viewport(), {page.left() + 3, page.center().y()}),
-                 console::coloursFor(console::currentPalette()).hover);
+                 console::currentColours().hover);
         const QPoint frame(page.center().x(), page.top());
         QVERIFY(colourAt(*pages->viewport(), frame) != accent());
         fixture.window().activateWindow();
