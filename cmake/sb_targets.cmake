@@ -2,6 +2,11 @@
 
 set(SB_OPTIMIZATION -O2 CACHE STRING "How much a release build is optimised")
 
+# Without optimisation, this macro has no effect, and the glibc of many systems warns of it.
+if(NOT SB_OPTIMIZATION STREQUAL "-O0")
+    set(fortify -D_FORTIFY_SOURCE=2)
+endif()
+
 add_library(sb_options INTERFACE)
 target_compile_options(sb_options INTERFACE
     -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor
@@ -11,7 +16,7 @@ target_compile_options(sb_options INTERFACE
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release,RelWithDebInfo>>:-Wno-maybe-uninitialized>
     # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions.
     $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
-    $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} -D_FORTIFY_SOURCE=2 -fstack-protector-strong>
+    $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} ${fortify} -fstack-protector-strong>
     # Builds in different directories produce identical files.
     $<$<CONFIG:Release,RelWithDebInfo>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 if(WIN32)
