@@ -94,10 +94,13 @@ QString ownerOf(const Project &project)
 
 ListRow projectRow(const Project &project)
 {
+    std::vector<Chip> chips;
+    if (!project.isActive())
+        chips.push_back({tr("archived")});
     return {.kind = RowKind::TwoLines,
             .badge = {.icon = u"project"_s, .tone = Tone::Muted},
             .title = oneLine(project.name),
-            .chips = project.isActive() ? std::vector<Chip>() : std::vector<Chip>{{tr("archived")}},
+            .chips = std::move(chips),
             .note = ownerOf(project)};
 }
 
