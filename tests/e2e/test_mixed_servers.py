@@ -160,7 +160,7 @@ class MixedServers(DatabaseTest):
         old = self.start_agent(self.released, self.agent)
         self.wait_until_executed(self.approve(self.submit("db", key_values={"K": "tulip"})))
         body = {"target_provider_type": "file", "target_secret_ref": "db", "justification": "test", "deletes_secret": True}
-        self.assertIn("agent", json.dumps(self.ask(409, "developer", "POST /requests", body)))
+        self.assertIn("No agent of this store can delete", json.dumps(self.ask(409, "developer", "POST /requests", body)))
 
         def replace(running, programs):
             running.terminate()
@@ -172,8 +172,10 @@ class MixedServers(DatabaseTest):
 
         new = replace(old, NEW)
         delete = self.ask(201, "developer", "POST /requests", body)["id"]
-        self.assertIn("browser", self.sbctl("approver", f"request approve {delete}", succeeds=False))
+        for words in (f"request approve {delete}", f"approve {delete} --yes"):
+            self.assertIn("Approve the request in the browser", self.sbctl("approver", words, succeeds=False))
         self.assertEqual(self.status_of(delete), "pending")
+        self.assertEqual(self.sql(f"SELECT count(*) FROM approvals WHERE request_id = '{delete}'"), "0")
 
         old = replace(new, self.released)
         self.ask(200, "approver", f"POST /requests/{delete}/approve", {"deletes_secret": True})
