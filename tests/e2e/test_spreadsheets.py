@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import unittest
+import urllib.request
 from xml.etree import ElementTree
 
 import programs
@@ -34,11 +35,19 @@ class Spreadsheets(programs.ProgramTest):
     def formulas_in(self, rows):
         return [cell.get(TABLE + "formula") for row in rows for cell in row if cell.get(TABLE + "formula")]
 
+    def post(self, path, body, **headers):
+        call = urllib.request.Request(f"{self.url}/api/v1/{path}", json.dumps(body).encode(), {"Content-Type": "application/json", **headers})
+        with urllib.request.urlopen(call, timeout=60) as answer:
+            return json.load(answer)
+
     def fill(self):
         self.start_server()
-        self.log_in("admin", "developer")
+        self.log_in("admin")
+        # sbctl refuses an unknown key with “=”, but the API takes such a key.
+        token = self.post("auth/login", {part: self.people["developer"][part] for part in ("email", "password")})["token"]
+        read = {"target_provider_type": "file", "target_secret_ref": "app/db", "target_keys": ["=1+1"]}
         for text in TEXTS:
-            self.sbctl("developer", "request", "read", "file", "app/db", "--key==1+1", "--justification=" + text)
+            self.post("requests/read", {**read, "justification": text}, Authorization=f"Bearer {token}")
         with open(f"{self.folder}/ready.json", encoding="utf-8") as file:
             database = json.load(file)["database_url"]
         subprocess.run(["psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-d", database, "-c", f"""
