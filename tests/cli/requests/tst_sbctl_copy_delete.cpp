@@ -1,6 +1,8 @@
 // `sbctl copy` and `sbctl delete`, with a real server and a real agent for files.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/programs/agent_process.h"
 #include "tests/support/programs/terminal.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -24,7 +26,10 @@ class TestSbctlCopyDelete : public QObject
                                {u"USER"_s, u"shop"_s},
                                {u"EMPTY"_s, u""_s},
                                {u"PORT"_s, 5432}};
+    const QString m_keyFile = u"{\"key\": \"new\"}\n"_s;
     std::unique_ptr<SbctlFixture> m_fixture;
+
+    SbctlRun admin(const QString &line) { return m_fixture->runLine(m_admin, line); }
 
     SbctlRun developer(const QString &line) { return m_fixture->runLine(m_developer, line); }
 
@@ -103,6 +108,7 @@ private Q_SLOTS:
         for (const char *name : {"shop/db", "shop/old", "shop/older", "shop/grows", "live/db"})
             store(QString::fromUtf8(name), m_values);
         store(u"shop/cache"_s, {{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}});
+        store(u"shop/files"_s, {{u"FILE"_s, m_keyFile}});
         m_fixture->programs.startAgent();
         for (
             const QString &line :
@@ -111,7 +117,7 @@ private Q_SLOTS:
              u"environment set-targets shop/live --target provider_type=file,secret_ref_prefix=live/"_s,
              u"workflow create strict --require-justification yes"_s,
              u"policy create strict --workflow strict --match secret_ref_prefix=strict/"_s})
-            VERIFY_MATCH(m_fixture->runLine(m_admin, line).ending(), u"^0 "_s);
+            VERIFY_MATCH(admin(line).ending(), u"^0 "_s);
         for (const char *name :
              {"shop/db", "shop/many", "shop/cache", "shop/grows", "shop/old", "shop/older"})
             QTRY_VERIFY_WITH_TIMEOUT(!developer(u"show -o json "_s + QString::fromUtf8(name))
@@ -227,8 +233,7 @@ private Q_SLOTS:
     void aRefusedChangeSaysThatTheRevealIsUsedUp()
     {
         const SbctlRun run = copy(u"shop/db strict/db USER"_s, [&] {
-            m_fixture->runLine(m_admin,
-                               u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
+            admin(u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
         });
         VERIFY_MATCH(run.ending(), u"(?s)^1 .*The reveal is used up"_s);
     }
@@ -256,7 +261,7 @@ private Q_SLOTS:
                      u"^2 .*deletes no secret"_s);
         carryOutNewest();
         QCOMPARE(stored(u"shop/old"_s), m_values);
-        const QByteArray report = m_fixture->runLine(m_admin, u"report requests -o csv"_s).out;
+        const QByteArray report = admin(u"report requests -o csv"_s).out;
         QVERIFY2(report.contains("(delete)") && report.contains("(restore)"), report.constData());
     }
 
@@ -285,6 +290,37 @@ private Q_SLOTS:
         VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"), u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
+    }
+
+    /// The last one, because names without a store mean something else beside a second store.
+    void aCopiedKeyReplacesAWholeSecret()
+    {
+        AwsSecretsServer aws;
+        aws.put(u"shop/key"_s, R"({"key": "old", "id": "old"})");
+        const QTemporaryDir directory;
+        const QString identity = directory.filePath(u"identity"_s);
+        VERIFY_MATCH(
+            admin(u"agent create aws --provider aws-sm --store aws --identity-file "_s + identity)
+                .ending(),
+            u"^0 "_s);
+        const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_fixture->server},
+                                  {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
+                                  {u"SB_IDENTITY_FILE"_s, identity},
+                                  {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
+                                  {u"SB_CLUSTER_NAME"_s, u"aws"_s},
+                                  {u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                                  {u"SB_AWS_ENDPOINT"_s, aws.url().toString()},
+                                  {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                                  {u"AWS_SECRET_ACCESS_KEY"_s, u"secret"_s},
+                                  {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
+        QTRY_VERIFY_WITH_TIMEOUT(admin(u"store list -o json"_s).out.contains("aws-sm"), 60'000);
+        VERIFY_MATCH(admin(u"job discover aws-sm --store aws --wait"_s).ending(), u"^0 "_s);
+
+        VERIFY_MATCH(copy(u"cli-site:shop/files aws:shop/key --key FILE --as value --whole-value"_s)
+                         .ending(),
+                     u"(?s)^0 (?!.*looks like)"_s);
+        carryOutNewest();
+        QCOMPARE(aws.content(u"shop/key"_s), m_keyFile.toUtf8());
     }
 };
 
