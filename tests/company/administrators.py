@@ -277,7 +277,11 @@ class MergeStores(Step):
         return 8 if model.is_split else 0
 
     def is_possible(self, model):
-        return model.is_split and model.is_served(model.unnamed.name)
+        if not (model.is_split and model.is_served(model.unnamed.name)):
+            return False
+        # The merge makes the empty name an alias. The server could then no longer notice a stray without a name: see `can_stray`.
+        strays = [agent.stray for agent in model.agents.values() if agent.stray and agent.store is model.unnamed]
+        return not any(stray.store is not model.unnamed and not stray.store_name for stray in strays)
 
     def run(self, company):
         model, store = company.model, company.model.unnamed
