@@ -76,13 +76,16 @@ private:
     std::condition_variable m_arrival;
 };
 
-/// Runs the test in a thread with the loop.
+/// Runs the test in a thread with the loop. That is no QThread, because TSan cannot see the lock
+/// of QThread::wait.
 void inEpollThread(const std::function<void()> &test)
 {
-    const std::unique_ptr<QThread> thread(QThread::create(test));
-    thread->setEventDispatcher(new http::EpollLoop);
-    thread->start();
-    thread->wait();
+    const std::jthread thread([&] {
+        auto *loop = new http::EpollLoop;
+        QThread::currentThread()->setEventDispatcher(loop);
+        QCOMPARE(QAbstractEventDispatcher::instance(), loop);
+        test();
+    });
 }
 
 /// Returns false if nothing has ended the loop within 20 seconds.
