@@ -8,6 +8,7 @@ sb_add_test(tst_web_secrets SOURCES played_store.cpp visitor.cpp web_fixture.cpp
 sb_add_test(tst_web_locked SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_updates SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_invitation SOURCES visitor.cpp LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_visitor SOURCES visitor.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_firefox SOURCES firefox.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS all-only)
 sb_tests_start(sb-agent)
 

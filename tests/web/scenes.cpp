@@ -194,7 +194,7 @@ static void askThroughALink(Visitor &person)
     person.see(u"It is not shown again."_s);
     person.look(u"link"_s);
     const QString link =
-        person.browser.evaluate(u"return document.querySelector('dialog textarea').value"_s)
+        person.browser.evaluate(u"return document.querySelector('dialog textarea')?.value"_s)
             .toString();
     person.startAfresh();
     person.open(link);

@@ -33,12 +33,28 @@ const QString findingsOfAxe = uR"(
     return axe.run({preload: false}).then(({violations}) => violations.flatMap(
         (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html} ${node.failureSummary}`)).join('\n'));)"_s;
 
+/// Until a click has reached the element, no other click has an effect.
+const QString aimAtElement = uR"(
+    const element = arguments[0];
+    window.aim = new AbortController();
+    addEventListener('click', (event) => {
+        if (element.contains(event.target)) return aim.abort();
+        event.preventDefault();
+        event.stopImmediatePropagation();
+    }, {capture: true, signal: aim.signal});)"_s;
+
+/// If the click has led to another document, that has no `aim`.
+const QString hasMissed = uR"(
+    const hasMissed = window.aim?.signal.aborted === false;
+    window.aim?.abort();
+    return hasMissed;)"_s;
+
 void failAt(const QString &message, Visitor::Where where)
 {
     QTest::qFail(qUtf8Printable(message), where.file_name(), static_cast<int>(where.line()));
 }
 
-QJsonObject scriptCall(const QString &script, const QString &argument = {})
+QJsonObject scriptCall(const QString &script, const QJsonValue &argument = QString())
 {
     return {{u"script"_s, QString(prelude + script)}, {u"args"_s, QJsonArray{argument}}};
 }
@@ -102,8 +118,10 @@ QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Wher
     return {};
 }
 
-void Visitor::click(const QJsonValue &element, int clicks)
+bool Visitor::click(const QJsonValue &element, int clicks)
 {
+    if (browser.attempt(u"/execute/sync"_s, scriptCall(aimAtElement, element)).status != 200)
+        return false;
     QJsonArray steps{QJsonObject{{u"type"_s, u"pointerMove"_s},
                                  {u"origin"_s, element},
                                  {u"x"_s, 0},
@@ -113,21 +131,25 @@ void Visitor::click(const QJsonValue &element, int clicks)
         for (const QString &step : {u"pointerDown"_s, u"pointerUp"_s})
             steps.append(QJsonObject{{u"type"_s, step}, {u"button"_s, 0}});
     }
-    // A live update may replace the element at this moment. The next step then tells what is
-    // missing.
+    // The page knows best whether the click has arrived. Both calls fail if it has closed the tab.
     (void)browser.attempt(u"/actions"_s, actionsOf(u"pointer"_s, steps));
+    const Reply reply = browser.attempt(u"/execute/sync"_s, scriptCall(hasMissed));
+    return !reply.object().value("value"_L1).toBool();
 }
 
 void Visitor::press(const QString &label, int clicks, Where where)
 {
-    const QJsonValue element = waitFor(uR"(
+    const QString find = uR"(
         return !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
             [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span, nav span')?.innerText]
-                .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s,
-                                       label, where);
+                .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s;
     inputs += clicks;
-    if (element.isObject())
-        click(element, clicks);
+    for (const QDeadlineTimer end(timeoutMs); !end.hasExpired();) {
+        const QJsonValue element = waitFor(find, label, where);
+        if (!element.isObject() || click(element, clicks))
+            return;
+    }
+    failAt(u"No click reaches “%1”"_s.arg(label), where);
 }
 
 void Visitor::type(const QString &label, const QString &text, Where where)

@@ -21,7 +21,7 @@ public:
     void startAfresh();
     void open(const QString &address);
     /// Clicks the button, link or label in the foremost dialog, or on the page. Waits while
-    /// a part is still loading, which would move it.
+    /// a part is still loading, which would move it. Clicks again if a live update has moved it.
     void press(const QString &label, int clicks = 1, Where where = Where::current());
     /// Replaces the text of the last field with this label. Without one, that has the focus.
     void type(const QString &label, const QString &text, Where where = Where::current());
@@ -52,7 +52,8 @@ public:
 
 private:
     QJsonValue waitFor(const QString &script, const QString &argument, Where where);
-    void click(const QJsonValue &element, int clicks);
+    /// False if the element was moved, replaced or covered. Then nothing was clicked.
+    bool click(const QJsonValue &element, int clicks);
     void devTools(const QString &command, const QJsonObject &parameters = {});
 
     QSize m_screen;
