@@ -96,9 +96,9 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_role_deletion test_upgraded_stores test_waiting_work PROPERTIES LABELS long)
 endif()
 
-# test_mixed_servers builds the last release first.
+# test_mixed_servers and test_released_console build the last release first.
 if(NOT SB_SANITIZE)
-    foreach(test test_rolling_upgrade test_mixed_servers)
+    foreach(test test_rolling_upgrade test_mixed_servers test_released_console)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
         set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")

@@ -1,4 +1,4 @@
-"""The packages and programs of earlier releases, without the console.
+"""The packages and programs of earlier releases. The console is built apart, because few tests need it.
 
 Each release is built from its commit once, and kept in build/released-packages. This needs the history of the repository.
 """
@@ -35,31 +35,48 @@ def skip_without(*versions):
             sys.exit(77)
 
 
-def pack(source, preset, target):
-    """Builds the packages into the directory `target`."""
-    build = f"{source}/build/{preset}"
+def unpack_sources(version, folder):
+    must_run("git", "-C", SOURCE, "archive", "--output", f"{folder}/sources.tar", RELEASES[version].commit)
+    must_run("tar", "--extract", "--directory", folder, "--file", f"{folder}/sources.tar")
+
+
+def build(version, source, target):
+    """Builds a target of the release's sources. Returns the folder of the build."""
+    preset = RELEASES[version].preset
+    folder = f"{source}/build/{preset}"
     # A release may need libraries that today's sources do not, such as Qt Charts.
     must_run(f"{source}/scripts/install-packages")
     # The presets of 0.3.0 to 0.5.0 name this version.
     must_run(f"{SOURCE}/scripts/install-packages", "clang-22")
-    must_run("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
     must_run("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
-    must_run("cmake", "--build", build, "--target", "package_files")
-    must_run("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
-    shutil.rmtree(f"{target}.new/_CPack_Packages")
-    os.rename(f"{target}.new", target)
+    must_run("cmake", "--build", folder, "--target", target)
+    return folder
 
 
 def packages_of(version):
     """Returns the paths of the release's Debian packages."""
-    commit, preset = RELEASES[version]
-    target = f"{CACHE}/{commit}"
+    target = f"{CACHE}/{RELEASES[version].commit}"
     if not os.path.exists(target):
-        with tempfile.TemporaryDirectory(prefix="sb-released-") as folder:
-            must_run("git", "-C", SOURCE, "archive", "--output", f"{folder}/sources.tar", commit)
-            must_run("tar", "--extract", "--directory", folder, "--file", f"{folder}/sources.tar")
-            pack(folder, preset, target)
+        with tempfile.TemporaryDirectory(prefix="sb-released-") as source:
+            unpack_sources(version, source)
+            must_run("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
+            built = build(version, source, "package_files")
+            must_run("cpack", "--config", f"{built}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
+        shutil.rmtree(f"{target}.new/_CPack_Packages")
+        os.rename(f"{target}.new", target)
     return glob.glob(f"{target}/*.deb")
+
+
+def console_of(version):
+    """Returns the path of the release's sb-console."""
+    target = f"{CACHE}/{RELEASES[version].commit}-console"
+    if not os.path.exists(target):
+        os.makedirs(f"{target}.new", exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix="sb-released-") as source:
+            unpack_sources(version, source)
+            shutil.copy(f"{build(version, source, 'sb-console')}/bin/sb-console", f"{target}.new")
+        os.rename(f"{target}.new", target)
+    return f"{target}/sb-console"
 
 
 def programs_of(version):

@@ -1,0 +1,30 @@
+#!/usr/bin/python3
+"""The console of the last release works with today's server.
+
+The tests of that release know its windows and keys, so they drive it. Its sbctl and agent take part too.
+"""
+
+import os
+import subprocess
+import tempfile
+import unittest
+
+from released.builds import LAST_RELEASE, console_of, programs_of, skip_without, unpack_sources
+
+
+class ReleasedConsole(unittest.TestCase):
+    def test_it_passes_the_tests_of_its_release(self):
+        released = programs_of(LAST_RELEASE)
+        programs = (f"{os.environ['SB_BINARY_DIR']}/sb-server", console_of(LAST_RELEASE), f"{released}/sbctl", f"{released}/sb-agent")
+        with tempfile.TemporaryDirectory() as sources, tempfile.TemporaryDirectory() as mixed:
+            unpack_sources(LAST_RELEASE, sources)
+            for program in programs:
+                os.symlink(program, f"{mixed}/{os.path.basename(program)}")
+            for test in ("test_first_start", "test_console_keys"):
+                with self.subTest(test):
+                    subprocess.run([f"{sources}/tests/e2e/{test}.py"], env=os.environ | {"SB_BINARY_DIR": mixed}, check=True)
+
+
+if __name__ == "__main__":
+    skip_without(LAST_RELEASE)
+    unittest.main()
