@@ -9,13 +9,14 @@ import subprocess
 import tempfile
 import unittest
 
-from released.builds import LAST_RELEASE, console_of, programs_of, skip_without, unpack_sources
+from released.builds import LAST_RELEASE, console_of, skip_without, unpack_sources
+from released_server import NEW, built_release
 
 
 class ReleasedConsole(unittest.TestCase):
     def test_it_passes_the_tests_of_its_release(self):
-        released = programs_of(LAST_RELEASE)
-        programs = (f"{os.environ['SB_BINARY_DIR']}/sb-server", console_of(LAST_RELEASE), f"{released}/sbctl", f"{released}/sb-agent")
+        released = built_release()
+        programs = (f"{NEW}/sb-server", console_of(LAST_RELEASE), f"{released}/sbctl", f"{released}/sb-agent")
         with tempfile.TemporaryDirectory() as sources, tempfile.TemporaryDirectory() as mixed:
             unpack_sources(LAST_RELEASE, sources)
             for program in programs:

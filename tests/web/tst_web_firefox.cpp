@@ -43,19 +43,27 @@ class TestWebFirefox : public QObject
 
     void see(const QString &text) { waitFor(u"front.innerText.includes(wanted)"_s, text); }
 
-    void press(const QString &label)
+    /// Sends a command for what the expression gives. A live update may replace that element first.
+    void actOn(const QString &expression, const QString &wanted, const QString &command,
+               QJsonObject parameters = {})
     {
-        const QString id = waitFor(
-            u"!front.querySelector('[aria-busy=true]') && named('button, a, summary, label')"_s,
-            label);
-        m_firefox.attempt(u"WebDriver:ElementClick"_s, {{u"id"_s, id}});
+        for (int tries = 0; tries < 4; ++tries) {
+            parameters.insert(u"id"_s, waitFor(expression, wanted));
+            if (QTest::currentTestFailed() || !m_firefox.attempt(command, parameters).isUndefined())
+                return;
+        }
+        QFAIL(qUtf8Printable(u"%1 fails for %2 (%3)"_s.arg(command, expression, wanted)));
     }
 
-    /// Sends keys to what the expression gives.
+    void press(const QString &label)
+    {
+        actOn(u"!front.querySelector('[aria-busy=true]') && named('button, a, summary, label')"_s,
+              label, u"WebDriver:ElementClick"_s);
+    }
+
     void send(const QString &expression, const QString &wanted, const QString &keys)
     {
-        m_firefox.attempt(u"WebDriver:ElementSendKeys"_s,
-                          {{u"id"_s, waitFor(expression, wanted)}, {u"text"_s, keys}});
+        actOn(expression, wanted, u"WebDriver:ElementSendKeys"_s, {{u"text"_s, keys}});
     }
 
     void type(const QString &label, const QString &text)

@@ -15,6 +15,8 @@ namespace {
 
 // A server with a sanitizer takes many times as long for a long list.
 constexpr int timeoutMs = isSanitized ? 120'000 : 30'000;
+// A page that lets more clicks miss would annoy a person too.
+constexpr int maxClickTries = 4;
 
 const QString prelude = uR"(
     const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;
@@ -36,6 +38,7 @@ const QString findingsOfAxe = uR"(
 /// Until a click has reached the element, no other click has an effect.
 const QString aimAtElement = uR"(
     const element = arguments[0];
+    window.aim?.abort();
     window.aim = new AbortController();
     addEventListener('click', (event) => {
         if (element.contains(event.target)) return aim.abort();
@@ -144,10 +147,11 @@ void Visitor::press(const QString &label, int clicks, Where where)
             [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span, nav span')?.innerText]
                 .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s;
     inputs += clicks;
-    for (const QDeadlineTimer end(timeoutMs); !end.hasExpired();) {
+    for (int tries = 0; tries < maxClickTries; ++tries) {
         const QJsonValue element = waitFor(find, label, where);
         if (!element.isObject() || click(element, clicks))
             return;
+        qInfo("A click has missed “%s”", qUtf8Printable(label));
     }
     failAt(u"No click reaches “%1”"_s.arg(label), where);
 }
