@@ -171,6 +171,7 @@ std::vector<QRect> Bar::places() const
             found.emplace_back();
             continue;
         }
+        // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): `left` includes the count of this segment
         const auto share = static_cast<int>(qint64(room) * segment.count / left);
         found.emplace_back(x, 0, least + share, scaled(heightOfBar));
         x += least + share + gapInBar;

@@ -259,6 +259,7 @@ void CardLineView::addCells(QBoxLayout &layout)
                          cell.check == Cell::Check::No ? TextRole::Muted : TextRole::Body,
                          [this, at] { return m_line.cells[at].text; }),
                 1);
+        // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): only a line without cells has no columns
         grid->addWidget(frame, static_cast<int>(at) / columns, static_cast<int>(at) % columns);
     }
     layout.addLayout(grid, 1);

@@ -140,6 +140,7 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
     const bool goesBack = name.isEmpty() && agent.typesNeedingName.contains(type) && one.own &&
                           !one.own->isServing && !had.isEmpty();
     if (one.own && !goesBack)
+        // NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): `own` is set only with `store`
         return isDisplaced(one, wanted) ? displacedNameNote(type, name, one.store->name)
                                         : QString();
     if (!had.isEmpty())
