@@ -96,12 +96,11 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_role_deletion test_upgraded_stores test_waiting_work PROPERTIES LABELS long)
 endif()
 
+# test_mixed_servers builds the last release first.
 if(NOT SB_SANITIZE)
-    foreach(test test_rolling_upgrade test_mixed_servers test_released_console)
+    foreach(test test_rolling_upgrade test_mixed_servers)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
         set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
     endforeach()
-    # The first of these builds the last release into a folder that both use.
-    set_tests_properties(test_mixed_servers test_released_console PROPERTIES RESOURCE_LOCK released_builds)
 endif()

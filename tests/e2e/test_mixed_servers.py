@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The programs of the last release beside today's: its server is shut out by the migration, and its sbctl and agent keep working."""
+"""The programs of the last release beside today's: its server is shut out by the migration, and the others keep working."""
 
 import collections
 import hashlib
@@ -8,10 +8,12 @@ import json
 import os
 import re
 import subprocess
+import tempfile
 import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+from released.builds import LAST_RELEASE, console_of, unpack_sources
 from released_server import NEW, PASSWORD, DatabaseTest, built_release, call, wait_for
 
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
@@ -209,6 +211,20 @@ class MixedServers(DatabaseTest):
         self.sbctl("admin", "grant add developer@example.org auditor --until 1d")
         self.assertIn("ends_at", self.sbctl("admin", "-o json grant list"))
         self.assertIn('"request_id"', self.sbctl("admin", "audit export"))
+
+
+class ReleasedConsole(unittest.TestCase):
+    def test_the_old_console_works_with_the_new_server(self):
+        """The tests of its release know its windows and keys, so they drive it."""
+        released = built_release()
+        programs = (f"{NEW}/sb-server", console_of(LAST_RELEASE), f"{released}/sbctl", f"{released}/sb-agent")
+        with tempfile.TemporaryDirectory() as sources, tempfile.TemporaryDirectory() as mixed:
+            unpack_sources(LAST_RELEASE, sources)
+            for program in programs:
+                os.symlink(os.path.abspath(program), f"{mixed}/{os.path.basename(program)}")
+            for test in ("test_first_start", "test_console_keys"):
+                with self.subTest(test):
+                    subprocess.run([f"{sources}/tests/e2e/{test}.py"], env=os.environ | {"SB_BINARY_DIR": mixed}, check=True)
 
 
 if __name__ == "__main__":
