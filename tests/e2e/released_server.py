@@ -92,7 +92,7 @@ class DatabaseTest(unittest.TestCase):
                      WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND udt_name = 'timestamptz' GROUP BY table_name \\gexec""")
 
     def url(self, role):
-        return f"postgresql://{role}@/{self.database}?host={self.host}"
+        return f"postgresql://{role}@/{self.database}?connect_timeout=60&host={self.host}"
 
     def run_server(self, programs, *arguments, typed=None):
         """Returns its output."""

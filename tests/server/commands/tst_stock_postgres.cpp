@@ -230,7 +230,7 @@ void TestStockPostgres::aManagedPostgresNeedsNoSuperuser()
                        "CREATE ROLE cloud_admin; CREATE ROLE installer LOGIN CREATEROLE "
                        "CREATEDB PASSWORD 'pw' IN ROLE cloud_admin");
     const auto urlOf = [&](const QString &role, const QString &database) {
-        return u"postgresql://%1:pw@127.0.0.1:%2/%3"_s.arg(role)
+        return u"postgresql://%1:pw@127.0.0.1:%2/%3?connect_timeout=60"_s.arg(role)
             .arg(m_cluster->port())
             .arg(database);
     };
