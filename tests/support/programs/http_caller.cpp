@@ -1,6 +1,7 @@
 #include "tests/support/programs/http_caller.h"
 
 #include "shared/client/await.h"
+#include "tests/support/sanitized.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -48,7 +49,7 @@ client::HttpRequest HttpCaller::requestOf(const Call &call) const
                                 .url = QUrl(m_server.toString() + call.path, QUrl::StrictMode),
                                 .headers = call.headers,
                                 .body = call.body};
-    request.timeout = std::chrono::minutes(5);
+    request.timeout = std::chrono::minutes(isSanitized ? 15 : 5);
     return request;
 }
 
