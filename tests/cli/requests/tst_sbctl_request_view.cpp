@@ -48,6 +48,9 @@ private:
         piped(u"developer"_s, u"request watch "_s + id);
     }
 
+    /// An emergency needs a login of the last five minutes. The earlier tests can take longer.
+    void logInForEmergency(const QString &person) { m_fixture->login(person); }
+
     SbctlRun tried(const QString &person, const QString &command)
     {
         return m_fixture->run(person, command.split(u' '));
@@ -331,6 +334,7 @@ private Q_SLOTS:
         const QString id = submit(u"patch file night/key --generate KEY"_s);
         QVERIFY(m_fixture->run(developer, u"request emergency  --reason outage"_s.split(u' '))
                     .error.contains("is empty"));
+        logInForEmergency(developer);
         QVERIFY(seen(developer, u"request emergency %1 --reason outage --yes"_s.arg(id))
                     .contains("must review it"));
         piped(developer, u"request watch "_s + id);
@@ -375,6 +379,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                 .error;
         QVERIFY2(several.contains(duration) && several.contains("OLD (remove)"),
                  several.constData());
+        logInForEmergency(approver);
         for (const QString &words :
              {u"request approve "_s, u"request emergency --reason down "_s}) {
             const QByteArray said = seen(approver, words + read() + u" --yes"_s);
