@@ -52,9 +52,14 @@ struct AgentFixture
     [[nodiscard]] JobEnd endOf(const QUuid &job) const
     {
         const bool isOver = QTest::qWaitFor([&] { return plane.endOf(job).has_value(); }, 60'000);
-        return isOver ? *plane.endOf(job)
-                      : JobEnd{.status = QStringLiteral("none"),
-                               .error = QString::fromUtf8(agent->output())};
+        if (isOver)
+            return *plane.endOf(job);
+        qWarning("the job %s is %s", qPrintable(job.toString(QUuid::WithoutBraces)),
+                 plane.isClaimed(job) ? "claimed" : "not claimed");
+        // Qt Test cuts a long message.
+        for (const QByteArray &line : agent->output().split('\n'))
+            qWarning("%s", line.constData());
+        return {.status = QStringLiteral("none"), .error = QString::fromUtf8(agent->output())};
     }
 
     ScriptedControlPlane plane;

@@ -20,6 +20,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTest>
@@ -484,6 +485,30 @@ private:
     }
 
 private Q_SLOTS:
+
+    /// The scripted server ends no lease by itself. A job that it gave to a killed agent would stay
+    /// there.
+    void theLastClaimOfAKilledAgentLapsesToo()
+    {
+        ScriptedControlPlane plane;
+        const QUuid job = plane.addRead(u"file"_s, u"db"_s, {});
+        const QByteArray claim =
+            "POST /api/v1/agents/" + plane.agentId().toByteArray(QUuid::WithoutBraces) +
+            "/jobs/claim HTTP/1.1\r\nX-Agent-Secret: " + plane.agentSecret() + "\r\n\r\n";
+        const auto send = [&] {
+            QTcpSocket agent;
+            agent.connectToHost(plane.url().host(), static_cast<quint16>(plane.url().port()));
+            return agent.waitForConnected() && agent.write(claim) > 0 && agent.flush();
+        };
+        for (int round = 0; round < 20; ++round) {
+            QVERIFY(send());
+            plane.lapse();
+            QTest::qWait(10);
+            QVERIFY(!plane.isClaimed(job));
+        }
+        QVERIFY(send());
+        QTRY_VERIFY(plane.isClaimed(job));
+    }
 
     void eachPatchTakesEffectOnce_data() { addSeeds(); }
 

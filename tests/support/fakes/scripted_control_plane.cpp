@@ -164,6 +164,8 @@ void ScriptedControlPlane::takeAway(const QUuid &job)
 
 void ScriptedControlPlane::lapse()
 {
+    // The last claim of a killed agent can still be on its way.
+    m_server->dropConnections();
     const std::scoped_lock lock(m_mutex);
     for (auto &[id, job] : m_jobs) {
         if (job.end || job.claimId.isNull())

@@ -74,7 +74,7 @@ public:
     [[nodiscard]] int count(QByteArrayView suffix) const;
     /// Gives the claim to another agent.
     void takeAway(const QUuid &job);
-    /// Ends all claims, as if their leases had lapsed. The jobs return to the queue.
+    /// Ends all connections and claims, as if the leases had lapsed. The jobs return to the queue.
     void lapse();
     /// Returns what the agent has recorded for the job before a write that is not settled.
     [[nodiscard]] std::optional<QJsonObject> recordOf(const QUuid &job) const;

@@ -96,6 +96,13 @@ public:
     void close()
     {
         m_server->close();
+        dropConnections();
+    }
+
+    void dropConnections()
+    {
+        // Accepts those that wait in the kernel.
+        m_server->waitForNewConnection();
         for (QTcpSocket *socket : m_server->findChildren<QTcpSocket *>())
             socket->abort();
     }
@@ -159,6 +166,11 @@ std::vector<ScriptedRequest> ScriptedHttpServer::requests() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_requests;
+}
+
+void ScriptedHttpServer::dropConnections()
+{
+    m_thread.run([this] { m_listener->dropConnections(); });
 }
 
 void ScriptedHttpServer::goAway()

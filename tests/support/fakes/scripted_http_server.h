@@ -54,6 +54,8 @@ public:
     /// Returns the URL without a slash at the end.
     [[nodiscard]] QUrl url() const;
     [[nodiscard]] std::vector<ScriptedRequest> requests() const;
+    /// Closes all connections. Afterwards, no request that was sent before reaches the handler.
+    void dropConnections();
     /// Closes the port and all connections, like a server during a restart.
     void goAway();
     /// Listens on the same port again, optionally with another certificate.
