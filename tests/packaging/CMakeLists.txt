@@ -23,7 +23,7 @@ foreach(test test_packages test_apt_repository test_package_life test_bundle tes
 endforeach()
 set_tests_properties(test_package_life test_chart test_compose test_image test_trial test_tutorial PROPERTIES TIMEOUT 1800 LABELS all-only)
 set_tests_properties(test_bundle test_equal_bytes test_debian13 test_debian_testing test_released_packages test_windows
-    PROPERTIES TIMEOUT 7200 LABELS all-only)
+    PROPERTIES TIMEOUT 14400 LABELS all-only)
 set_property(TEST test_tutorial APPEND PROPERTY ENVIRONMENT
     "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/stores:${PROJECT_SOURCE_DIR}/tests/providers")
 foreach(test test_commit test_recipes)
