@@ -35,10 +35,12 @@ class Audit(DailyUse):
         self.assertEqual([row["type"] for row in self.rows_of("requests.csv") if row["revealed_at"]], ["read"])
 
         self.follow_section("audit", "Export", "ana")
+        self.sbctl("ben", "reject", waiting, "--reason", "Not today", "--yes")
+        # This export waits for events that are held back.
+        whole = [json.loads(line) for line in self.sbctl("ana", "audit", "export").splitlines()]
+        self.type(recipes_of("audit", "Export")[0].commands.splitlines()[1], "ana")
         with open(f"{self.desk}/audit.ndjson", encoding="utf-8") as file:
-            events = [json.loads(line) for line in file]
-        continued = self.sbctl("ana", "audit", "export", "--cursor", events[-2]["position"])
-        self.assertEqual(json.loads(continued.splitlines()[0]), events[-1])
+            self.assertEqual([json.loads(line) for line in file][:len(whole)], whole)
         self.follow(recipes_of("audit", "Keep a copy")[0], "ana")
 
 
