@@ -351,12 +351,15 @@ private Q_SLOTS:
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY2(shows(inbox, u"table"_s), qPrintable(inbox->panel().filter().table().problem()));
         QSignalSpy notices(inbox, &console::Page::noticeRaised);
+        console::TableModel &table = inbox->panel().filter().table();
         const auto refreshWith = [&](int status, const QByteArray &body) {
-            const int before = broker.count(lists + '?');
+            using State = console::TableModel::State;
             broker.answer(lists + '?', {.status = status, .body = body});
+            // Otherwise, a repeated fault would change nothing that the test can wait for.
+            table.beginLoading();
             inbox->refresh();
-            QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(lists + '?') > before; }));
-            QTest::qWait(100);
+            const State expected = status == 200 ? State::Ready : State::Failed;
+            QVERIFY(ConsoleFixture::waitFor([&] { return table.state() == expected; }));
         };
         refreshWith(500, "{}");
         refreshWith(500, "{}");
