@@ -20,6 +20,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QSet>
 #include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
@@ -484,6 +485,15 @@ private:
         return effects;
     }
 
+    struct JobCounts
+    {
+        int succeeded = 0;
+        int failed = 0;
+    };
+
+    /// By provider, over all seeds.
+    std::map<QString, JobCounts> m_jobsOfKilledAgents;
+
 private Q_SLOTS:
 
     /// The scripted server ends no lease by itself. A job that it gave to a killed agent would stay
@@ -640,6 +650,7 @@ private Q_SLOTS:
                                                      {u"generate"_s, QJsonObject{{key, wanted}}}});
         }
         std::mt19937 random(seed);
+        QSet<QString> killedInWrite;
         for (int kill = 0; kill < kills; ++kill) {
             fixture.start();
             (void)fixture.agent->probes();
@@ -647,28 +658,44 @@ private Q_SLOTS:
             ::kill(static_cast<pid_t>(fixture.agent->pid()), SIGKILL);
             QCOMPARE(fixture.agent->exitCode(), -1);
             fixture.plane.lapse();
+            for (const auto &[key, job] : jobOfKey) {
+                if (!fixture.plane.endOf(job) && fixture.plane.recordOf(job))
+                    killedInWrite.insert(key);
+            }
         }
         fixture.start();
         std::map<QString, JobEnd> ends;
         for (const auto &[key, job] : jobOfKey)
             ends[key] = fixture.endOf(job);
         const QMap<QString, int> effects = effectsIn(*store, refs);
-        QStringList unknown;
+        JobCounts &counts = m_jobsOfKilledAgents[provider];
         for (const auto &[key, end] : ends) {
             const QByteArray told = (key + u' ' + end.status + u' ' + end.error).toUtf8();
             QVERIFY2(end.status != "none"_L1, told.constData());
             // Kubernetes does not tell the version once another client has written.
             const bool isToldItsVersion =
                 provider == "kubernetes"_L1 || !end.versionAfter.isEmpty();
-            if (end.status == "succeeded"_L1)
+            if (end.status == "succeeded"_L1) {
                 QVERIFY2(effects.value(key) == 1 && isToldItsVersion, told.constData());
-            else
+                ++counts.succeeded;
+            } else {
                 QVERIFY2(effects.value(key) <= (end.wroteNothing ? 0 : 1), told.constData());
-            if (end.status == "failed"_L1)
-                unknown.append(u"%1 (%2 effects): %3"_s.arg(
-                    key, QString::number(effects.value(key)), end.error));
+                // In AWS, a lost response is enough to hide the outcome.
+                QVERIFY2(killedInWrite.contains(key) || provider == "aws-sm"_L1, told.constData());
+                ++counts.failed;
+            }
         }
-        QVERIFY2(unknown.size() < jobs / 2, qPrintable(unknown.join(u'\n')));
+    }
+
+    /// Most jobs must survive the kills. Chance decides how many writes a kill meets, so the seeds
+    /// count together.
+    void cleanupTestCase()
+    {
+        for (const auto &[provider, counts] : m_jobsOfKilledAgents) {
+            qInfo("%s: %d jobs succeeded, %d failed", qPrintable(provider), counts.succeeded,
+                  counts.failed);
+            QVERIFY(counts.succeeded > counts.failed);
+        }
     }
 };
 
