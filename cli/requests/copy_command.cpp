@@ -12,6 +12,7 @@
 #include "cli/requests/submit_commands.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/inventory_api.h"
