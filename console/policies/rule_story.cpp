@@ -1,5 +1,6 @@
 #include "console/policies/rule_story.h"
 
+#include "console/style/time_text.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/workflow_text.h"
 #include "shared/core/uuid_text.h"
