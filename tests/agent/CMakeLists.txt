@@ -22,6 +22,6 @@ foreach(test tst_agent_aws tst_agent_azure tst_agent_delete tst_agent_discovery 
 endforeach()
 set_tests_properties(tst_agent_life PROPERTIES LABELS slow)
 # Its long form has 360 rows, each of which waits for some seconds. So it starts first.
-sb_add_test(tst_agent_effects LIBS sb_test_peers SOURCES agent_fixture.h TIMEOUT 2400)
+sb_add_test(tst_agent_effects LIBS sb_test_peers SOURCES agent_fixture.h faulty_stores.cpp TIMEOUT 2400)
 add_dependencies(tst_agent_effects sb-agent)
 set_tests_properties(tst_agent_effects PROPERTIES COST 600)
