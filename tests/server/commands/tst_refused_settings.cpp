@@ -67,7 +67,7 @@ void TestRefusedSettings::anotherStartIsWorthIt_data()
                         const QByteArray &told) {
         QTest::newRow(name) << changed << exitCode << told;
     };
-    row("PIN", {{u"SB_KMS_PKCS11_PIN"_s, u"4321"_s}}, 78, "SB_KMS_PKCS11_PIN");
+    row("PIN", {{u"SB_KMS_PKCS11_PIN"_s, u"canary-pin"_s}}, 78, "SB_KMS_PKCS11_PIN");
     row("first admin",
         {{u"SB_BOOTSTRAP_ADMIN_USER_ID"_s, u"6e0a6a8e-3c0f-4c0e-9d0a-000000000001"_s}}, 78,
         "SB_BOOTSTRAP_ADMIN_USER_ID");
@@ -103,7 +103,7 @@ void TestRefusedSettings::anotherStartIsWorthIt()
     const Ended ended = runServer({u"serve"_s}, with(changed));
     QVERIFY2(ended.exitCode == exitCode, ended.error.constData());
     QVERIFY2(ended.error.contains(told), ended.error.constData());
-    QVERIFY(!ended.error.contains("4321"));
+    QVERIFY2(!ended.error.contains("canary-pin"), ended.error.constData());
 }
 
 /// The HSM reports that it cannot decrypt any key.

@@ -135,7 +135,7 @@ void TestKmsFaults::nothingIsLost()
     QTRY_COMPARE(fixture.http->send({.path = u"/readyz"_s}).status, 200);
 
     // Creates and claims a patch, but does not fetch its value yet.
-    const QString patch = fixture.submitPatch(R"({"K":"4711"})");
+    const QString patch = fixture.submitPatch(R"({"K":"canary"})");
     fixture.approve(patch);
     const Reply claim = fixture.asAgent(m_agent, "POST", u"/jobs/claim"_s, "{}");
     QCOMPARE(claim.status, 200);
@@ -149,7 +149,7 @@ void TestKmsFaults::nothingIsLost()
     QCOMPARE(fetched.status, 503);
     QCOMPARE(fetched.error(), u"unavailable"_s);
     QVERIFY(!fetched.header("retry-after").isEmpty());
-    QVERIFY(!fetched.body.contains("4711") && !fetched.body.contains("s.token") &&
+    QVERIFY(!fetched.body.contains("canary") && !fetched.body.contains("s.token") &&
             !fetched.body.contains("127.0.0.1"));
     const QByteArray itsRow = "secret_wraps WHERE id = '" + wrap.toLatin1() + "' AND ";
     QCOMPARE(fixture.count(itsRow + "(consumed_at IS NOT NULL OR shredded_at IS NOT NULL)"), 0);
@@ -178,7 +178,7 @@ void TestKmsFaults::nothingIsLost()
             [&] { return (again = fixture.asAgent(m_agent, "GET", fetch)).status == 200; }, 15'000),
         again.body.constData());
     QCOMPARE(QByteArray::fromBase64(again.object().value("value"_L1).toString().toLatin1()),
-             "4711"_ba);
+             "canary"_ba);
     QCOMPARE(fixture.count(itsRow + "consumed_at IS NOT NULL"), 1);
     const QString job = claim.object().value("id"_L1).toString();
     QCOMPARE(
