@@ -1,4 +1,4 @@
-// Stores of every type that fail at random in the middle of a call, and have other writers.
+// A store of each type that disturbs the agent at random, with faults, other writers or a lock.
 #pragma once
 
 #include <map>
