@@ -22,9 +22,13 @@ cmake_dependent_option(SB_BUILD_TESTS "Build the tests" ON "NOT left_out" OFF)
 cmake_dependent_option(SB_BUILD_BENCHMARKS "Build the benchmarks" ON "NOT left_out" OFF)
 set(SB_SANITIZE "" CACHE STRING "Sanitizers for the whole build, e.g. address,undefined or thread")
 
+# Only the preset quick turns it on: packages, and the test that two builds are equal, must really compile.
+option(SB_USE_CCACHE "Compile through ccache, if it is installed" OFF)
 find_program(SB_CCACHE ccache)
-if(SB_CCACHE)
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${SB_CCACHE})
+if(SB_USE_CCACHE AND SB_CCACHE)
+    # Without these settings and flags, ccache stores nothing that uses a precompiled header.
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${SB_CCACHE})
+    add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>" $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network)

@@ -56,9 +56,8 @@ add_library(sb_precompiled STATIC cmake/precompiled.cpp)
 target_link_libraries(sb_precompiled PRIVATE sb_options Qt6::Core tl::expected)
 target_precompile_headers(sb_precompiled PRIVATE cmake/precompiled.h)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # ccache needs the first option to store results of compilations with a precompiled header. The other one lets the compiler use up to
-    # 1 GB of memory before it searches for garbage, which takes a tenth of its time.
-    target_compile_options(sb_options INTERFACE -fpch-preprocess "SHELL:--param ggc-min-heapsize=1000000")
+    # The compiler may use up to 1 GB of memory before it searches for garbage, which takes a tenth of its time.
+    target_compile_options(sb_options INTERFACE "SHELL:--param ggc-min-heapsize=1000000")
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # Programs use the precompiled header of the libraries. Clang and g++ 13 or later accept it only with the same -fPIC.

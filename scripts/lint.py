@@ -30,7 +30,7 @@ DEFINITIONS = re.compile(
     re.MULTILINE)
 FINDING = re.compile(r"^(?P<file>/[^:\n]+):(?P<line>\d+):(?P<rest>\d+: (?P<kind>error|warning|note): .*)$")
 # Only g++ checks for shadowed names here. In a batch, Clang would report the constants of other files.
-NOT_FOR_CLANG = {"-Werror", "-fpch-preprocess", "-Wshadow"}
+NOT_FOR_CLANG = {"-Werror", "-Wshadow"}
 # The full depth of the analyzer takes three times as long as everything else.
 SHALLOW = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 # g++ may use 2 GB before it searches for garbage.
