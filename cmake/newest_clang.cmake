@@ -1,5 +1,17 @@
-# Chooses the newest installed Clang, which builds in half the time of g++. Without one, CMake takes the system's compiler.
+# Chooses the newest Clang that works here. It builds in half the time of g++. Without one, CMake takes the system's compiler.
 # The variable CXX and -DCMAKE_CXX_COMPILER override the choice.
+
+# Clang takes the C++ library of the newest GCC that it finds, even if only parts of that GCC are installed.
+function(sb_can_link result compiler)
+    set(program ${CMAKE_BINARY_DIR}/CMakeFiles/can_link)
+    file(WRITE ${program}.cpp "#include <new>\nint main() {}\n")
+    execute_process(COMMAND ${compiler} ${program}.cpp -o ${program} RESULT_VARIABLE failure ERROR_VARIABLE reason)
+    if(failure)
+        message(STATUS "${compiler} is not used, because it cannot build an empty program: ${reason}")
+        set(${result} FALSE PARENT_SCOPE)
+    endif()
+endfunction()
+
 if(NOT DEFINED ENV{CXX} AND NOT CMAKE_CXX_COMPILER)
     set(clang_names)
     # Versions before 16 lack parts of C++20 that the sources use.
@@ -10,7 +22,7 @@ if(NOT DEFINED ENV{CXX} AND NOT CMAKE_CXX_COMPILER)
     if(NOT EXISTS /etc/debian_version)
         list(APPEND clang_names clang++)
     endif()
-    find_program(SB_CLANG NAMES ${clang_names})
+    find_program(SB_CLANG NAMES ${clang_names} VALIDATOR sb_can_link)
     if(SB_CLANG)
         set(CMAKE_CXX_COMPILER ${SB_CLANG})
     endif()

@@ -13,10 +13,12 @@ else()
     # systemd's unit directory is below /lib up to Debian 12, and below /usr/lib in later releases. Both
     # are the same directory.
     pkg_get_variable(unit_dir systemd systemdsystemunitdir)
-    if(NOT unit_dir)
-        set(unit_dir /usr/lib/systemd/system)
+    if(unit_dir)
+        set(SB_UNIT_DIR ${unit_dir} CACHE PATH "Where systemd looks for the units of packages")
+    elseif(NOT SB_UNIT_DIR)
+        # Not cached, because the scripts install systemd only once they need it.
+        set(SB_UNIT_DIR /usr/lib/systemd/system)
     endif()
-    set(SB_UNIT_DIR ${unit_dir} CACHE PATH "Where systemd looks for the units of packages")
     set(zsh_dir share/zsh/vendor-completions)
 endif()
 set(generate ${CMAKE_CURRENT_SOURCE_DIR}/generate)

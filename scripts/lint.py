@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
+"""Runs clang-tidy on sources in batches: lint.py --jobs N --build DIR [--no-analyzer] FILE…
 
 clang-tidy spends several seconds on the headers of any file. Many files are therefore checked as
 one text. Findings are reported with the name and line of the original file. Files of different
@@ -213,7 +213,8 @@ class Linter:
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--no-analyzer", action="store_true", help="leave out the static analyzer, which takes minutes for some files")
-    parser.add_argument("build")
+    parser.add_argument("--jobs", type=int, required=True)
+    parser.add_argument("--build", required=True)
     parser.add_argument("files", nargs="+")
     given = parser.parse_args()
     build, wanted = os.path.abspath(given.build), {os.path.abspath(file) for file in given.files}
@@ -233,7 +234,7 @@ def main():
 
     linter = Linter(build, root, ["--checks=-clang-analyzer-*"] if given.no_analyzer else [])
     seen, checked = set(), 0
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    with concurrent.futures.ThreadPoolExecutor(given.jobs) as pool:
         runs = {pool.submit(linter.run, *batch): batch[-1] for batch in work}
         for run in concurrent.futures.as_completed(runs):
             for finding in run.result():

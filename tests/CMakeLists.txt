@@ -1,5 +1,6 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets Svg)
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
+include(${PROJECT_SOURCE_DIR}/cmake/sb_tests.cmake)
 
 # Code of tests runs once, so its optimisation would take longer than it saves.
 # Qt6::Test defines macros with the directory of each test. They are removed, so that folders can share a precompiled header.
@@ -20,10 +21,7 @@ add_library(sb_console_test_precompiled STATIC ${PROJECT_SOURCE_DIR}/cmake/preco
 target_link_libraries(sb_console_test_precompiled PRIVATE sb_options Qt6::Widgets Qt6::Svg sb_test_options Qt6::Network tl::expected)
 target_precompile_headers(sb_console_test_precompiled PRIVATE console/precompiled.h)
 
-# sb_apply_labels reads it.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/invariants.md)
-
-# ctest starts the tests in this order, after those labelled long or slow. The short ones come last, so that no core waits at the end.
+# ctest starts the tests in this order, after those labelled long. The short ones come last, so that no core waits at the end.
 foreach(folder support e2e company console cli web agent server shared architecture packaging clients stores providers)
     add_subdirectory(${folder})
 endforeach()

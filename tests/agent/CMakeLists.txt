@@ -20,7 +20,6 @@ foreach(test tst_agent_aws tst_agent_azure tst_agent_delete tst_agent_discovery 
     sb_add_test(${test} LIBS sb_test_peers SOURCES agent_fixture.h)
     add_dependencies(${test} sb-agent)
 endforeach()
-set_tests_properties(tst_agent_life PROPERTIES LABELS slow)
 # Its long form has 360 rows, each of which waits for some seconds. So it starts first.
 sb_add_test(tst_agent_effects LIBS sb_test_peers SOURCES agent_fixture.h faulty_stores.cpp TIMEOUT 2400)
 add_dependencies(tst_agent_effects sb-agent)

@@ -49,7 +49,8 @@ private Q_SLOTS:
     void linksLeadSomewhere_data()
     {
         QTest::addColumn<QString>("page");
-        for (const QString &page : {u"README.md"_s, u"CONTRIBUTING.md"_s, u"SECURITY.md"_s})
+        for (const QString &page : {u"README.md"_s, u"CONTRIBUTING.md"_s, u"SECURITY.md"_s,
+                                    u"tests/README.md"_s, u"tests/company/README.md"_s})
             QTest::newRow(qPrintable(page)) << page;
         const QStringList pages =
             QDir(sourceRoot() + u"/docs"_s).entryList({u"*.md"_s}, QDir::Files);
@@ -83,6 +84,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("page");
         QTest::newRow("CONTRIBUTING.md") << u"CONTRIBUTING.md"_s;
+        QTest::newRow("tests/README.md") << u"tests/README.md"_s;
         QTest::newRow("docs/architecture.md") << u"docs/architecture.md"_s;
     }
 
@@ -122,7 +124,7 @@ private Q_SLOTS:
             QVERIFY2(index.contains(u"]("_s + page + u')'), qPrintable(page));
     }
 
-    /// The README shows scripts/demo and scripts/test. CI runs only scripts/test.
+    /// The README shows scripts/demo and scripts/test. CI runs scripts/test --full.
     void commandsAreThere()
     {
         const QString readme = sourceText(u"README.md"_s);
@@ -130,9 +132,8 @@ private Q_SLOTS:
             QVERIFY(readme.contains(u"\n    "_s + command + u' '));
             QVERIFY(QFileInfo(sourceRoot() + u'/' + command).isExecutable());
         }
-        const QStringList steps = sourceText(u".ci/run"_s).trimmed().split(u'\n');
-        QCOMPARE(steps.size(), 2);
-        QVERIFY(steps.last().startsWith("exec "_L1) && steps.last().contains("/scripts/test"_L1));
+        QVERIFY(readme.contains("\n    scripts/test --full "_L1));
+        QVERIFY(sourceText(u".ci/run"_s).contains("/scripts/test\" --full\n"_L1));
     }
 };
 

@@ -5,11 +5,12 @@ foreach(test tst_kill_runs tst_sb_server tst_two_stores)
 endforeach()
 # It measures how long calls take while others load the server.
 sb_add_test(tst_memory_limits LIBS sb_test_e2e LABELS long serial)
-foreach(test tst_moody_stores tst_several_servers)
-    sb_add_test(${test} LIBS sb_test_e2e LABELS slow)
-endforeach()
 sb_add_other_tests(LIBS sb_test_e2e)
 sb_tests_start(sb-server sb-agent sbctl)
+set(SB_SCRIPTS_NEED sb-server sb-agent sbctl sb-console)
+if(NOT SB_SANITIZE)
+    list(APPEND SB_SCRIPTS_NEED sb_fake_vault)
+endif()
 
 # All four programs together. The tests control the console like a user.
 if(NOT SB_SANITIZE)
@@ -26,14 +27,13 @@ if(NOT SB_SANITIZE)
 endif()
 
 add_test(NAME test_dishonest_server COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_dishonest_server.py)
-set_tests_properties(test_dishonest_server PROPERTIES LABELS invariant TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties(test_dishonest_server PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 if(NOT SB_SANITIZE)
     foreach(part Life Keys DishonestRequester DishonestServer)
         add_test(NAME test_locked_sbctl_${part} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_locked_sbctl.py ${part})
         set_tests_properties(test_locked_sbctl_${part} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
     endforeach()
-    set_tests_properties(test_locked_sbctl_DishonestRequester test_locked_sbctl_DishonestServer PROPERTIES LABELS invariant)
 endif()
 
 if(NOT SB_SANITIZE)
@@ -48,7 +48,7 @@ if(NOT SB_SANITIZE)
     foreach(file IN LISTS page_tests)
         cmake_path(GET file STEM test)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${file})
-        set_tests_properties(${test} PROPERTIES LABELS long TIMEOUT 600
+        set_tests_properties(${test} PROPERTIES LABELS "long;e2e/pages" TIMEOUT 600
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
     endforeach()
 endif()

@@ -33,4 +33,5 @@ endforeach()
 # Their machines share apt's cache, which only one apt can use at a time.
 set_tests_properties(test_package_life test_trial test_tutorial test_released_packages test_bundle test_debian13 test_debian_testing
     PROPERTIES RESOURCE_LOCK clean_machines)
+set(SB_SCRIPTS_NEED package_files sb-server-next)
 sb_apply_labels()

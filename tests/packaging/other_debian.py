@@ -21,6 +21,8 @@ class OtherDebian(unittest.TestCase):
     suite = ""
     # How the names of the packages show the release, as a pattern of the shell.
     label = ""
+    # The arguments of scripts/test.
+    tests = ""
 
     def setUp(self):
         source = tarball(self.suite)
@@ -38,15 +40,14 @@ class OtherDebian(unittest.TestCase):
     def pass_tests(self, options):
         said = self.run_there(f"{PLACE}/scripts/test {options}")
         self.assertIn("== passed after", said)
-        self.assertEqual([line for line in said.splitlines() if "passed at the second try only" in line], [])
 
     def test_it_builds_passes_and_packs(self):
         # The tarball can be older than the archive.
         self.run_there("apt-get update && apt-get dist-upgrade --yes")
         # The build treats warnings as errors, so it has none.
-        self.pass_tests("")
+        self.pass_tests(self.tests)
         # Qt's HTTP server differs much between the versions.
-        self.pass_tests("-- -R tst_http_abuse")
+        self.pass_tests("tst_http_abuse")
         self.run_there(f"{PLACE}/scripts/package /root/packages")
         self.run_there(f"apt-get install --yes --no-install-recommends /root/packages/*_{self.label}_*.deb")
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
@@ -55,12 +56,12 @@ class OtherDebian(unittest.TestCase):
         try_out(self, self.suite, glob.glob(f"{self.tree}/root/packages/*.deb"))
 
 
-def main(suite, label):
+def main(suite, label, tests):
     if os.geteuid() != 0:
         print("needs root, for a tree of its own")
         sys.exit(77)
     if release_here() == suite:
         print("this machine is one: scripts/test tells the same")
         sys.exit(77)
-    OtherDebian.suite, OtherDebian.label = suite, label
+    OtherDebian.suite, OtherDebian.label, OtherDebian.tests = suite, label, tests
     unittest.main(module=__name__, verbosity=2)

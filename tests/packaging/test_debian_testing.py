@@ -3,4 +3,4 @@
 
 import other_debian
 
-other_debian.main("testing", "debian-*")
+other_debian.main("testing", "debian-*", "--full -- -LE '^long$'")

@@ -4,12 +4,8 @@ set(server LIBS sb_test_server)
 foreach(test commands/tst_restore gitops/tst_gitops_rollout identity/login/tst_auth_routes notifications/tst_notifications)
     sb_add_test(${test} ${server} LABELS long)
 endforeach()
-foreach(test audit/tst_audit_export_size events/tst_event_listeners kms/tst_kms_faults platform/database/tst_list_plans
-        requests/tst_request_schedules)
-    sb_add_test(${test} ${server} LABELS slow)
-endforeach()
 foreach(test execution/tst_fetch_racers requests/tst_request_racers requests/tst_stop_racers)
-    sb_add_test(${test} ${server} LABELS slow TIMEOUT 900)
+    sb_add_test(${test} ${server} TIMEOUT 900)
 endforeach()
 foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers platform/http/tst_http_load platform/http/tst_http_server
         platform/http/tst_http_stream platform/http/tst_dispatcher platform/http/tst_epoll_loop execution/tst_waiting_claims)
@@ -23,7 +19,7 @@ foreach(test tst_agent_certificates tst_archive tst_dependency_checks tst_docume
     add_dependencies(${test} sb-server sb-agent sbctl)
 endforeach()
 
-# tst_documented_responses checks that the other tests receive every documented response. Slow and long tests do not count, because
+# tst_documented_responses checks that the other tests receive every documented response. Long tests do not count, because
 # this check also runs without them.
 get_property(paths DIRECTORY PROPERTY SB_TEST_PATHS)
 list(REMOVE_ITEM paths openapi/tst_documented_responses)
@@ -33,12 +29,13 @@ foreach(path IN LISTS paths)
     cmake_path(GET path FILENAME test)
     file(STRINGS ${path}.cpp uses_broker REGEX "tests/support/broker/")
     get_test_property(${test} LABELS labels)
-    if(uses_broker AND NOT labels MATCHES "slow|long")
+    if(uses_broker AND NOT labels MATCHES "long")
         list(APPEND answering ${test})
         set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT SB_SEEN_ANSWERS=${seen}/${test})
     endif()
 endforeach()
-set_tests_properties(tst_documented_responses PROPERTIES DEPENDS "${answering}")
+# It loses the label of its own folder, whose tests are too few for it.
+set_tests_properties(tst_documented_responses PROPERTIES DEPENDS "${answering}" LABELS server)
 list(JOIN answering "," answering)
 set_property(TEST tst_documented_responses APPEND PROPERTY ENVIRONMENT SB_SEEN_ANSWERS_OF_ALL=${seen} SB_ANSWERING_TESTS=${answering})
 

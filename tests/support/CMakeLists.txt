@@ -21,6 +21,8 @@ sb_add_test(tst_event_thread LIBS sb_test_peers)
 # A complete server in the process of the test, also with an identity provider, GitOps or notifications.
 sb_add_library(sb_test_broker TEST FOLDERS broker PUBLIC sb_server_commands sb_test_peers sb_test_support)
 
-add_test(NAME test_unsteady COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_unsteady.sh)
+add_test(NAME test_tiers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_tiers.sh)
 add_test(NAME test_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_install.sh)
 add_test(NAME test_lint COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
+add_test(NAME test_style COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_style.py)
+add_test(NAME test_tidy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_tidy.sh)

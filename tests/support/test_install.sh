@@ -1,11 +1,12 @@
 #!/bin/bash
-# Tests what the scripts install, and which compiler the presets choose. apt and the compilers are imitations, so nothing is installed.
+# Tests what the scripts install, and how they build. apt and the compilers are imitations, so nothing is installed.
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bin=$(mktemp -d)
 trap 'rm -rf "$bin"' EXIT
-for program in cat cmake dirname env fold mktemp rm sed sort tail; do
+cd "$bin"
+for program in awk cat cmake dirname env fold grep mkdir mktemp nice rm sed sort tail tee; do
     ln -s "$(command -v "$program")" "$bin"
 done
 
@@ -49,3 +50,39 @@ imitate clang++-21 ''
 says '/clang\+\+-21>' cmake -P "$bin/choose.cmake"
 CXX=g++ says '<>' cmake -P "$bin/choose.cmake"
 says '<g\+\+>' cmake -DCMAKE_CXX_COMPILER=g++ -P "$bin/choose.cmake"
+
+echo "a Clang that cannot link is not taken"
+imitate clang++-21 'echo "cannot find -lstdc++" >&2; exit 1'
+says 'cannot find -lstdc.*/clang\+\+-19>' cmake -P "$bin/choose.cmake"
+imitate clang++-19 'exit 1'
+says '<>' cmake -P "$bin/choose.cmake"
+
+fails() { # COMMAND…
+    ! "$@"
+}
+
+echo "without cmake, both commands of the README say that the build has failed"
+rm "$bin/cmake" "$bin/apt-get"
+mkdir clone
+cp -r "$root/scripts" clone
+for script in demo test; do
+    says 'cmake: command not found.*the build failed; whole log' fails env LC_ALL=C "clone/scripts/$script"
+done
+
+echo "cores and memory limit the jobs"
+source "$root/scripts/build.sh"
+unset CMAKE_BUILD_PARALLEL_LEVEL
+says '^[1-9][0-9]+$' available_memory
+imitate nproc 'echo 16'
+available_memory() { echo $((${gib:-4} * 1024 * 1024)); }
+gib=64 says '^16$' max_jobs
+gib=7 says '^3$' max_jobs
+gib=1 says '^1$' max_jobs
+CMAKE_BUILD_PARALLEL_LEVEL=9 says '^9$' max_jobs
+
+echo "a build shows its progress, and its error"
+mkdir build
+imitate cmake 'printf "%s\n" "[1/3] a" "[2/3] b" "b.cpp:1: error: no"; exit 1'
+# Each line takes a minute.
+read() { SECONDS=$((SECONDS + 60)) && builtin read -r "$@"; }
+says 'step 1 of 3.*step 2 of 3.*b.cpp:1: error: no.*the build failed' fails build quick all

@@ -14,9 +14,6 @@ sb_tests_start(sb-agent)
 
 # A build with sanitizers would test nothing more.
 if(NOT SB_SANITIZE)
-    add_test(NAME test_web_sources COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_web_sources.sh)
-    set_tests_properties(test_web_sources PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77)
-
     add_test(NAME test_web_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_pages)
     add_test(NAME test_web_inbox_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_inbox)
     add_test(NAME test_web_secrets_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_secrets)

@@ -1,20 +1,24 @@
 #!/bin/bash
-# Tests scripts/test: which tests each mode runs, second tries, and the stages of --all.
+# Tests scripts/test: which tests each mode runs, what it installs and builds for them, and the stages of --all.
 # The real ctest runs sample tests. Nothing is installed or built.
+# scripts/test calls the functions that replace its own.
+# shellcheck disable=SC2317
 set -euo pipefail
 
 source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/test"
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 cd "$directory"
-export CI='' GIT_CONFIG_GLOBAL=/dev/null
+unset SB_TEST_ALL
+export CI=true GIT_CONFIG_GLOBAL=/dev/null
 
 mkdir scripts
 ln -s /bin/true scripts/install-clang
 ln -s /bin/true scripts/unpack-sk-dummy
-install() { :; }
+install() { echo "install $*"; }
 lint() { :; }
-build() { :; }
+configure() { :; }
+build() { echo "build $*"; }
 run_ctest() { ctest "$@"; }
 ctest() { # --preset PRESET CTEST-ARGUMENTS…
     command ctest --test-dir "build/$2" --no-tests=error "${@:3}"
@@ -24,6 +28,7 @@ ctest() { # --preset PRESET CTEST-ARGUMENTS…
 cat >sample <<'SAMPLE'
 #!/bin/sh
 echo "${PWD##*/}:$1" >>../ran
+echo "${SB_TEST_ALL:-0}" >long-form
 [ ! -e "../$1.skips" ] || exit 77
 [ ! -e "../$1.fails" ] || exit 1
 [ ! -e "../$1.fails-once" ] || { rm "../$1.fails-once" && exit 1; }
@@ -36,15 +41,15 @@ add_sample() { # NAME LABELS
         mkdir -p "build/$preset"
         cat >>"build/$preset/CTestTestfile.cmake" <<CMAKE
 add_test($1 $directory/sample $1)
-set_tests_properties($1 PROPERTIES LABELS "$2" SKIP_RETURN_CODE 77)
+set_tests_properties($1 PROPERTIES LABELS "$1;$2" SKIP_RETURN_CODE 77)
 CMAKE
     done
 }
 
-add_sample plain threads
-add_sample guard invariant
-add_sample slowish slow
-add_sample lengthy long
+add_sample plain 'core;full;threads;server'
+add_sample guard 'core;full;shared'
+add_sample slowish 'full;server;server/audit'
+add_sample lengthy 'full;long;cli'
 all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_equal_bytes test_debian13
     test_debian_testing test_windows test_windows_new)
 for name in "${all_only[@]}"; do
@@ -82,40 +87,52 @@ says() { # REGULAR-EXPRESSION
 }
 
 echo "each mode runs its tests"
-check "" 0 quick:{plain,guard,slowish}
-check --long 0 quick:lengthy
-check --with-long 0 quick:{plain,guard,slowish,lengthy}
+check "" 0 quick:{plain,guard}
+says 'build quick plain guard'
+says '== the tests took [0-9]+ s. CPU: [0-9]+ s user, [0-9]+ s system'
+says '== passed after .*\. 2 more tests are left to --full'
 check --fast 0 quick:{plain,guard}
+for option in --full --long --with-long; do
+    check $option 0 quick:{plain,guard,slowish,lengthy}
+    says 'build quick all'
+done
+check "--full -- -LE ^long$" 0 quick:{plain,guard,slowish}
 check --asan 0 asan:{plain,guard,slowish,lengthy}
 check --tsan 0 tsan:plain
 check "-- -R lengthy" 0 quick:lengthy
-check "-- -R nothing" 1
+check "-- -R nothing" 2
 check "--all nothing" 2
-check bundle 2
 
-echo "a failed test gets a second try, unless it guards an invariant"
-touch build/plain.fails-once
-check "" 0 quick:{plain,plain,guard,slowish}
-says '== passed at the second try only: plain'
-touch build/plain.fails
-check "" 1 quick:{plain,plain,guard,slowish}
-touch build/guard.fails-once
-check "" 1 quick:{plain,guard,slowish}
-says '== no second try, because an invariant may have broken: guard'
-touch build/plain.fails-once
-check "-- -R plain --stop-on-failure" 1 quick:plain
+echo "a name runs just that test or folder"
+check slowish 0 quick:slowish
+says 'build quick slowish'
+check "server lengthy" 0 quick:{plain,slowish,lengthy}
+check "tests/server/audit/ tests/shared/guard.cpp" 0 quick:{slowish,guard}
+check "plain slow" 2
+says 'scripts/test: no test or folder is called slow .*'
+check "plain test_image" 2
+says 'scripts/test: test_image runs only with --all .*'
+check "--full plain" 2
 
-echo "no test runs after a failed installation or build, or in CI after a finding of the linters"
+echo "a failed test gets no second try"
+touch build/plain.fails-once
+check "" 1 quick:{plain,guard}
+
+echo "no test runs after a failed installation or build, or after a finding of the linters. The core needs fewer packages"
 lint() { false; }
-CI=1 check "" 1
-CI=1 check --with-long 1
-check "" 0 quick:{plain,guard,slowish}
+check --full 1
+check "" 0 quick:{plain,guard}
 lint() { :; }
 install() { [[ $* != *chromium* ]]; }
-check "" 1
+check "" 0 quick:{plain,guard}
+check cli 1
+check --full 1
 check --all 1
+install() { [[ $* != *xvfb* ]]; }
+check "" 1
 install() { :; }
 build() { false; }
+check --full 1
 check "" 1
 check --all 1
 check "--all lint" 1
@@ -126,9 +143,12 @@ git init --quiet
 echo build/ >.gitignore
 commit
 touch build/test_bundle.fails build/test_image.fails-once build/test_trial.skips
-check --all 1 {release,asan}:{plain,guard,slowish,lengthy} "${all_only[@]/#/release:}" release:{test_bundle,test_image} tsan:plain
+check --all 1 {release,asan}:{plain,guard,slowish,lengthy} "${all_only[@]/#/release:}" tsan:plain
+output=$(grep . build/{release,asan}/long-form; echo "$output")
+says 'build/release/long-form:1'
+says 'build/asan/long-form:0'
 says 'ports +bundle +FAILED, see build/stages/bundle.log'
-says 'code +containers +FAILED, unsteady: test_image'
+says 'code +containers +FAILED, see build/stages/containers.log'
 says 'code +packages +passed, but skipped: test_trial'
 says "code +tsan +$(git rev-parse --short=12 HEAD) +[0-9]+  passed"
 check --all 0 release:{test_bundle,test_image,test_trial}
@@ -161,7 +181,7 @@ check "--all bundle windows" 0 release:{test_bundle,test_windows}
 rm change
 check "--all bundle windows" 0 release:test_windows
 check "--all -- -R plain" 0 {release,asan,tsan}:plain
-check "--all release" 0 release:{plain,guard,slowish}
+check "--all release" 0 release:{plain,guard,slowish,lengthy}
 lint() { touch change; }
 check "--all lint" 0
 says 'code +lint .* passed, not noted'

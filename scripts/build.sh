@@ -1,0 +1,64 @@
+#!/bin/bash
+# Functions for the scripts that build. They source this file, and call the functions in the root of the repository.
+
+# Prints the KiB of memory that programs can still take. In a container, its limit counts too.
+available_memory() {
+    local limit
+    {
+        awk '$1 == "MemAvailable:" { print $2 }' /proc/meminfo
+        for limit in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+            [[ ! -r $limit || $(<"$limit") == max ]] || echo $(($(<"$limit") / 1024))
+        done
+    } | sort --numeric-sort | sed -n 1p
+}
+
+# Prints how many compilers may run at once: each needs a core and 2 GiB. CMAKE_BUILD_PARALLEL_LEVEL overrides that.
+max_jobs() {
+    local cores jobs
+    cores=$(nproc)
+    jobs=$(($(available_memory) / (2 * 1024 * 1024)))
+    [ "$jobs" -le "$cores" ] || jobs=$cores
+    [ "$jobs" -ge 1 ] || jobs=1
+    echo "${CMAKE_BUILD_PARALLEL_LEVEL:-$jobs}"
+}
+
+# Reads the output of Ninja, and prints a line at most every 15 seconds.
+show_progress() {
+    local line shown=$SECONDS
+    while IFS= read -r line; do
+        if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] && ((SECONDS - shown >= 15)); then
+            echo "   step ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
+            shown=$SECONDS
+        fi
+    done
+}
+
+fail_build() { # PRESET
+    local log=$PWD/build/$1.log
+    grep -E -m 12 -A 4 'error:|FAILED:|CMake Error|undefined reference' "$log" >&2 || tail -n 40 "$log" >&2
+    echo "== the build failed; whole log: $log" >&2
+    return 1
+}
+
+configure() { # PRESET
+    mkdir -p build
+    cmake --preset "$1" >"build/$1.log" 2>&1 || fail_build "$1"
+}
+
+# Needs `configure` first, and `set -o pipefail`.
+build() { # PRESET TARGET…
+    local jobs
+    jobs=$(max_jobs)
+    echo "== building in build/$1, $jobs at a time"
+    # With nice, the work beside the build ends first, and no core waits for it.
+    NINJA_STATUS='[%f/%t] ' nice cmake --build --preset "$1" --parallel "$jobs" --target "${@:2}" 2>&1 |
+        tee --append "build/$1.log" | show_progress || fail_build "$1"
+}
+
+# Prints the commit, or nothing if the tree differs from it or is no clone.
+clean_commit() {
+    local changes
+    if [ -e .git ] && changes=$(git status --porcelain --untracked-files=normal) && [ -z "$changes" ]; then
+        git rev-parse HEAD
+    fi
+}

@@ -1,0 +1,64 @@
+#!/usr/bin/env python3
+"""scripts/style.py finds long files, full folders, empty names, and references that no reader can open."""
+
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+STYLE = Path(__file__).resolve().parents[2] / "scripts/style.py"
+# The word takes the place of the braces, so that this file has no such reference.
+OUTSIDE = [("contract", "// Body limit per route ({} B17)."),
+           ("section", "/// Routes of projects (contract, {} 4)."),
+           ("contract", "-- The states ({} 6.6)."),
+           ("contract", "# Routes of projects, {} F"),
+           ("section", "/// Routes of projects (contract,\n    /// {} 4)."),
+           ("contract", "// The words of the {} and of the database."),
+           ("contract", "// Sorted as the {} says."),
+           ("section", "/// Keys of {} B3."),
+           ("section", "// See {} 4.1."),
+           ("Contract", "void rowsAreAsThe{}Says()")]
+HARMLESS = [("section", "// RFC 9112, {} 7.1: chunked bodies."),
+            ("section", "// Chunked bodies (RFC 9112,\n// {} 7.1)."),
+            ("section", "// The {} of the page that describes the program."),
+            ("section", "name.{}(u'=', 0, 0)"),
+            ("contract", '#include "shared/{}/routes.h"'),
+            ("contract", "{}::pathOf(route)"),
+            ("invariant", "// Agents get only their own jobs ({} S8).")]
+
+
+def files_of(examples):
+    return {f"{number}.cpp": text.format(word) for number, (word, text) in enumerate(examples)}
+
+
+class Style(unittest.TestCase):
+    def assert_finds(self, files, expected):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, text in files.items():
+                Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+                Path(folder, name).write_text(text, encoding="utf-8")
+            done = subprocess.run([sys.executable, STYLE], input="\n".join(files), cwd=folder, capture_output=True, text=True, check=False)
+        self.assertEqual({line.split(":")[0] for line in done.stderr.splitlines()}, set(expected))
+        self.assertEqual(done.returncode, 1 if expected else 0)
+
+    def test_a_file_has_at_most_700_lines(self):
+        self.assert_finds({"cli/fits.cpp": 700 * "\n", "cli/long.h": 701 * "\n"}, ["cli/long.h"])
+
+    def test_a_folder_has_at_most_50_files(self):
+        self.assert_finds({f"cli/{count}/{number}.h": "" for count in (50, 51) for number in range(count)}, ["cli/51"])
+
+    def test_a_name_describes_the_content(self):
+        self.assert_finds({"cli/text_utils.h": "", "cli/common/uncommon.h": ""}, ["cli/text_utils.h"])
+
+    def test_a_reference_needs_a_document(self):
+        self.assert_finds(files_of(OUTSIDE), files_of(OUTSIDE))
+        self.assert_finds(files_of(HARMLESS), [])
+
+    def test_only_old_migrations_are_excused(self):
+        later = ["sql/0013_policy_names.sql", "sql/grants.sql", "server/app/route_table.cpp"]
+        self.assert_finds(dict.fromkeys(["sql/0012_identity_lists.sql", *later], files_of(OUTSIDE)["0.cpp"]), later)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
