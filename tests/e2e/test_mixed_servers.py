@@ -13,7 +13,8 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from released.builds import LAST_RELEASE, console_of, unpack_sources
+from deadline import DEADLINE_SECONDS
+from released.builds import LAST_RELEASE, console_of, programs_of, unpack_sources
 from released_server import NEW, PASSWORD, DatabaseTest, built_release, call, wait_for
 
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
@@ -67,7 +68,7 @@ class MixedServers(DatabaseTest):
                 ("vault", f"POST {vault}/jobs/{job['id']}/complete", {"status": "succeeded"})]
 
     def open_event_stream(self):
-        connection = http.client.HTTPConnection("127.0.0.1", self.old, timeout=120)
+        connection = http.client.HTTPConnection("127.0.0.1", self.old, timeout=DEADLINE_SECONDS)
         self.addCleanup(connection.close)
         connection.request("GET", "/api/v1/events", headers=self.headers["admin"])
         response = connection.getresponse()
@@ -149,12 +150,16 @@ class MixedServers(DatabaseTest):
         self.assertNotIn(after.encode(), b"".join(stream))
 
     def sbctl(self, who, words, typed="", succeeds=True):
-        done = subprocess.run([f"{self.released}/sbctl", *words.split()], input=typed, capture_output=True, text=True, check=False, timeout=120, env={
-            "HOME": self.folder, "XDG_RUNTIME_DIR": f"{self.folder}/{who}", "LANG": "C.UTF-8", "SB_SERVER": f"http://127.0.0.1:{self.port}"})
+        environment = {"HOME": self.folder, "XDG_RUNTIME_DIR": f"{self.folder}/{who}", "LANG": "C.UTF-8",
+                       "SB_SERVER": f"http://127.0.0.1:{self.port}"}
+        done = subprocess.run([f"{self.released}/sbctl", *words.split()], input=typed, capture_output=True, text=True, check=False,
+                              timeout=DEADLINE_SECONDS, env=environment)
         self.assertEqual(done.returncode == 0, succeeds, f"{words}: {done.stderr}")
         return done.stdout if succeeds else done.stderr
 
     def test_the_old_sbctl_and_agent_neither_approve_nor_run_a_delete(self):
+        # The last release that knows no deletes.
+        self.released = programs_of("0.5.0")
         self.migrate(NEW)
         self.start(NEW)
         os.mkdir(f"{self.folder}/approver", 0o700)
@@ -166,7 +171,7 @@ class MixedServers(DatabaseTest):
 
         def replace(running, programs):
             running.terminate()
-            running.wait(60)
+            running.wait(DEADLINE_SECONDS)
             started = self.start_agent(programs, self.agent)
             can_delete = f"SELECT abilities ? 'delete' FROM agents WHERE id = '{self.agent['id']}'"
             wait_for(lambda: self.sql(can_delete) == ("t" if programs == NEW else "f"), "the agent has reported")

@@ -10,6 +10,7 @@ import threading
 import unittest
 import uuid
 
+from deadline import DEADLINE_SECONDS
 from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, wait_for
 
 RELEASED_FILES = f"{SOURCE}/tests/e2e/released"
@@ -72,7 +73,7 @@ class WaitingWork(DatabaseTest):
         return self.sql("SELECT to_regclass('stores')") and self.sql("SELECT provider_type, name FROM stores WHERE auto_discover ORDER BY 1, 2")
 
     def assert_requests_go_on(self, facts, mails):
-        self.assertRegex(mails, r"approver@example.org: .* asks to change (.*pending|[23] secrets)")
+        self.assertRegex(mails, r"approver@example.org: .* asks to change (.*pending|[23] secrets|or delete 4 secrets)")
         self.assertRegex(mails, r"developer@example.org: (.*approved.* was|Your 4 requests .* were) approved")
         self.log_in("approver", "developer")
         agent = self.start_agent(NEW, facts["agent"])
@@ -100,7 +101,25 @@ class WaitingWork(DatabaseTest):
         self.assert_work_in_a_named_store_goes_on(self.assert_work_of_all_kinds_goes_on("0.4.0"))
 
     def test_version_0_5_0(self):
-        facts = self.assert_work_of_all_kinds_goes_on("0.5.0")
+        self.assert_protections_and_invitations_hold(self.assert_work_of_all_kinds_goes_on("0.5.0"))
+
+    def test_version_0_6_0(self):
+        facts = self.assert_work_of_all_kinds_goes_on("0.6.0")
+        self.assert_protections_and_invitations_hold(facts)
+        member = self.sql(f"SELECT user_id FROM scim_users WHERE id = '{facts['member']}'")
+        [grant] = self.ask(200, "admin", f"GET /users/{member}/roles")
+        self.assertTrue(grant["from_group"])
+
+        self.ask(200, "approver", f"POST /requests/{facts['retired']}/approve", {"deletes_secret": True})
+        undo = self.approve(self.ask(201, "developer", f"POST /requests/{facts['deleted']}/undo", {"justification": "back"})["id"])
+        self.headers["azure"] = {"X-Agent-Secret": facts["deleting_agent"]["agent_secret"]}
+        claim = f"POST /agents/{facts['deleting_agent']['id']}/jobs/claim", facts["deleting_report"]
+        for request in (facts["retired"], undo):
+            while (claimed := self.ask(200, "azure", *claim))["job_type"] == "discover":
+                pass
+            self.assertEqual(claimed["payload"]["request_id"], request)
+
+    def assert_protections_and_invitations_hold(self, facts):
         # That store has another name now, and the agent still reports the former one.
         self.assert_work_in_a_named_store_goes_on(facts)
 
@@ -150,7 +169,7 @@ class WaitingWork(DatabaseTest):
         self.ask(200, "developer", "GET /audit-events")
         agent.terminate()
         self.stop(self.port)
-        agent.wait(60)
+        agent.wait(DEADLINE_SECONDS)
         self.move_times("interval '-2 hours'")
         self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="100ms")
         self.start_agent(NEW, facts["agent"])

@@ -60,6 +60,30 @@ class MakeDump(DatabaseTest):
         wait_for(lambda: not self.sql("SELECT id FROM access_requests WHERE store_id IS NULL AND status IN ('pending', 'approved')"),
                  "the open requests have their stores")
 
+    def add_work_since_0_6(self, facts):
+        agent = facts["deleting_agent"] = self.create_agent("azure-kv")
+        jobs = f"POST /agents/{agent['id']}/jobs"
+        report = facts["deleting_report"] = {"abilities": ["versions", "generate", "delete"], "stores": [{"provider_type": "azure-kv"}]}
+        self.ask(204, "azure-kv", f"POST /agents/{agent['id']}/heartbeat", report)
+
+        def carry_out(**result):
+            while (job := self.ask(200, "azure-kv", f"{jobs}/claim", report))["job_type"] == "discover":
+                pass
+            self.ask(204, "azure-kv", f"{jobs}/{job['id']}/complete", {"status": "succeeded", **result}, {"X-Claim-Id": job["claim_id"]})
+
+        for name in ("deleted", "retired"):
+            self.approve(self.submit(name, target_provider_type="azure-kv", key_values={"K": {"generate": {}}}))
+            carry_out(version_after="a1")
+            facts[name] = self.submit(name, target_provider_type="azure-kv", deletes_secret=True)
+        self.ask(200, "approver", f"POST /requests/{facts['deleted']}/approve", {"deletes_secret": True})
+        carry_out(version_before="a1", secret={"exists": False})
+        self.assertEqual(self.status_of(facts["deleted"]), "executed")
+
+        self.headers["scim"] = {"Authorization": f"Bearer {self.ask(201, 'admin', 'POST /scim-tokens', {'name': 'provider'})['token']}"}
+        self.ask(201, "admin", "POST /group-roles", {"group_name": "audit", "role_id": self.sql("SELECT id FROM roles WHERE name = 'auditor'")})
+        facts["member"] = self.ask(201, "scim", "POST /scim/v2/Users", {"userName": "kim@example.org"})["id"]
+        self.ask(201, "scim", "POST /scim/v2/Groups", {"displayName": "audit", "members": [{"value": facts["member"]}]})
+
     def test_make_dump(self):
         self.install(PROGRAMS)
         self.start(PROGRAMS, SB_WORKER_NOTIFICATIONS_INTERVAL="1h")
@@ -68,12 +92,10 @@ class MakeDump(DatabaseTest):
         facts = {"agent": self.create_agent("file"),
                  "pending": self.submit("pending", key_values={"K": "typed"}),
                  "approved": self.approve(self.submit("approved", key_values={"K": "typed", "RANDOM": {"generate": {}}}))}
-        if VERSION != "0.2.0":
-            self.add_work_since_0_3(facts)
-        if VERSION not in ("0.2.0", "0.3.0"):
-            self.add_work_since_0_4(facts)
-        if VERSION not in ("0.2.0", "0.3.0", "0.4.0"):
-            self.add_work_since_0_5(facts)
+        for minor, add_work in ((3, self.add_work_since_0_3), (4, self.add_work_since_0_4), (5, self.add_work_since_0_5),
+                                (6, self.add_work_since_0_6)):
+            if int(VERSION.split(".")[1]) >= minor:
+                add_work(facts)
         self.stop(self.port)
         with open(f"{HERE}/{VERSION}.sql", "w", encoding="utf-8") as file:
             file.write(f"-- Written by the server of version {VERSION} with make_dump.py. Later versions must open it, so it never changes.\n")
