@@ -8,10 +8,10 @@ import re
 import subprocess
 import time
 
+from deadline import DEADLINE_SECONDS
+
 BIN = os.environ["SB_BINARY_DIR"]
 PASSWORD = "a password of the tests"
-# Only a program that hangs reaches this limit.
-PATIENCE_SECONDS = 240
 
 SETTINGS = {
     "SB_ENV": "dev", "API_ADDR": "127.0.0.1:0", "SB_RATE_LIMIT": "0",
@@ -30,7 +30,7 @@ class Trouble(Exception):
 
 
 def wait_for(condition, what, pause=0.02):
-    end = time.monotonic() + PATIENCE_SECONDS
+    end = time.monotonic() + DEADLINE_SECONDS
     while not (result := condition()):
         if time.monotonic() > end:
             raise Trouble(f"Waited in vain until {what}.")
@@ -93,7 +93,7 @@ class Server:
 
     def send(self, method, path, body=None, headers=None):
         """Returns the status and the bytes of the answer. A server that is away counts as 503."""
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE_SECONDS)
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=DEADLINE_SECONDS)
         try:
             connection.request(method, path, body, {"Content-Type": "application/json"} | (headers or {}))
             answer = connection.getresponse()

@@ -37,9 +37,9 @@ if(NOT SB_SANITIZE)
 endif()
 
 if(NOT SB_SANITIZE)
-    add_test(NAME test_manual COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_manual.py)
-    set_tests_properties(test_manual PROPERTIES LABELS long TIMEOUT 1200 SKIP_RETURN_CODE 77
-        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    add_test(NAME test_manual COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/pages/test_manual.py)
+    set_tests_properties(test_manual PROPERTIES LABELS "long;e2e/pages" TIMEOUT 1200 SKIP_RETURN_CODE 77
+        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
 endif()
 
 # The tests of pages, which use manual_pages.py.

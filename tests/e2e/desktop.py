@@ -11,9 +11,10 @@ import sys
 import tempfile
 import time
 
+from deadline import DEADLINE_SECONDS
+
 # Debian's python3-gi works only with this interpreter.
 PYTHON = "/usr/bin/python3"
-PATIENCE = 90
 SCREEN = (1366, 768)
 TITLE_BAR = 16
 # Newer versions of the accessibility bus use other role names.
@@ -53,10 +54,10 @@ def inside_a_session(script):
 
 def wait_for(condition, what):
     """Waits for a true result. `what` is a text, or returns it after a failure."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + DEADLINE_SECONDS
     while not (found := condition()):
         if time.monotonic() > end:
-            raise AssertionError(f"not so after {PATIENCE} s: {what() if callable(what) else what}")
+            raise AssertionError(f"not so after {DEADLINE_SECONDS} s: {what() if callable(what) else what}")
         time.sleep(0.05)
     return found
 
@@ -101,7 +102,7 @@ class Desktop:
 
     def find(self, name, roles, window=None):
         """Waits for a usable control with that name and returns it."""
-        end = time.monotonic() + PATIENCE
+        end = time.monotonic() + DEADLINE_SECONDS
         while True:
             seen = self.controls(window)
             for role, title, control in seen:

@@ -14,7 +14,8 @@ import termios
 import threading
 import time
 
-from desktop import PATIENCE, wait_for
+from deadline import DEADLINE_SECONDS
+from desktop import wait_for
 from programs import BIN, ProgramTest, unwrapped
 
 PEOPLE = ("developer", "approver", "admin")
@@ -29,7 +30,7 @@ def id_of(order):
 class Relay(http.server.BaseHTTPRequestHandler):
     def relay(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        connection = http.client.HTTPConnection(self.server.real, timeout=PATIENCE)
+        connection = http.client.HTTPConnection(self.server.real, timeout=DEADLINE_SECONDS)
         try:
             connection.request(self.command, self.path, body, {**self.headers, "Accept-Encoding": "identity"})
             response = connection.getresponse()
@@ -115,7 +116,7 @@ class LockedSite(ProgramTest):
 
     def post_again(self, path, body):
         """Posts with the login of the last such call, as a program of that person could. Returns the answer."""
-        connection = http.client.HTTPConnection(self.proxy.real, timeout=PATIENCE)
+        connection = http.client.HTTPConnection(self.proxy.real, timeout=DEADLINE_SECONDS)
         try:
             connection.request("POST", f"/api/v1{path}", json.dumps(body),
                                {"Authorization": self.proxy.logins[f"POST {path}"], "Content-Type": "application/json"})
@@ -126,7 +127,7 @@ class LockedSite(ProgramTest):
     def attempt(self, person, line, typed="", **variables):
         """Runs sbctl without a terminal. The words of `line` have no spaces."""
         done = subprocess.run([f"{BIN}/sbctl", *line.split()], env=self.home_of(person, SB_SERVER=self.url, **variables), input=typed,
-                              capture_output=True, text=True, check=False, timeout=PATIENCE, start_new_session=True)
+                              capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS, start_new_session=True)
         return Run(done.returncode, done.stdout, done.stderr)
 
     def at_terminal(self, person, line, *answers, **variables):
@@ -138,7 +139,7 @@ class LockedSite(ProgramTest):
             os.close(far)
             shown, seen, waiting = b"", 0, list(answers)
             try:
-                while select.select([near], [], [], PATIENCE)[0] and (more := os.read(near, 4096)):
+                while select.select([near], [], [], DEADLINE_SECONDS)[0] and (more := os.read(near, 4096)):
                     shown += more
                     if waiting and waiting[0][0].encode() in shown[seen:]:
                         seen, typed = len(shown), waiting.pop(0)[1]

@@ -41,12 +41,14 @@ import subprocess
 import termios
 import textwrap
 
-from desktop import PATIENCE, wait_for
+from deadline import DEADLINE_SECONDS
+from desktop import wait_for
 from programs import BIN, ProgramTest, unwrapped
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
 PASSWORD = "a long enough password"
-FIRST_PASSWORD = "only for the first login"
+# PASSWORD at the lowest cost of Argon2id. The real cost would take a third of a test's time.
+CHEAP_HASH = "$argon2id$v=19$m=8,t=1,p=1$/V/t0dVlB2sxJsJiDxWwvQ$zJPf70OIKEO4wEYQxh4+Mcfw9evXMzLjZp9nVLriSHU"
 FAKE_VAULT = os.environ.get("SB_FAKE_VAULT", f"{BIN}/../tests/sb_fake_vault")
 COLUMNS = 130
 QUESTION = "[y/N]"
@@ -117,14 +119,17 @@ class PageTest(ProgramTest):
         self.replaced = {}
         os.makedirs(self.desk)
         self.start_server()
+        roles = {"ada": "admin", **roles}
+        rows = ", ".join(f"('{person}@example.org', '{person.title()}')" for person in roles)
+        subprocess.run(["psql", "-Xq", self.database_url, "-c",
+                        f"INSERT INTO users (email, display_name) VALUES {rows}; UPDATE users SET password_hash = '{CHEAP_HASH}'"], check=True)
+        for user in self.people.values():
+            user["password"] = PASSWORD
         self.log_in("admin")
-        for person, role in {"ada": "admin", **roles}.items():
+        for person, role in roles.items():
             email = f"{person}@example.org"
-            self.sbctl("admin", "user", "add", email, "--name", person.title(), "--password-stdin", typed=FIRST_PASSWORD)
             if role:
                 self.sbctl("admin", "grant", "add", email, role)
-            self.sbctl(person, "login", email, "--password-stdin", typed=FIRST_PASSWORD)
-            self.sbctl(person, "passwd", "--password-stdin", typed=f"{FIRST_PASSWORD}\n{PASSWORD}\n")
             self.sbctl(person, "login", email, "--password-stdin", typed=PASSWORD)
 
     def add_store(self, secrets, provider="file", name="", **settings):
@@ -191,7 +196,7 @@ class PageTest(ProgramTest):
             # Closing the terminal ends a command that still waits.
             with os.fdopen(ours, "r+b", buffering=0) as terminal:
                 said = self.converse(terminal, list(answers))
-                shell.wait(PATIENCE)
+                shell.wait(DEADLINE_SECONDS)
         if exit_code is not None:
             self.assertEqual(shell.returncode, exit_code, f"{commands}\n{said}")
         return said
@@ -199,7 +204,7 @@ class PageTest(ProgramTest):
     def converse(self, terminal, answers):
         output, said, heard = b"", "", 0
         while True:
-            self.assertTrue(select.select([terminal], [], [], PATIENCE)[0], f"The commands do not end:\n{said}")
+            self.assertTrue(select.select([terminal], [], [], DEADLINE_SECONDS)[0], f"The commands do not end:\n{said}")
             try:
                 output += terminal.read(65536)
             except OSError:

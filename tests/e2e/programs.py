@@ -11,6 +11,7 @@ import sys
 import tempfile
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 
 BIN = os.environ["SB_BINARY_DIR"]
@@ -28,7 +29,7 @@ class ProgramTest(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
-        self.url, self.people = None, {}
+        self.url, self.database_url, self.people = None, None, {}
 
     def home_of(self, person, **more):
         """Returns the environment of a new user, with empty home and runtime directories."""
@@ -46,7 +47,7 @@ class ProgramTest(unittest.TestCase):
         def stop():
             process.terminate()
             try:
-                process.wait(30)
+                process.wait(DEADLINE_SECONDS)
             except subprocess.TimeoutExpired:
                 process.kill()
                 process.wait()
@@ -62,7 +63,7 @@ class ProgramTest(unittest.TestCase):
 
     def sbctl(self, person, *arguments, typed=None):
         answer = subprocess.run([f"{BIN}/sbctl", *arguments], env=self.home_of(person, SB_SERVER=self.url), input=typed,
-                                capture_output=True, text=True, check=False, timeout=60)
+                                capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS)
         self.assertEqual(answer.returncode, 0, f"sbctl {' '.join(arguments)}: {answer.stderr}{answer.stdout}")
         return answer.stdout
 
@@ -79,7 +80,7 @@ class ProgramTest(unittest.TestCase):
             self.fail("the server has ended")
         with open(ready, encoding="utf-8") as text:
             told = json.load(text)
-        self.url = told["url"]
+        self.url, self.database_url = told["url"], told["database_url"]
         self.people = {each["role"]: each for each in told["users"]}
 
     def log_in(self, *roles):

@@ -9,6 +9,7 @@ import tempfile
 import time
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from released.builds import LAST_RELEASE, programs_of, skip_without
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
@@ -30,7 +31,7 @@ def free_port():
         return listener.getsockname()[1]
 
 
-def wait_for(condition, what, seconds=60):
+def wait_for(condition, what, seconds=DEADLINE_SECONDS):
     end = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > end:
@@ -40,7 +41,7 @@ def wait_for(condition, what, seconds=60):
 
 def call(port, method, path, token=None, body=None, headers=None):
     """Returns the status and the body, or 0 and the reason if no response came."""
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE_SECONDS)
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {}) | (headers or {})
     try:
         connection.request(method, path, json.dumps(body) if body is not None else None, headers)
@@ -129,7 +130,7 @@ class DatabaseTest(unittest.TestCase):
 
     def stop(self, port):
         self.servers[port].terminate()
-        self.servers[port].wait(60)
+        self.servers[port].wait(DEADLINE_SECONDS)
 
     def start_agent(self, programs, agent):
         """Starts an agent for the files in the folder `secrets`."""

@@ -11,6 +11,8 @@ import sys
 import unittest
 import urllib.parse
 
+from deadline import DEADLINE_SECONDS
+
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import programs  # noqa: E402  pylint: disable=wrong-import-position
 from released_server import free_port  # noqa: E402  pylint: disable=wrong-import-position
@@ -83,7 +85,7 @@ class Demo(programs.ProgramTest):
         self.assertEqual(self.secret("shop/prod/database")["USER"], "shop")
 
         demo.send_signal(signal.SIGTERM)
-        self.assertEqual(demo.wait(60), 130)
+        self.assertEqual(demo.wait(DEADLINE_SECONDS), 130)
         with self.assertRaises(ConnectionRefusedError):
             socket.create_connection(("127.0.0.1", urllib.parse.urlsplit(self.url).port)).close()
 

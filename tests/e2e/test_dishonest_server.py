@@ -17,6 +17,7 @@ import uuid
 
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 
+from deadline import DEADLINE_SECONDS
 from dishonest_server import AGENT_KEY, AGENT_SECRET_KEY, Key, Order, Server, Vault, b64, time_text
 
 AGENT = f"{os.environ['SB_BINARY_DIR']}/sb-agent"
@@ -32,7 +33,7 @@ DB = "kv/prod/db"
 
 
 def until(condition):
-    end = time.time() + 60
+    end = time.time() + DEADLINE_SECONDS
     while not (result := condition()):
         assert time.time() < end, "waited in vain"
         time.sleep(0.01)
@@ -98,7 +99,7 @@ class AgentTest(unittest.TestCase):
         self.server.offer("patch", {"order": text or order.text, "signatures": signatures, **(payload or {})}, values, **more)
 
     def end(self):
-        return self.server.ends.get(timeout=60)
+        return self.server.ends.get(timeout=DEADLINE_SECONDS)
 
     def send(self, order, *arguments, **more):
         self.vault.calls.clear()

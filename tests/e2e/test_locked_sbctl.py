@@ -101,7 +101,7 @@ class Life(LockedTest):
     def test_run_gets_the_value_and_its_own_input(self):
         site.write_secret("prod/run", {"A": CANARY})
         with ThreadPoolExecutor() as pool:
-            run = pool.submit(site.sbctl, "developer", *"run file prod/run --key A --justification job --timeout 50s --".split(),
+            run = pool.submit(site.sbctl, "developer", *"run file prod/run --key A --justification job --timeout 2m --".split(),
                               "sh", "-c", 'echo "$A"; cat', typed="input")
             site.approve(json.loads(wait_for(lambda: [call.answer for call in site.proxy.calls if call.name.endswith("/signed")], "it asks")[0]))
             self.assertEqual(run.result(), f"{CANARY}\ninput")

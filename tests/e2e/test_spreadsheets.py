@@ -8,6 +8,7 @@ import urllib.request
 from xml.etree import ElementTree
 
 import programs
+from deadline import DEADLINE_SECONDS
 
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../..")
 TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
@@ -37,7 +38,7 @@ class Spreadsheets(programs.ProgramTest):
 
     def post(self, path, body, **headers):
         call = urllib.request.Request(f"{self.url}/api/v1/{path}", json.dumps(body).encode(), {"Content-Type": "application/json", **headers})
-        with urllib.request.urlopen(call, timeout=60) as answer:
+        with urllib.request.urlopen(call, timeout=DEADLINE_SECONDS) as answer:
             return json.load(answer)
 
     def fill(self):

@@ -16,6 +16,7 @@ import tempfile
 import time
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from package_fixture import BUILD, SOURCE, built_commit, container_blocks, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
@@ -100,7 +101,7 @@ class Image(unittest.TestCase):
 
         def stop():
             process.terminate()
-            self.assertEqual(process.wait(60), 0, name)
+            self.assertEqual(process.wait(DEADLINE_SECONDS), 0, name)
 
         self.addCleanup(stop)
         return path

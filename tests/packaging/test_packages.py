@@ -16,6 +16,7 @@ import tempfile
 import time
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from package_fixture import BUILD, IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, SOURCE, built_commit, cached, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/packaging/generate")
@@ -217,7 +218,7 @@ class Packages(unittest.TestCase):
         command = [f"{tree}/bin/sb-console", "--settings", f"{place}/console.ini"]
         with subprocess.Popen(command, env=surroundings) as console:
             try:
-                for _ in range(300):
+                for _ in range(10 * DEADLINE_SECONDS):
                     if os.path.exists(f"{place}/console.ini.instance"):
                         break
                     time.sleep(0.1)

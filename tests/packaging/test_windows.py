@@ -24,6 +24,7 @@ import threading
 import time
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from package_fixture import BUILD, SOURCE, run
 
 sys.path.insert(0, f"{SOURCE}/tests/e2e")
@@ -167,7 +168,7 @@ class Windows(programs.ProgramTest):
         self.wine.wait_at("Secret Broker Setup")
         picture("installer")
         xdotool("key", "Escape")
-        asking.wait(60)
+        asking.wait(DEADLINE_SECONDS)
         self.assertFalse(os.path.exists(self.files))
 
         self.assertEqual(self.wine.start(self.installer, "/S", "/AUTOSTART=1").wait(300), 0)
@@ -196,7 +197,7 @@ class Windows(programs.ProgramTest):
             xdotool("type", "--", self.admin["password"] + "\r")
         self.wine.wait_at("(1) Secret Broker")
         xdotool("key", "ctrl+q")
-        self.assertEqual(console.wait(60), 0)
+        self.assertEqual(console.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(f"pinned_certificate={self.fingerprint}" in content_of(settings), bool(name))
 
     def trust_a_file(self):
@@ -312,7 +313,7 @@ class Windows(programs.ProgramTest):
     def upgrade(self):
         """The console quits, and returns with the login from the Credential Manager."""
         self.assertEqual(self.wine.start(self.installer, "/S").wait(300), 0)
-        self.assertEqual(self.console.wait(30), 0)
+        self.assertEqual(self.console.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(content_of(f"{self.files}/docs/console.md"),
                          run(sys.executable, f"{SOURCE}/packaging/generate/packed_page.py", SOURCE, "docs/console.md"))
         self.wine.wait_at("(1) Secret Broker")
@@ -323,7 +324,7 @@ class Windows(programs.ProgramTest):
         read = self.approved("read", "file", SECRET, "--key", "PASSWORD")
         # Unlike Windows, Wine 8 looks only among the classes of the machine.
         self.wine.run("reg", "copy", LINKS, LINKS.replace("HKCU", "HKLM"), "/s", "/f").check_returncode()
-        self.assertEqual(self.wine.start("start", "/wait", f"sbroker://request/{read}").wait(60), 0)
+        self.assertEqual(self.wine.start("start", "/wait", f"sbroker://request/{read}").wait(DEADLINE_SECONDS), 0)
         self.wine.wait_at("Secret Broker")
         picture("link")
         console, = processes_of(self.wine)
@@ -371,7 +372,7 @@ class Windows(programs.ProgramTest):
         asking = self.wine.start(CONSOLE, "--quit")
         time.sleep(5)
         os.kill(console, signal.SIGCONT)
-        self.assertEqual(asking.wait(60), 0)
+        self.assertEqual(asking.wait(DEADLINE_SECONDS), 0)
         wait_for(lambda: not processes_of(self.wine), "the console has quit")
 
     def scale(self):
@@ -403,8 +404,8 @@ class Windows(programs.ProgramTest):
     def uninstall(self):
         with open(f"{self.files}/notes.txt", "w", encoding="utf-8") as notes:
             notes.write("of the user")
-        self.wine.start(rf"{FOLDER}\uninstall-secret-broker.exe", "/S").wait(60)
-        self.assertEqual(self.console.wait(60), 0)
+        self.wine.start(rf"{FOLDER}\uninstall-secret-broker.exe", "/S").wait(DEADLINE_SECONDS)
+        self.assertEqual(self.console.wait(DEADLINE_SECONDS), 0)
         # A copy of the uninstaller does the work.
         wait_for(lambda: os.listdir(self.files) == ["notes.txt"], lambda: f"{os.listdir(self.files)} are removed")
         self.assertFalse(os.path.exists(self.shortcut))

@@ -6,6 +6,7 @@ import ssl
 import struct
 import subprocess
 
+from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 
 USER = "Zoë Müller"
@@ -51,7 +52,7 @@ class Wine:
 
     def run(self, *command, given=b"", **variables):
         return subprocess.run(["wine", *command], env={**self.env, **variables}, cwd=self.home, input=given, capture_output=True, check=False,
-                              timeout=120)
+                              timeout=DEADLINE_SECONDS)
 
     def set(self, key, name, value):
         kind, text = {int: ("REG_DWORD", str), str: ("REG_SZ", str), bytes: ("REG_BINARY", bytes.hex)}[type(value)]

@@ -5,6 +5,7 @@ import os
 import subprocess
 
 from broker import BIN, Broker, until
+from deadline import DEADLINE_SECONDS
 
 CLIENT = "secret-broker"
 SECRET = "secret-of-the-client"
@@ -43,7 +44,7 @@ class Company:
             raise AssertionError(program.communicate()[0])
         with open(opened, encoding="utf-8") as file:
             page = visit(file.read().strip())
-        said, _ = program.communicate(timeout=60)
+        said, _ = program.communicate(timeout=DEADLINE_SECONDS)
         return program.returncode, said, page
 
     def whoami(self, name):

@@ -14,6 +14,7 @@ import urllib.parse
 import urllib.request
 
 from broker import free_port, stopped_on_error, until
+from deadline import DEADLINE_SECONDS
 
 
 def program(directory):
@@ -46,7 +47,7 @@ class Browser:
         request = urllib.request.Request(url, method=method, data=None if body is None else json.dumps(body).encode(),
                                          headers={"Content-Type": "application/json"})
         try:
-            with self.opener.open(request, timeout=30) as answer:
+            with self.opener.open(request, timeout=DEADLINE_SECONDS) as answer:
                 return answer.status, answer.url, answer.read().decode()
         except urllib.error.HTTPError as refusal:
             return refusal.code, refusal.url, refusal.read().decode()

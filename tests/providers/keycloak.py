@@ -13,6 +13,7 @@ import urllib.request
 import zipfile
 
 from broker import free_port, stopped_on_error, until
+from deadline import DEADLINE_SECONDS
 
 VERSION = "26.7.3"
 PASSWORD = "a password of everybody"
@@ -48,7 +49,7 @@ class Browser:
     def open(self, address, form=None):
         """Returns the address and the text of the last page, also for errors."""
         try:
-            with self.opener.open(address, form and urllib.parse.urlencode(form).encode(), timeout=30) as answer:
+            with self.opener.open(address, form and urllib.parse.urlencode(form).encode(), timeout=DEADLINE_SECONDS) as answer:
                 return answer.url, answer.read().decode()
         except urllib.error.HTTPError as refusal:
             return refusal.url, refusal.read().decode()
@@ -99,7 +100,7 @@ class Keycloak:
         if self.process.poll() is not None:
             raise AssertionError("Keycloak has ended")
         try:
-            with urllib.request.urlopen(self.issuer().replace("main", "master"), timeout=30):
+            with urllib.request.urlopen(self.issuer().replace("main", "master"), timeout=DEADLINE_SECONDS):
                 return True
         except OSError:
             return False
@@ -111,7 +112,7 @@ class Keycloak:
     def call(self, method, path, body, content, headers=None):
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}/{path}", method=method, data=body,
                                          headers={"Content-Type": content, **(headers or {})})
-        with urllib.request.urlopen(request, timeout=60) as answer:
+        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
             text = answer.read()
             return json.loads(text) if text else None
 

@@ -8,6 +8,7 @@ import urllib.error
 import urllib.request
 
 from broker import free_port, stopped_on_error, until, until_told
+from deadline import DEADLINE_SECONDS
 from pypi import installed
 
 MOTO = "moto==5.2.5", "flask==3.1.3", "flask-cors==6.0.5"
@@ -44,7 +45,7 @@ class Aws:
             "Authorization": f"AWS4-HMAC-SHA256 Credential={scope}, SignedHeaders=host, Signature=x",
             "X-Amz-Target": f"secretsmanager.{operation}", "Content-Type": "application/x-amz-json-1.1"})
         try:
-            with urllib.request.urlopen(request, timeout=30) as answer:
+            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
                 return answer.status, json.loads(answer.read())
         except urllib.error.HTTPError as refusal:
             return refusal.code, json.loads(refusal.read())

@@ -9,6 +9,8 @@ import time
 import urllib.error
 import urllib.request
 
+from deadline import DEADLINE_SECONDS
+
 BUILD = os.environ["SB_BUILD_DIR"]
 BIN = f"{BUILD}/bin"
 
@@ -19,7 +21,7 @@ def free_port():
         return probe.getsockname()[1]
 
 
-def until(is_so, what, seconds=60, pause=0.1):
+def until(is_so, what, seconds=DEADLINE_SECONDS, pause=0.1):
     """Waits until `is_so` returns a true value and returns it."""
     end = time.monotonic() + seconds
     while time.monotonic() < end:
@@ -36,7 +38,7 @@ def until_told(path, words):
         with open(path, encoding="utf-8") as log:
             return words in log.read()
 
-    until(is_told, f"“{words}” in {path}", 120)
+    until(is_told, f"“{words}” in {path}")
 
 
 @contextlib.contextmanager
@@ -65,7 +67,7 @@ class Broker:
             self.log_everybody_in(ready)
 
     def log_everybody_in(self, ready):
-        until(lambda: os.path.exists(ready), "the server is ready", 120)
+        until(lambda: os.path.exists(ready), "the server is ready")
         with open(ready, encoding="utf-8") as file:
             known = json.load(file)
         self.url = known["url"]
@@ -121,7 +123,7 @@ class Broker:
         headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {self.tokens[role]}"} if role else {})}
         request = urllib.request.Request(f"{self.url}/api/v1{path}", None if body is None else json.dumps(body).encode(), headers, method=method)
         try:
-            answer = urllib.request.urlopen(request, timeout=60)
+            answer = urllib.request.urlopen(request, timeout=DEADLINE_SECONDS)
         except urllib.error.HTTPError as refusal:
             answer = refusal
         with answer:
@@ -148,7 +150,7 @@ class Broker:
 
         def probe(path):
             try:
-                with urllib.request.urlopen(probes + path, timeout=10) as answer:
+                with urllib.request.urlopen(probes + path, timeout=DEADLINE_SECONDS) as answer:
                     return answer.status, answer.read().decode()
             except urllib.error.HTTPError as refusal:
                 return refusal.code, refusal.read().decode()
@@ -168,5 +170,5 @@ class Broker:
     def status(self, number):
         return json.loads(self.sbctl("developer", "request", "show", number))
 
-    def ended(self, number, seconds=60):
+    def ended(self, number, seconds=DEADLINE_SECONDS):
         return until(lambda: self.status(number)["status"] not in ("pending", "approved") and self.status(number), "the request ends", seconds)

@@ -17,6 +17,7 @@ import urllib.request
 
 from broker import free_port, stopped_on_error, until, until_told
 from conda import installed
+from deadline import DEADLINE_SECONDS
 
 VERSION = "1.34.3"
 PACKAGES = f"kubernetes-server={VERSION}", f"kubernetes-client={VERSION}", "etcd=3.4.16"
@@ -72,7 +73,7 @@ class Kubernetes:
         self.tls = ssl.create_default_context(cafile=f"{directory}/ca.crt")
         self.tls.load_cert_chain(f"{directory}/admin.crt", f"{directory}/admin.key")
         self.admin = self.kubeconfig("admin", {"client-certificate": "admin.crt", "client-key": "admin.key"})
-        until(lambda: self.call("GET", "/readyz")[0] == 200, "the API server is ready", 120)
+        until(lambda: self.call("GET", "/readyz")[0] == 200, "the API server is ready")
 
     def start(self, program, *arguments):
         with open(f"{self.directory}/{program}.log", "w", encoding="utf-8") as log:
@@ -105,7 +106,7 @@ class Kubernetes:
         request = urllib.request.Request(self.url + path, method=method, headers={"Content-Type": content},
                                          data=None if body is None else json.dumps(body).encode())
         try:
-            with urllib.request.urlopen(request, timeout=30, context=self.tls) as answer:
+            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS, context=self.tls) as answer:
                 text = answer.read().decode()
                 return answer.status, json.loads(text) if text.startswith("{") else text
         except urllib.error.HTTPError as refusal:

@@ -8,6 +8,7 @@ import sys
 import urllib.request
 
 from broker import BUILD, free_port, until_told
+from deadline import DEADLINE_SECONDS
 from pypi import installed
 
 
@@ -54,13 +55,13 @@ class Google:
         self.url = f"{settings['SB_GCP_ENDPOINT']}/v1/projects/{settings['SB_GCP_PROJECT']}/secrets"
         login = urllib.request.Request(f"http://{settings['GCE_METADATA_HOST']}/computeMetadata/v1/instance/service-accounts/default/token",
                                        headers={"Metadata-Flavor": "Google"})
-        with urllib.request.urlopen(login, timeout=30) as answer:
+        with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS) as answer:
             self.token = json.load(answer)["access_token"]
 
     def call(self, path, body=None):
         request = urllib.request.Request(self.url + path, None if body is None else json.dumps(body).encode(),
                                          {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"})
-        with urllib.request.urlopen(request, timeout=30) as answer:
+        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
             return json.load(answer)
 
     def create(self, name, value=None, **members):

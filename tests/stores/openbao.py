@@ -10,6 +10,7 @@ import urllib.error
 import urllib.request
 
 from broker import free_port, stopped_on_error, until, until_told
+from deadline import DEADLINE_SECONDS
 
 VERSION = "2.7.2"
 
@@ -68,7 +69,7 @@ class OpenBao:
         request = urllib.request.Request(f"{self.url}/v1/{path}", method=method, headers=headers,
                                          data=None if body is None else json.dumps(body).encode())
         try:
-            with urllib.request.urlopen(request, timeout=30) as answer:
+            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
                 return answer.status, json.loads(answer.read() or b"{}")
         except urllib.error.HTTPError as refusal:
             return refusal.code, refusal.read().decode()

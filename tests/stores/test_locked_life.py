@@ -11,6 +11,7 @@ import time
 import unittest
 
 from broker import BIN, BUILD, Broker, until
+from deadline import DEADLINE_SECONDS
 from openbao import OpenBao, program
 
 with open(f"{os.environ['SB_SOURCE_DIR']}/docs/locked.md", encoding="utf-8") as page:
@@ -59,7 +60,7 @@ class LockedLife(unittest.TestCase):
                                                       "SB_SERVER": self.broker.url, "LANG": "C.UTF-8", "NO_COLOR": "1"})
         shown = ""
         try:
-            while select.select([terminal], [], [], 60)[0]:
+            while select.select([terminal], [], [], DEADLINE_SECONDS)[0]:
                 shown += os.read(terminal, 65536).decode(errors="replace")
                 if when_requested and "Requested " in shown:
                     when_requested()

@@ -14,6 +14,7 @@ import unittest
 import urllib.parse
 
 from broker import BUILD, Broker, until
+from deadline import DEADLINE_SECONDS
 from openbao import OpenBao, program
 
 
@@ -62,7 +63,7 @@ class BesideOpenBao(unittest.TestCase):
         with open(cls.token_file, "w", encoding="utf-8", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
             file.write(token + "\n")
 
-    def executed(self, number, seconds=60):
+    def executed(self, number, seconds=DEADLINE_SECONDS):
         ended = self.broker.ended(number, seconds)
         self.assertEqual(ended["status"], "executed", ended)
 
@@ -142,7 +143,7 @@ class BesideOpenBao(unittest.TestCase):
         self.assertIn("sealed", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.bao.unseal()
-        self.executed(number, 120)
+        self.executed(number)
         self.assertEqual(self.bao.secret("app/sealed")[0], {"K": "v"})
         until(lambda: self.probe("/readyz")[0] == 200, "the agent is ready again")
 
@@ -154,7 +155,7 @@ class BesideOpenBao(unittest.TestCase):
         self.assertIn("SB_VAULT_TOKEN_FILE", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.put_token(self.bao.new_token("agent"))
-        self.executed(number, 120)
+        self.executed(number)
         self.assertEqual(self.bao.secret("app/revoked")[0], {"K": "v"})
 
     def test_a_secret_of_800_keys(self):

@@ -61,7 +61,7 @@ class Restored(unittest.TestCase):
 
     def carry_out(self, request):
         self.broker.sbctl("approver", "request", "approve", request)
-        self.assertEqual(self.broker.ended(request, 120)["status"], "executed")
+        self.assertEqual(self.broker.ended(request)["status"], "executed")
 
     def test_the_newer_password_stays(self):
         self.carry_out(self.ask("before the rule"))

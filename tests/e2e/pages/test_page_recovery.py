@@ -13,6 +13,7 @@ import unittest
 import urllib.error
 import urllib.request
 
+from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 from manual_pages import PASSWORD, assert_shows, recipes_of
 from trial_machine import TrialTest
@@ -40,7 +41,7 @@ class Recovery(TrialTest):
         request = urllib.request.Request(f"http://{self.address}/api/v1{path}", None if body is None else json.dumps(body).encode(),
                                          {"Content-Type": "application/json", **(headers or {})}, method=method)
         try:
-            answer = urllib.request.urlopen(request, timeout=60)
+            answer = urllib.request.urlopen(request, timeout=DEADLINE_SECONDS)
         except urllib.error.HTTPError as refusal:
             answer = refusal
         with answer:

@@ -13,6 +13,7 @@ import subprocess
 import tempfile
 import unittest
 
+from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 from manual_pages import PASSWORD, blocks_of
 from programs import BIN
@@ -102,7 +103,7 @@ class TrialTest(unittest.TestCase):
         notices, log = f"{self.machine}/notices", f"{self.machine}/{unit}.log"
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as listener, open(log, "a+", encoding="utf-8") as output:
             listener.bind(notices)
-            listener.settimeout(90)
+            listener.settimeout(DEADLINE_SECONDS)
             self.services[unit] = subprocess.Popen(
                 ["bash", "-c", f'set -a; . "$0"; exec {BIN}/{unit} {"serve" if unit == "sb-server" else ""}',
                  f"{self.machine}/etc/secret-broker/{unit.removeprefix('sb-')}.env"],
