@@ -70,7 +70,8 @@ private Q_SLOTS:
     {
         const QSet<QString> known = testsIn(u"tests"_s);
         static const QRegularExpression name(u"`(te?st_[a-z_0-9]+)`"_s);
-        auto matches = name.globalMatch(sourceText(u"docs/invariants.md"_s));
+        auto matches = name.globalMatch(sourceText(u"docs/invariants.md"_s) +
+                                        sourceText(u"tests/security.md"_s));
         int seen = 0;
         while (matches.hasNext()) {
             const QString test = matches.next().captured(1);
