@@ -145,6 +145,21 @@ class Recovery(TrialTest):
         self.assertNotIn("archive_note", self.call("GET /reports/requests?until=2020-01-01T00:00:00Z"))
         self.type("sbctl user add newcomer@example.org; sbctl report known-values newcomer@example.org")
 
+    def test_a_restore_names_a_lost_end_address_and_name(self):
+        grant = "sbctl grant add ben@example.org developer --scope secret_ref_prefix=app/"
+        self.change("first")
+        (store,) = self.call("GET /stores")
+        self.type(f"{grant}; sbctl store rename file '{store['name']}' eu; sb-server backup --file backup.dump")
+        self.type(f"{grant} --until 2097-01-10T12:00:00Z; sbctl user update ben@example.org --email benno@example.org; "
+                  "sbctl store rename file eu prod-eu")
+        # This takes nothing away.
+        self.type("sbctl grant add benno@example.org auditor")
+
+        said = self.type(RESTORE)
+        self.assertEqual(re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  ((?:user|store).*)  by ada@example.org$", said),
+                         ['user_role.grant  developer benno@example.org {"secret_ref_prefix": "app/"} until 2097-01-10T12:00:00Z',
+                          "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], said)
+
     def test_a_move_keeps_what_is_open(self):
         pending = self.ask(key_values={"PASSWORD": "moved"})
         self.type(f"systemctl stop sb-server; sb-server backup --file backup.dump; {RESTORE} --keep-open; systemctl start sb-server")
