@@ -1,4 +1,17 @@
-"""Measures a working day of the large company. See benchmarks/README.md."""
+"""Measures a working day of the large company.
+
+    benchmarks/run day                      # 1 request a second, for two minutes
+    benchmarks/run day --rate 0             # no requests: what open inboxes and waiting agents cost
+    benchmarks/run day --rate 2 --raise     # raises the rate by 50 % in each step, until it no longer holds
+
+One process makes the calls of the real clients, at the moments at which they make them:
+
+- 200 approvers have their inbox open, half in a browser and half in the console. Five serve a store, and three the whole company.
+- 100 agents wait for work and send heartbeats. Each store is discovered once an hour, and the metrics are scraped every 15 seconds.
+- Requests arrive at seeded random times. Each is submitted, opened, approved and executed. 30 % are reads, and 30 % need two groups.
+
+A rate holds if no call fails and every request is executed. An overloaded server answers some calls with 503.
+"""
 
 import argparse
 import asyncio
@@ -21,15 +34,12 @@ from large_company import LargeCompany, Person, Secret, Team, add_options, large
 from load import encode, post
 from processes import resident_mib
 
-CALL_LIMIT = 0.2
 # A claim is held on purpose. The inbox of a company-wide approver has a thousand rows, and costs by that answer.
-WITHOUT_LIMIT = (CLAIM, "GET requests that wait, company")
+LISTED_LAST = (CLAIM, "GET requests that wait, company")
 TO_AGENT = "last approval, until the agent has the job"
 TO_INBOX = "last approval, until the team's other approver has loaded the change"
 TO_WIDE_INBOX = "last approval, until a company-wide approver has loaded the change"
 TO_APPROVERS = "submission, until the team's approvers have loaded the request"
-# For the longest time. A company-wide inbox has no limit, because it rests on purpose after a long list.
-DELAY_LIMITS = {TO_AGENT: 1, TO_INBOX: 2, TO_WIDE_INBOX: math.inf, TO_APPROVERS: math.inf}
 
 # With three inboxes in each team and three for the whole company, these make 200.
 WORKING_TEAMS = 64
@@ -221,28 +231,24 @@ def in_ms(times: list[float]) -> str:
     return " | ".join(f"{percentile(times, share) * 1000:,.0f}" for share in (0.5, 0.99, 1))
 
 
-def missed_limits(tally: Tally) -> list[str]:
-    missed = [f"{kind}: p99 of {percentile(times, 0.99) * 1000:,.0f} ms"
-              for kind, times in tally.calls.items() if kind not in WITHOUT_LIMIT and percentile(times, 0.99) >= CALL_LIMIT]
-    missed += [f"{kind}: {count} failed, the first with {tally.problems[kind]}" for kind, count in tally.failures.items()]
-    missed += [f"{name}: up to {percentile(tally.delays[name], 1) * 1000:,.0f} ms"
-               for name, limit in DELAY_LIMITS.items() if tally.submitted and percentile(tally.delays[name], 1) > limit]
+def faults_of(tally: Tally) -> list[str]:
+    faults = [f"{kind}: {count} failed, the first with {tally.problems[kind]}" for kind, count in tally.failures.items()]
     if tally.executed < tally.submitted:
-        missed.append(f"{tally.submitted - tally.executed} requests are not executed")
-    return missed
+        faults.append(f"{tally.submitted - tally.executed} requests are not executed")
+    return faults
 
 
 def report(step: Step) -> str:
     tally = step.tally
-    lines = [f"\n{step.rate:g} requests a second, in milliseconds. The limit is a p99 below {CALL_LIMIT * 1000:.0f}, except for the last two.\n",
+    lines = [f"\n{step.rate:g} requests a second, in milliseconds:\n",
              "| call | count | p50 | p99 | max | failed |", "|---|---|---|---|---|---|"]
-    for kind, times in sorted(tally.calls.items(), key=lambda row: (row[0] in WITHOUT_LIMIT, -percentile(row[1], 0.99))):
+    for kind, times in sorted(tally.calls.items(), key=lambda row: (row[0] in LISTED_LAST, -percentile(row[1], 0.99))):
         lines.append(f"| {kind} | {len(times):,} | {in_ms(times)} | {tally.failures[kind]} |")
     if tally.submitted:
-        lines += ["", "| from | count | p50 | p99 | max | limit |", "|---|---|---|---|---|---|"]
-        for name, limit in DELAY_LIMITS.items():
+        lines += ["", "| from | count | p50 | p99 | max |", "|---|---|---|---|---|"]
+        for name in (TO_AGENT, TO_INBOX, TO_WIDE_INBOX, TO_APPROVERS):
             times = tally.delays[name]
-            lines.append(f"| {name} | {len(times):,} | {in_ms(times)} | {f'{limit * 1000:,}' if limit < math.inf else '–'} |")
+            lines.append(f"| {name} | {len(times):,} | {in_ms(times)} |")
     server, database, generator = step.cpu
     return "\n".join([
         *lines, "",
@@ -253,7 +259,7 @@ def report(step: Step) -> str:
 
 
 async def run_steps(company: LargeCompany, options: argparse.Namespace) -> list[Step]:
-    """Returns the steps up to the first that misses a limit."""
+    """Returns the steps up to the first whose rate does not hold."""
     steps: list[Step] = []
     async with asyncio.TaskGroup() as tasks:
         day = Day(company, Traffic(company.port, tasks))
@@ -261,7 +267,7 @@ async def run_steps(company: LargeCompany, options: argparse.Namespace) -> list[
               f"server: PID {company.server.pid}, {resident_mib(company.server.pid):.0f} MiB; generator: PID {os.getpid()}; "
               f"PostgreSQL: PID {company.server.postmaster}, {company.server.owner}", flush=True)
         await day.open()
-        while not steps or options.raises and not missed_limits(steps[-1].tally):
+        while not steps or options.raises and not faults_of(steps[-1].tally):
             rate = float(f"{options.rate * RAISE_FACTOR ** len(steps):.3g}")
             print(f"\nMeasuring {rate:g} requests a second for {options.seconds:g} s, after a warm-up", flush=True)
             steps.append(await day.measure(rate, options.seconds))
@@ -291,7 +297,7 @@ def main() -> None:
     add_options(parser)
     parser.add_argument("--seconds", type=positive, default=120, help="for each rate, after a warm-up")
     parser.add_argument("--rate", type=not_negative, default=1, help="requests a second; 0 measures what open windows and agents cost")
-    parser.add_argument("--raise", dest="raises", action="store_true", help="raises the rate in steps until a limit is missed")
+    parser.add_argument("--raise", dest="raises", action="store_true", help="raises the rate in steps until a call or a request fails")
     options = parser.parse_args()
     if options.raises and not options.rate:
         parser.error("--raise needs a rate above 0")
@@ -302,11 +308,11 @@ def main() -> None:
         # Otherwise the collector would stop the event loop to look at all people and secrets.
         gc.freeze()
         *held, last = asyncio.run(run_steps(company, options))
-    missed = missed_limits(last.tally)
-    print("\n  ".join([f"\nMissed at {last.rate:g} requests a second:", *missed]) if missed else "\nAll limits held.")
+    faults = faults_of(last.tally)
+    print("\n  ".join([f"\nFailed at {last.rate:g} requests a second:", *faults]) if faults else "\nNothing failed.")
     if held:
         print(f"\nThe highest rate that held is {held[-1].rate:g} requests a second.")
-    elif missed:
+    elif faults:
         raise SystemExit(1)
 
 

@@ -1,4 +1,10 @@
-"""Compares the CPU time of each daily call in a large company and in one of a tenth of its size. See benchmarks/README.md."""
+"""Compares the CPU time of each daily call in a large company and in one of a tenth of its size.
+
+The cost of a call shall depend on its answer, not on the company. Only searches, reports, the coverage, some sweeps, and lists or
+totals of the whole company may grow with it. Each call goes alone to a server at rest. The last rows measure the sweepers and the mails.
+
+A single row can miss its limit by chance. Repeat it with more rounds: `--only "two groups,overview" --rounds 200`.
+"""
 
 import argparse
 import contextlib

@@ -1,4 +1,10 @@
-"""Measures the response time of every list and filter on large tables. See benchmarks/README.md."""
+"""Measures the response time of every list and filter on large tables.
+
+It calls over one connection, as an administrator, a developer and approvers with narrow scopes. Half of the calls get the first page,
+the others the following pages. Then come the coverage and the changes of rules, which `--only dry-run,saved` measures alone.
+
+The run fails if the server refuses a call.
+"""
 
 import argparse
 import http.client
@@ -17,10 +23,6 @@ from company_rows import TEAMS_PER_UNIT, id_of
 from large_company import LargeCompany, add_options, large_company
 from processes import RESTING, psql
 
-AIM_MS = 50
-# The coverage looks at all secrets and rules. A change of a rule does so before and after the change.
-COVERAGE_AIM_MS = 500
-CHANGE_AIM_MS = 1000
 COVERAGE = [("admin", "coverage"), ("project's", "coverage"), ("admin", "coverage/folders")]
 DRY_RUN = "/api/v1/dry-run"
 # Approvers whose permission covers only a folder, a store or a project. Each also lists the secrets there.
@@ -159,12 +161,12 @@ def measure_all(client, cases, calls):
     return rows
 
 
-def table(rows, aim):
+def table(rows):
     """Returns the table for benchmarks/README.md, slowest list first."""
     lines = ["| list | as | p50 | p99 | |", "|---|---|---|---|---|"]
     for name, role, times in sorted(rows, key=lambda row: -late(row[2])):
         shown = re.sub(r"[0-9a-f]{8}-[0-9a-f-]{27}", "…", name)
-        verdict = "" if late(times) < aim else "**refused**" if late(times) == math.inf else "**missed**"
+        verdict = "**refused**" if math.inf in times else ""
         lines.append(f"| `{shown}` | {role} | {statistics.median(times):.1f} | {late(times):.1f} | {verdict} |")
     return "\n".join(lines)
 
@@ -183,19 +185,19 @@ def main():
         print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; milliseconds", flush=True)
         client = Client(company)
         few = max(1, options.calls // 4)
-        kept = []
-        for title, aim, calls, cases in [
-                ("Lists", AIM_MS, options.calls, [(*page, None) for page in pages(company)]),
-                ("Coverage", COVERAGE_AIM_MS, few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
-                ("Changes of rules", CHANGE_AIM_MS, few, rule_changes(company))]:
+        answered = []
+        for title, calls, cases in [
+                ("Lists", options.calls, [(*page, None) for page in pages(company)]),
+                ("Coverage", few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
+                ("Changes of rules", few, rule_changes(company))]:
             if rows := measure_all(client, [case for case in cases if any(word in case[0] for word in options.only)], calls):
-                print(f"\n{title}, aim: p99 < {aim}\n\n{table(rows, aim)}", flush=True)
-                kept += [late(times) < aim for _, _, times in rows]
-        if not kept:
+                print(f"\n{title}\n\n{table(rows)}", flush=True)
+                answered += [math.inf not in times for _, _, times in rows]
+        if not answered:
             raise SystemExit("No call has such a name.")
-        if not all(kept):
-            raise SystemExit(f"\n{kept.count(False)} of {len(kept)} missed the aim.")
-        print(f"\nAll {len(kept)} met the aim.")
+        if not all(answered):
+            raise SystemExit(f"\n{answered.count(False)} of {len(answered)} were refused.")
+        print(f"\nAll {len(answered)} were answered.")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,21 @@
-"""Compares the server with a baseline in one run. See benchmarks/README.md."""
+"""Compares the server with a baseline in one run.
+
+It compares the CPU time of a call, in the server and in PostgreSQL. benchmarks/run names and builds the baseline. The result is the
+baseline's time divided by ours, so 1.2 means that the baseline needs a fifth more. A floor is the lowest ratio that passes.
+
+Both servers get the same data through the API, and the calls of our clients over 8 connections. After a round to warm up, they take
+turns, so a busy machine affects both. A round has a fixed number of calls, so both databases grow alike.
+
+    read, submit, approve   read a pending change, submit one with 3 values, or give the approval that completes it
+    list, summaries         list 50 pending changes, without and with summaries
+    claim                   an agent claims a job and completes it, without fetching the values
+    crowd                   `read`, while another secret has 8,000 open changes. Its baseline is the same server without them
+    herd                    the p99 of `read`, while 1,000 agents ask for work without a pause, against that without the agents
+    memory                  resident memory after the start
+    large-…                 calls in the large company with a tenth of its requests. Their floors hold only for size 1
+
+To profile, add `--only submit --alone --rounds 30`. That prints the PIDs of the server and of PostgreSQL for `perf record -p`.
+"""
 
 import argparse
 import contextlib

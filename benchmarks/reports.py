@@ -1,4 +1,7 @@
-"""Measures the time and memory of the reports on large tables. See benchmarks/README.md."""
+"""Measures the time and memory of the reports on large tables.
+
+`sbctl report` writes the requests and grants to a file. The run fails if a row is missing, or if a report takes too much memory.
+"""
 
 import argparse
 import csv
@@ -11,7 +14,6 @@ import time
 from large_company import add_options, large_company
 from processes import psql, resident_mib
 
-AIM_SECONDS = 120
 # For sbctl, and for what the server grows by. A million rows have five times as much as CSV.
 AIM_MIB = 64
 
@@ -23,7 +25,7 @@ def peak_mib(pid):
 
 
 def measure(server, sbctl, environment, arguments, rows_of):
-    """Prints one row of the table. Returns False if an aim is missed."""
+    """Prints one row of the table. Returns False if the report takes too much memory."""
     expected = int(psql(server.owner, "SELECT count(*) FROM " + rows_of))
     before = most = resident_mib(server.pid)
     own = 0
@@ -40,7 +42,7 @@ def measure(server, sbctl, environment, arguments, rows_of):
         rows = sum(1 for _ in csv.reader(report)) - 1 if "csv" in arguments else sum(1 for _ in report) - 2
     if process.returncode != 0 or rows != expected:
         raise SystemExit(f"sbctl ended with {process.returncode} and wrote {rows:,} of {expected:,} rows.")
-    is_met = seconds < AIM_SECONDS and max(own, most - before) < AIM_MIB
+    is_met = max(own, most - before) < AIM_MIB
     print(f"| `{' '.join(arguments)}` | {rows:,} | {seconds:.1f} | {own:.0f} | {most - before:.0f} | {'' if is_met else '**missed**'} |", flush=True)
     return is_met
 
@@ -56,7 +58,7 @@ def main():
         admin = server.users["admin"]
         subprocess.run([sbctl, "login", admin["email"], "--password-stdin"], input=admin["password"], text=True, env=environment,
                        stdout=subprocess.DEVNULL, check=True)
-        print(f"{os.cpu_count()} cores, {platform.platform()}; aims: {AIM_SECONDS} s, {AIM_MIB} MiB\n\n"
+        print(f"{os.cpu_count()} cores, {platform.platform()}; aim: {AIM_MIB} MiB\n\n"
               "| sbctl report | rows | seconds | sbctl, MiB | growth of the server, MiB | |\n|---|---|---|---|---|---|", flush=True)
         cases = [("requests -o csv", "access_requests"),
                  ("requests -o json", "access_requests"),

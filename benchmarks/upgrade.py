@@ -1,4 +1,7 @@
-"""Measures the migration of a large database of version 0.5.0. See benchmarks/README.md."""
+"""Measures the migration of a large database of version 0.5.0.
+
+It fills that database with the large company, runs `sb-server migrate`, and prints the seconds of each slow migration.
+"""
 
 import argparse
 import os

@@ -45,17 +45,17 @@ class Runs(unittest.TestCase):
 
     def test_a_day_comes_to_its_end(self):
         output = self.run_to(r"\S", "day.py", "--seconds", "3", *self.keep)
-        self.assertRegex(output, "All limits held|Missed at 1 ")
+        self.assertRegex(output, "Nothing failed|Failed at 1 ")
         self.assertNotIn("/explain", output)
 
     def test_a_day_without_requests_tells_its_cores(self):
         output = self.run_to(r"\S", "day.py", "--rate", "0", "--seconds", "1", *self.keep)
         self.assertRegex(output, r"Requests: 0 of 0 executed.*\nCPU in cores: server \d\.\d+, PostgreSQL \d\.\d+")
-        self.assertRegex(output, "All limits held|Missed at 0 ")
+        self.assertRegex(output, "Nothing failed|Failed at 0 ")
         self.assertNotIn("last approval", output)
 
     def test_no_list_is_refused(self):
-        self.assertNotIn("refused", self.run_to(r"(met|missed) the aim", "lists.py", "--calls", "2", *self.keep))
+        self.assertNotIn("refused", self.run_to(r"^All \d+ were answered", "lists.py", "--calls", "2", *self.keep))
 
     def test_reports_have_all_rows(self):
         self.run_to(r"^\| `access -o csv`|^An aim was missed", "reports.py", *self.keep)
