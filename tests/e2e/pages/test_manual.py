@@ -152,8 +152,8 @@ class Manual(TrialTest):
         aside = re.search(r"is now called (\w+)", self.type(restore)).group(1)
         self.assertEqual(self.databases(), ["secret_broker", aside])
 
-        way_back = re.findall(r"(?m)^    (runuser .*unwanted.*\n)", section_of("operations", "Restore"))
-        self.type("".join(way_back).replace("NAME RENAME", f"{aside} RENAME") + start)
+        way_back = re.search(r"(?m)^(    .*\n)+", section_of("operations", "Restore")).group()
+        self.assertEqual(self.type(way_back.replace("NAME RENAME", f"{aside} RENAME") + start).replace("ALTER DATABASE\n", ""), "")
         self.assertEqual(self.databases(), ["secret_broker"])
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["kept"])
 

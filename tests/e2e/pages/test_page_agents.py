@@ -25,7 +25,7 @@ class Agents(PageTest):
         self.type(create)
         os.makedirs(f"{self.folder}/secrets/prod-eu")
         identity = f"{self.folder}/agent/agent.identity"
-        self.start("sb-agent", env=self.home_of(
+        self.first_agent = self.start("sb-agent", env=self.home_of(
             "agent", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_ENROLLMENT_TOKEN_FILE=f"{self.desk}/token",
             SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/agent/agent.key", SB_LOCAL_ADDR="127.0.0.1:0", SB_CLAIM_INTERVAL="200ms",
             SB_IDENTITY_FILE=identity, SB_CLUSTER_NAME="prod-eu", SB_FILE_ROOT=f"{self.folder}/secrets/prod-eu"))
@@ -69,12 +69,28 @@ class Agents(PageTest):
         waits = self.type(change.replace("change", "request patch file shop/db --store typo"))
         self.assertRegex(waits, "(?s)Pending.*warning: +No agent may carry this out")
 
+    def another_machine(self):
+        said = self.type("sbctl change prod-eu:app/db PASSWORD --reason new --yes", answers=[(question, "moved") for question, _ in VALUE])
+        self.sbctl("ada", "agent", "create", "files-2", "--provider", "file", "--store", "prod-eu", "--identity-file", f"{self.desk}/second.json")
+        self.first_agent.terminate()
+        self.first_agent.wait()
+        self.type(f"cp --archive {self.folder}/secrets/prod-eu {self.folder}/secrets/moved")
+        self.start("sb-agent", env=self.home_of(
+            "second", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_IDENTITY_FILE=f"{self.desk}/second.json",
+            SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/second/agent.key", SB_LOCAL_ADDR="127.0.0.1:0", SB_CLAIM_INTERVAL="200ms",
+            SB_CLUSTER_NAME="prod-eu", SB_FILE_ROOT=f"{self.folder}/secrets/moved"))
+        self.sbctl("ada", "agent", "revoke", "files-1")
+        self.carry_out(said)
+        self.assertEqual(self.stored("app/db", "moved"), {"PASSWORD": "moved"})
+        self.assertEqual(sorted(store["name"] for store in self.sbctl_json("ada", "store", "list")), ["prod-eu", "prod-us"])
+
     def test_the_page(self):
         self.open_site(ben="approver")
         self.agent_with_a_token()
         self.first_request()
         self.permissions_of_a_file()
         self.two_stores()
+        self.another_machine()
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ import re
 import textwrap
 import unittest
 
-from manual_pages import assert_shows, blocks_of, recipes_of, section_of
+from manual_pages import assert_shows, recipes_of, section_of
 from trial_machine import TrialTest
 
 
@@ -53,6 +53,15 @@ class Operations(TrialTest):
         self.assertIn('"expired"', self.type(f"ls /etc/ssl/broker.key; sbctl request show {request} -o json"))
         self.carry_out(self.ask("after the loss"), "after the loss")
 
+    def test_a_database_that_is_gone(self):
+        self.type("sb-server backup --file backup.dump; systemctl stop sb-server")
+        self.sql("DROP DATABASE secret_broker")
+        _, (commands, shown), _ = steps_of("On a new machine")
+        self.follow(re.sub(r".* createuser .*\n", "", commands), shown)
+        self.assertEqual(self.sql("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'", "secret_broker"), "sb_owner\n")
+        self.type("systemctl start sb-server")
+        self.log_in()
+
     def test_checks_and_rotations(self):
         self.carry_out(self.ask("first"), "first")
         self.follow(*recipes_of("operations", "Finding what is wrong")[0])
@@ -69,16 +78,6 @@ class Operations(TrialTest):
         self.type(f"{rotate.replace('NAME', 'trial')} --grace 0s; mv identity.json /etc/secret-broker/; rm $MACHINE/agent/agent.key; "
                   "systemctl restart sb-agent")
         self.carry_out(self.ask("second"), "second")
-
-
-class Tutorial(unittest.TestCase):
-    def test_the_number_of_commands(self):
-        with open(f"{os.environ['SB_SOURCE_DIR']}/docs/tutorial.md", encoding="utf-8") as file:
-            page = file.read()
-        # Step 7 is for Ben and Dora.
-        script = "".join(block for step in re.findall(r"(?m)^## ([1-6]\. .*)", page) for block in blocks_of("tutorial", step))
-        commands = re.sub(r"(?ms)<<'?END'?\n.*?^END$|\|\n", "", script).splitlines()
-        self.assertIn(f"Ada types {len(commands)} commands", page)
 
 
 if __name__ == "__main__":

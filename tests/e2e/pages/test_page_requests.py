@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Types the recipes of docs/requests.md and the last one of docs/approving.md, and checks what they claim."""
 
+import base64
 import unittest
 
 from daily_use import VALUE, DailyUse, entering
@@ -13,7 +14,7 @@ class Requests(DailyUse):
         self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old", "OLD_PASSWORD": "older"}, "shop/pay": {"API_KEY": "test"},
                         "shop/old": {"A": "1"}, "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")
         for part in (self.change_and_read, self.copy, self.create_and_remove, self.delete_and_restore, self.correct_and_undo,
-                     self.timed_access, self.several_at_once, self.ask_a_colleague, self.change_later):
+                     self.timed_access, self.several_at_once, self.binary_file, self.rejection, self.ask_a_colleague, self.change_later):
             part()
 
     def change_and_read(self):
@@ -101,6 +102,22 @@ class Requests(DailyUse):
         self.replaced["741e50f4"], other = (self.change(secret, "--generate", "A") for secret in ("dev/a", "dev/b"))
         self.follow_section("approving", "Several requests at once", "ben")
         self.sbctl("dora", "request", "watch", other)
+
+    def binary_file(self):
+        keystore = bytes(range(256))
+        with open(f"{self.desk}/keystore.p12", "wb") as file:
+            file.write(keystore)
+        self.put("shop/tls", {"KEYSTORE": "old"})
+        self.discover()
+        self.follow_section("requests", "Binary files", "dora")
+        self.carry_out()
+        self.assertEqual(base64.b64decode(self.stored("shop/tls")["KEYSTORE"], validate=True), keystore)
+
+    def rejection(self):
+        request = self.change("shop/tls", "--generate", "KEYSTORE")
+        self.sbctl("ben", "reject", request, "--reason", "That is no keystore")
+        self.assertIn("That is no keystore", self.type(f"sbctl show {request}", "dora"))
+        self.assertIn("You cannot correct this request", self.type(f"! sbctl request correct {request} --reason again", "dora"))
 
     def ask_a_colleague(self):
         ask, enter = recipes_of("requests", "A value that you do not know")
