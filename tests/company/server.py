@@ -8,7 +8,7 @@ import re
 import subprocess
 import time
 
-from deadline import DEADLINE_SECONDS
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 
 BIN = os.environ["SB_BINARY_DIR"]
 PASSWORD = "a password of the tests"
@@ -17,7 +17,7 @@ SETTINGS = {
     "SB_ENV": "dev", "API_ADDR": "127.0.0.1:0", "SB_RATE_LIMIT": "0",
     "SB_JWT_SECRET": "0123456789abcdef0123456789abcdef", "SB_WRAP_MASTER_KEY": "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
     # Nothing may lapse only because the machine is slow.
-    "SB_JOB_LEASE": "15m", "SB_WORKER_AGENTS_STALE_AFTER": "24h", "SB_KMS_TIMEOUT": "1m",
+    "SB_JOB_LEASE": "15m", "SB_WORKER_AGENTS_STALE_AFTER": "24h", "SB_KMS_TIMEOUT": "1m", **PATIENT_SERVER,
     # This is also the pace of the periodic work on stores, for which some steps wait.
     "SB_WORKER_DISCOVER_INTERVAL": "500ms",
 }
@@ -52,7 +52,7 @@ class Database:
     def __init__(self, template=None):
         self.host = os.environ["SB_TEST_POSTGRES"]
         self.name = f"company_{os.getpid()}_{next(database_numbers)}"
-        self.url = f"postgresql://sb_owner@/{self.name}?host={self.host}"
+        self.url = f"postgresql://sb_owner@/{self.name}?connect_timeout={DEADLINE_SECONDS}&host={self.host}"
         self.administer(f"CREATE DATABASE {self.name}" + (f" TEMPLATE {template.name}" if template else ""))
 
     def administer(self, statement):

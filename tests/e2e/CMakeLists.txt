@@ -32,7 +32,8 @@ set_tests_properties(test_dishonest_server PROPERTIES TIMEOUT 600 ENVIRONMENT "S
 if(NOT SB_SANITIZE)
     foreach(part Life Keys DishonestRequester DishonestServer)
         add_test(NAME test_locked_sbctl_${part} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_locked_sbctl.py ${part})
-        set_tests_properties(test_locked_sbctl_${part} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+        set_tests_properties(test_locked_sbctl_${part} PROPERTIES LABELS test_locked_sbctl TIMEOUT 600
+            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
     endforeach()
 endif()
 

@@ -1,6 +1,6 @@
 """Starts the real programs, each as a user with an empty home directory.
 
-Only ports and directories are set, so that tests can run in parallel.
+Only ports, directories and timeouts are set, so that tests can run in parallel.
 """
 
 import json
@@ -11,7 +11,7 @@ import sys
 import tempfile
 import unittest
 
-from deadline import DEADLINE_SECONDS
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 from desktop import wait_for
 
 BIN = os.environ["SB_BINARY_DIR"]
@@ -24,6 +24,8 @@ def unwrapped(shown):
 
 class ProgramTest(unittest.TestCase):
     """A test with a server of its own. `people` has its users by role."""
+
+    server_settings = PATIENT_SERVER
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
@@ -73,7 +75,7 @@ class ProgramTest(unittest.TestCase):
     def start_server(self):
         ready = f"{self.folder}/ready.json"
         server = self.start("sb-server", "dev", "--data-dir", f"{self.folder}/server", "--listen", "127.0.0.1:0", "--ready-file", ready,
-                            env=self.home_of("operator"))
+                            env=self.home_of("operator", **self.server_settings))
         wait_for(lambda: os.path.exists(ready) or server.poll() is not None, "the server is ready")
         if server.poll() is not None:
             self.show_logs("sb-server")

@@ -9,7 +9,7 @@ import tempfile
 import time
 import unittest
 
-from deadline import DEADLINE_SECONDS
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 from released.builds import LAST_RELEASE, programs_of, skip_without
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
@@ -93,7 +93,7 @@ class DatabaseTest(unittest.TestCase):
                      WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND udt_name = 'timestamptz' GROUP BY table_name \\gexec""")
 
     def url(self, role):
-        return f"postgresql://{role}@/{self.database}?connect_timeout=60&host={self.host}"
+        return f"postgresql://{role}@/{self.database}?connect_timeout={DEADLINE_SECONDS}&host={self.host}"
 
     def run_server(self, programs, *arguments, typed=None):
         """Returns its output."""
@@ -123,7 +123,7 @@ class DatabaseTest(unittest.TestCase):
         self.servers[port] = self.start_process([f"{programs}/sb-server", "serve"], port, {
             "SB_ENV": "dev", "DATABASE_URL": self.url("upgraded_app"), "API_ADDR": f"127.0.0.1:{port}", "SB_PUBLIC_URL": "https://broker.example.org",
             "SB_JWT_SECRET": "0123456789abcdef0123456789abcdef", "SB_WRAP_MASTER_KEY": "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
-            "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_LOGIN_RATE": "100000", **settings})
+            "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_LOGIN_RATE": "100000", **PATIENT_SERVER, **settings})
         wait_for(lambda: call(port, "GET", "/readyz")[0] == 200, f"the server on port {port} is ready")
         self.port = port
         return port

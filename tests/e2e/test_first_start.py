@@ -15,6 +15,8 @@ import programs  # noqa: E402  pylint: disable=wrong-import-position
 
 
 class FirstStart(programs.ProgramTest):
+    server_settings = {}
+
     def test_a_first_request_goes_through_all_four(self):
         self.start_server()
         self.log_in("admin", "developer")

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The programs of the last release beside today's: its server is shut out by the migration, and the others keep working."""
+"""Released programs beside today's: a server from before the last pause is shut out, and the other programs keep working."""
 
 import collections
 import hashlib
@@ -17,15 +17,15 @@ from deadline import DEADLINE_SECONDS
 from released.builds import LAST_RELEASE, console_of, programs_of, unpack_sources
 from released_server import NEW, PASSWORD, DatabaseTest, built_release, call, wait_for
 
+BEFORE_THE_LAST_PAUSE = "0.5.0"
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
 WITHOUT_DATA = {"/healthz", "/metrics", "/security-key", "/api/v1/openapi.json", "/api/v1/auth/methods", "/api/v1/auth/oidc/result",
                 "/api/v1/auth/second-factor/security-keys/challenge"}
 
 
 class MixedServers(DatabaseTest):
-    def setUp(self):
-        self.released = built_release()
-        super().setUp()
+    def start_release(self, programs):
+        self.released = programs
         self.install(self.released)
         self.old = self.start(self.released, SB_GITOPS_ENABLED="true", **{f"SB_WORKER_{name}_INTERVAL": "100ms" for name in SWEEPERS})
         self.log_in("admin", "approver", "developer")
@@ -111,6 +111,7 @@ class MixedServers(DatabaseTest):
         return sorted(self.dump("--data-only", "--exclude-table", "*_seq").splitlines())
 
     def test_the_old_server_changes_and_reveals_nothing(self):
+        self.start_release(programs_of(BEFORE_THE_LAST_PAUSE))
         calls = self.prepare_calls()
         self.ask(200, "scim", "GET /scim/v2/Users")
         threads = ThreadPoolExecutor()
@@ -159,7 +160,7 @@ class MixedServers(DatabaseTest):
 
     def test_the_old_sbctl_and_agent_neither_approve_nor_run_a_delete(self):
         # The last release that knows no deletes.
-        self.released = programs_of("0.5.0")
+        self.start_release(programs_of("0.5.0"))
         self.migrate(NEW)
         self.start(NEW)
         os.mkdir(f"{self.folder}/approver", 0o700)
@@ -196,6 +197,7 @@ class MixedServers(DatabaseTest):
         self.assertFalse(os.path.exists(f"{self.folder}/secrets/db.json"))
 
     def test_the_old_sbctl_and_agent_work_with_the_new_server(self):
+        self.start_release(built_release())
         self.migrate(NEW)
         self.start(NEW)
         self.start_agent(self.released, self.agent)

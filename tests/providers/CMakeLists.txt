@@ -7,6 +7,6 @@ foreach(test test_glewlwyd test_keycloak)
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 LABELS all-only SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/stores;LC_ALL=C.UTF-8")
 endforeach()
-# Keycloak builds itself at its start. Beside nine other tests on two cores, that can take over ten minutes.
+# Keycloak builds itself at its start. Beside other tests on two cores, that can take over ten minutes.
 set_property(TEST test_keycloak APPEND PROPERTY LABELS serial)
 sb_apply_labels()

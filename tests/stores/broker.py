@@ -9,7 +9,7 @@ import time
 import urllib.error
 import urllib.request
 
-from deadline import DEADLINE_SECONDS
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 
 BUILD = os.environ["SB_BUILD_DIR"]
 BIN = f"{BUILD}/bin"
@@ -62,7 +62,7 @@ class Broker:
         if os.path.exists(ready):
             os.remove(ready)
         self.start("server", ["sb-server", "dev", "--data-dir", f"{directory}/server", "--listen", listen, "--ready-file", ready],
-                   settings)
+                   PATIENT_SERVER | settings)
         with stopped_on_error(self):
             self.log_everybody_in(ready)
 

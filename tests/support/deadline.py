@@ -2,3 +2,5 @@
 
 # It only ends a hang, and checks no speed.
 DEADLINE_SECONDS = 120
+# With these variables, a busy machine makes no statement of sb-server run out of time.
+PATIENT_SERVER = {"PGOPTIONS": f"-c statement_timeout={DEADLINE_SECONDS}s"}
