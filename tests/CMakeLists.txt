@@ -6,6 +6,8 @@ include(${PROJECT_SOURCE_DIR}/cmake/sb_tests.cmake)
 # Qt6::Test defines macros with the directory of each test. They are removed, so that folders can share a precompiled header.
 add_library(sb_test_options INTERFACE)
 target_link_libraries(sb_test_options INTERFACE Qt6::Test)
+# Its <QTest> gives the QTRY_… macros the deadline of the tests.
+target_include_directories(sb_test_options INTERFACE support/qt)
 target_compile_options(sb_test_options INTERFACE
     $<$<CONFIG:Release,RelWithDebInfo>:-O0 -U_FORTIFY_SOURCE> -UQT_TESTCASE_BUILDDIR -UQT_TESTCASE_SOURCEDIR)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)

@@ -1,6 +1,7 @@
 // sb-agent between a scripted server and a directory of secrets.
 #pragma once
 
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/scripted_control_plane.h"
 #include "tests/support/programs/agent_process.h"
 
@@ -48,10 +49,10 @@ struct AgentFixture
         return root.path() + u'/' + ref + QStringLiteral(".json");
     }
 
-    /// Waits up to a minute for the end of the job.
+    /// Waits for the end of the job.
     [[nodiscard]] JobEnd endOf(const QUuid &job) const
     {
-        const bool isOver = QTest::qWaitFor([&] { return plane.endOf(job).has_value(); }, 60'000);
+        const bool isOver = waitUntil([&] { return plane.endOf(job).has_value(); });
         if (isOver)
             return *plane.endOf(job);
         qWarning("the job %s is %s", qPrintable(job.toString(QUuid::WithoutBraces)),

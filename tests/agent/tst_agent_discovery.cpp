@@ -403,9 +403,9 @@ private Q_SLOTS:
         });
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"vault"_s}});
         m_fixture->start();
-        QVERIFY(QTest::qWaitFor([&] { return isListed->load(); }, 20'000));
+        QVERIFY(waitUntil([&] { return isListed->load(); }));
         m_fixture->plane.takeAway(job);
-        QTest::qWait(6'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains("{outcome=\"lost\","));
         QVERIFY(m_fixture->plane.reports().empty());
         QVERIFY(!m_fixture->plane.endOf(job));
     }

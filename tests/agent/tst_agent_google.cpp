@@ -239,7 +239,7 @@ private Q_SLOTS:
             const QString name = u"new%1"_s.arg(step);
             const int before = m_google->count("secrets.get");
             m_fixture->start();
-            QTRY_VERIFY_WITH_TIMEOUT(m_google->count("secrets.get") > before, 60'000);
+            QTRY_VERIFY(m_google->count("secrets.get") > before);
             m_google->intercept(
                 [step, seen = std::make_shared<int>(),
                  pid = m_fixture->agent->pid()](const QByteArray &) -> std::optional<GoogleFault> {
@@ -442,7 +442,7 @@ private Q_SLOTS:
         m_google->setState(u"gone"_s, 1, u"DESTROYED"_s);
         m_google->setState(u"off"_s, 1, u"DISABLED"_s);
         m_fixture->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 60'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
         before("versions.get",
                [] { return GoogleFault{.status = 403, .name = u"PERMISSION_DENIED"_s}; });
         const JobEnd end = endOf(

@@ -67,14 +67,13 @@ private Q_SLOTS:
                      R"({"status":"succeeded","note":"Added, because the secret had )"
                      R"(no such key: “B”.","version_before":")"),
                  complete.body.constData());
-        QTRY_VERIFY_WITH_TIMEOUT(
+        QTRY_VERIFY(
             m_fixture->agent->probe(u"/metrics"_s)
-                .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="patch"} 1)"),
-            60'000);
+                .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="patch"} 1)"));
         QVERIFY(!m_fixture->agent->probe(u"/metrics"_s).second.contains("canary"));
         const QByteArray jobLog =
             "\"job_id\":\"" + sb::core::toText(job).toLatin1() + "\",\"job_type\":\"patch\"";
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->agent->output().contains(jobLog), 60'000);
+        QTRY_VERIFY(m_fixture->agent->output().contains(jobLog));
     }
 
     /// A single invalid key must not fail a read that was approved for all keys.

@@ -68,7 +68,7 @@ private Q_SLOTS:
         respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/renew") >= 7, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/renew") >= 7);
         *isHeld = false;
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
@@ -81,12 +81,10 @@ private Q_SLOTS:
         respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/renew") >= 1, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/renew") >= 1);
         m_fixture->plane.takeAway(job);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->agent->probe(u"/metrics"_s)
-                .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
-            20'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s)
+                        .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
         QCOMPARE(m_fixture->plane.count("/release"), 0);
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
@@ -113,8 +111,7 @@ private Q_SLOTS:
         else
             m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->agent->probe(u"/metrics"_s).second.contains(R"({outcome="lost",)"), 20'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(R"({outcome="lost",)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
         QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
     }
@@ -123,9 +120,9 @@ private Q_SLOTS:
     {
         // Each process has its own key. The server seals values for the latest one.
         m_fixture->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->plane.count("/public-key"), 1, 20'000);
+        QTRY_COMPARE(m_fixture->plane.count("/public-key"), 1);
         AgentProcess second(m_fixture->variables);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->plane.count("/public-key"), 2, 20'000);
+        QTRY_COMPARE(m_fixture->plane.count("/public-key"), 2);
         second.terminate();
         QCOMPARE(second.exitCode(), 0);
         QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
@@ -145,10 +142,8 @@ private Q_SLOTS:
         });
         addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->agent->probe(u"/metrics"_s)
-                .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
-            20'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s)
+                        .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
@@ -268,10 +263,10 @@ private Q_SLOTS:
         const QUuid first = addPatch();
         const QUuid second = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(first), 20'000);
-        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
+        QTRY_VERIFY(m_fixture->plane.isClaimed(first));
+        QTRY_VERIFY(runsJobs(1));
         const int beats = m_fixture->plane.count("/heartbeat");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > beats + 3, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/heartbeat") > beats + 3);
         QVERIFY(!m_fixture->plane.isClaimed(second));
         *isHeld = false;
         QCOMPARE(m_fixture->endOf(second).status, u"succeeded"_s);
@@ -283,14 +278,14 @@ private Q_SLOTS:
         respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(job), 20'000);
+        QTRY_VERIFY(m_fixture->plane.isClaimed(job));
         const QUuid next = addPatch();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(next), 20'000);
-        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(2), 20'000);
+        QTRY_VERIFY(m_fixture->plane.isClaimed(next));
+        QTRY_VERIFY(runsJobs(2));
         const QUuid left = [&] {
             m_fixture->agent->terminate();
-            const bool isKnown = QTest::qWaitFor(
-                [&] { return m_fixture->agent->probe(u"/readyz"_s).first == 503; }, 20'000);
+            const bool isKnown =
+                waitUntil([&] { return m_fixture->agent->probe(u"/readyz"_s).first == 503; });
             return isKnown ? addPatch() : QUuid();
         }();
         QVERIFY(!left.isNull());
@@ -310,7 +305,7 @@ private Q_SLOTS:
         m_fixture->start();
         // A claim on the server does not prove that the agent has received it. The first fetch
         // does.
-        QTRY_VERIFY_WITH_TIMEOUT(hasAskedFor("/wraps/"), 20'000);
+        QTRY_VERIFY(hasAskedFor("/wraps/"));
         m_fixture->agent->terminate();
         QCOMPARE(m_fixture->agent->exitCode(), 0);
         QCOMPARE(m_fixture->plane.count("/release"), 1);
@@ -326,10 +321,10 @@ private Q_SLOTS:
         respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(job), 20'000);
-        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
+        QTRY_VERIFY(m_fixture->plane.isClaimed(job));
+        QTRY_VERIFY(runsJobs(1));
         m_fixture->agent->terminate();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 503, 20'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         m_fixture->agent->terminate();
         QCOMPARE(m_fixture->agent->exitCode(), 0);
         QCOMPARE(m_fixture->plane.count("/release"), 1);
@@ -338,7 +333,7 @@ private Q_SLOTS:
     void anIdleStopIsImmediate()
     {
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/jobs/claim") > 0, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/jobs/claim") > 0);
         m_fixture->agent->terminate();
         QCOMPARE(m_fixture->agent->exitCode(), 0);
     }
@@ -350,14 +345,13 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->agent->probe(u"/healthz"_s).first, 200);
         QCOMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         m_fixture->plane.server().comeBack();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 30'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
         QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
 
         m_fixture->plane.server().goAway();
         const QUuid job = addPatch("w");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->agent->probe(u"/metrics"_s)
-                                     .second.contains(R"(sb_agent_claims_total{outcome="error"})"),
-                                 20'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s)
+                        .second.contains(R"(sb_agent_claims_total{outcome="error"})"));
         m_fixture->plane.server().comeBack();
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"w"})"_ba);
@@ -369,7 +363,7 @@ private Q_SLOTS:
         respondWith("/complete", ScriptedResponse{.silent = true}, isHeld);
         const QUuid job = addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/complete") > 0, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/complete") > 0);
         m_fixture->plane.server().goAway();
         *isHeld = false;
         m_fixture->plane.server().comeBack();
@@ -379,17 +373,17 @@ private Q_SLOTS:
     void aSecretThatIsRefusedIsTriedAgain()
     {
         m_fixture->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 20'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
         const auto isOn = std::make_shared<std::atomic<bool>>(true);
         respondWith("/api/", ScriptedResponse{.status = 401, .body = "{}"}, isOn);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 503, 20'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         // An error 503 does not mean that the server accepts the secret again.
         respondWith("/api/", unavailable, isOn);
         const int beats = m_fixture->plane.count("/heartbeat");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > beats + 2, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/heartbeat") > beats + 2);
         QCOMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         *isOn = false;
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 20'000);
+        QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
         QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
     }
 
@@ -402,7 +396,7 @@ private Q_SLOTS:
                        : std::nullopt;
         });
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") >= 3, 20'000);
+        QTRY_VERIFY(m_fixture->plane.count("/heartbeat") >= 3);
     }
 };
 

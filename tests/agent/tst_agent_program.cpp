@@ -28,7 +28,7 @@ void write(const QString &path, const QByteArray &content, QFile::Permissions ri
 
 QByteArray keyThatWasPut(AgentFixture &fixture)
 {
-    if (!QTest::qWaitFor([&] { return fixture.plane.count("/public-key") > 0; }, 20'000))
+    if (!waitUntil([&] { return fixture.plane.count("/public-key") > 0; }))
         return {};
     return fixture.plane.server().requests().at(0).body;
 }
@@ -139,7 +139,7 @@ private Q_SLOTS:
         fixture.variables.erase(u"SB_AGENT_SECRET"_s);
         fixture.variables[u"SB_IDENTITY_FILE"_s] = path;
         fixture.start();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.agent->probe(u"/readyz"_s).first, 200, 20'000);
+        QTRY_COMPARE(fixture.agent->probe(u"/readyz"_s).first, 200);
 
         QFile::setPermissions(path, ownersAlone | QFile::ReadOther);
         fixture.start();
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(rightsOf(path), QFile::Permissions(ownersAlone));
         QCOMPARE(QFileInfo(path).size(), 32);
         fixture.start();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.plane.count("/public-key"), 2, 20'000);
+        QTRY_COMPARE(fixture.plane.count("/public-key"), 2);
         for (const ScriptedRequest &request : fixture.plane.server().requests()) {
             if (request.target.endsWith("/public-key"))
                 QCOMPARE(request.body, first);
@@ -224,7 +224,7 @@ private Q_SLOTS:
             QTcpSocket socket;
             socket.connectToHost(QHostAddress::LocalHost, port);
             socket.write("GET " + path + " HTTP/1.0\r\n\r\n");
-            socket.waitForDisconnected();
+            socket.waitForDisconnected(deadlineMs);
             return socket.readAll();
         };
         QVERIFY(answerTo("/metrics").contains("sb_agent_build_info{version="));
@@ -253,11 +253,11 @@ private Q_SLOTS:
         const QUrl probes = fixture.agent->probes();
         QTcpSocket socket;
         socket.connectToHost(probes.host(), static_cast<quint16>(probes.port()));
-        QVERIFY(socket.waitForConnected());
+        QVERIFY(socket.waitForConnected(deadlineMs));
         socket.write(sent.first(5));
-        QVERIFY(socket.waitForBytesWritten());
+        QVERIFY(socket.waitForBytesWritten(deadlineMs));
         socket.write(sent.sliced(5));
-        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QTcpSocket::UnconnectedState, 20'000);
+        QTRY_COMPARE(socket.state(), QTcpSocket::UnconnectedState);
         const QByteArray got = socket.readAll();
         QVERIFY2(got.startsWith(answer), got.constData());
     }
@@ -271,12 +271,12 @@ private Q_SLOTS:
         for (int count = 0; count < 60; ++count) {
             held.push_back(std::make_unique<QTcpSocket>());
             held.back()->connectToHost(probes.host(), static_cast<quint16>(probes.port()));
-            QVERIFY(held.back()->waitForConnected());
+            QVERIFY(held.back()->waitForConnected(deadlineMs));
         }
         QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
         // Every connection is closed, by a newer connection or by the timeout.
         for (const auto &socket : held)
-            QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QTcpSocket::UnconnectedState, 20'000);
+            QTRY_COMPARE(socket->state(), QTcpSocket::UnconnectedState);
     }
 };
 

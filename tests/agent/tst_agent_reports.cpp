@@ -420,8 +420,7 @@ private Q_SLOTS:
         // Nor is the store listed as empty.
         const QUuid job =
             m_stores->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"vault"_s}});
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_stores->plane.endOf(job) || !m_stores->plane.storeTroubles().isEmpty(), 30'000);
+        QTRY_VERIFY(m_stores->plane.endOf(job) || !m_stores->plane.storeTroubles().isEmpty());
         QVERIFY(m_stores->plane.reports().empty());
     }
 

@@ -76,6 +76,13 @@ private:
         });
     }
 
+    /// Gives the agent time by its own clock: it may claim four times between two heartbeats.
+    [[nodiscard]] bool awaitHeartbeats(int count) const
+    {
+        const int wanted = m_fixture->plane.count("/heartbeat") + count;
+        return waitUntil([&] { return m_fixture->plane.count("/heartbeat") >= wanted; });
+    }
+
 private Q_SLOTS:
 
     void init() { m_fixture = std::make_unique<AgentFixture>(); }
@@ -85,20 +92,20 @@ private Q_SLOTS:
     void workWaitsForARootThatIsAway()
     {
         m_fixture->start();
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
+        QTRY_COMPARE(readiness().first, 200);
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 503, 20'000);
+        QTRY_COMPARE(readiness().first, 503);
         const QByteArray said = readiness().second;
         QVERIFY2(said.contains(notReady) && said.contains(fileTrouble), said.constData());
         QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->plane.storeTroubles().empty(), 20'000);
+        QTRY_VERIFY(!m_fixture->plane.storeTroubles().empty());
         // A claim that was already on its way may get the job once more.
-        QTest::qWait(1500);
+        QVERIFY(awaitHeartbeats(8));
         const auto troubles = m_fixture->plane.storeTroubles().size();
         QVERIFY(troubles <= 2);
         // The agent claims no further job for the store, and no value has left the server.
-        QTest::qWait(1500);
+        QVERIFY(awaitHeartbeats(8));
         QCOMPARE(m_fixture->plane.storeTroubles().size(), troubles);
         QVERIFY(!m_fixture->plane.endOf(job));
         for (const ScriptedRequest &request : m_fixture->plane.server().requests())
@@ -133,12 +140,12 @@ private Q_SLOTS:
         QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '1'));
 
         const QUuid patch = addPatch(u"file"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 503, 20'000);
+        QTRY_COMPARE(readiness().first, 503);
         QVERIFY(readiness().second.contains(fileTrouble));
         QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
         QCOMPARE(readAll(), QString());
         // Still true after the next check.
-        QTest::qWait(700);
+        QVERIFY(awaitHeartbeats(4));
         QCOMPARE(readAll(), QString());
         QCOMPARE(readiness().first, 503);
         QFETCH(bool, isOldServer);
@@ -148,7 +155,7 @@ private Q_SLOTS:
 
         QVERIFY(QDir(m_fixture->root.path()).rmdir(u".lock"_s));
         QCOMPARE(m_fixture->endOf(patch).status, u"succeeded"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
+        QTRY_COMPARE(readiness().first, 200);
     }
 
     /// Otherwise the server would tell users for a while that no agent is online.
@@ -168,14 +175,14 @@ private Q_SLOTS:
             return !beat.isEmpty() && !beat.contains("trouble");
         };
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(isWell(), 30'000);
+        QTRY_VERIFY(isWell());
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(lastBeat().contains("\"trouble\":\"SB_FILE_ROOT"), 30'000);
+        QTRY_VERIFY(lastBeat().contains("\"trouble\":\"SB_FILE_ROOT"));
         // Its jobs wait for this agent.
         QVERIFY(!lastBeat().contains("paused"));
         bringRootBack();
-        QTRY_VERIFY_WITH_TIMEOUT(isWell(), 30'000);
+        QTRY_VERIFY(isWell());
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
@@ -203,10 +210,10 @@ private Q_SLOTS:
                 return ScriptedResponse{.status = 204, .delay = std::chrono::seconds(3)};
             });
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > 0, 30'000);
+        QTRY_VERIFY(m_fixture->plane.count("/heartbeat") > 0);
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(seen->hasFault, 30'000);
+        QTRY_VERIFY(seen->hasFault);
         QVERIFY(!seen->hasOverlap);
         bringRootBack();
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
@@ -223,18 +230,18 @@ private Q_SLOTS:
         m_fixture->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(vault.token());
         beServer();
         m_fixture->start();
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
+        QTRY_COMPARE(readiness().first, 200);
         const auto isSealed = std::make_shared<std::atomic<bool>>(true);
         vault.intercept([isSealed](const ScriptedRequest &) {
             return *isSealed ? std::optional(sealedResponse) : std::nullopt;
         });
         const QUuid sealed = addPatch(u"vault"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(readiness().second.contains(vaultTrouble), 60'000);
+        QTRY_VERIFY(readiness().second.contains(vaultTrouble));
         const QUuid open = addPatch(u"file"_s);
         if (!isOldServer)
             QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
         // Time for an agent that goes on claiming the job to show it.
-        QTest::qWait(1500);
+        QVERIFY(awaitHeartbeats(8));
         QVERIFY(!m_fixture->plane.endOf(sealed));
         QCOMPARE(readiness().first, 503);
         // A claim that was already on its way may get the job once more. The agent recognises an
@@ -244,7 +251,7 @@ private Q_SLOTS:
         *isSealed = false;
         QCOMPARE(m_fixture->endOf(sealed).status, u"succeeded"_s);
         QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
+        QTRY_COMPARE(readiness().first, 200);
     }
 };
 

@@ -168,12 +168,12 @@ private Q_SLOTS:
         while (!*isFrozen) {
             job = addPatch();
             QVERIFY(++jobs <= 10);
-            QTRY_VERIFY_WITH_TIMEOUT(*isFrozen || lostJobs() == jobs, 60'000);
+            QTRY_VERIFY(*isFrozen || lostJobs() == jobs);
         }
         m_fixture->plane.takeAway(job);
         QTest::qWait(std::chrono::milliseconds(lease).count());
         ::kill(*agent, SIGCONT);
-        QTRY_COMPARE_WITH_TIMEOUT(lostJobs(), jobs, 60'000);
+        QTRY_COMPARE(lostJobs(), jobs);
         QCOMPARE(writes->load(), 1);
         QCOMPARE(m_vault->content(path), R"({"K":"old"})"_ba);
     }
@@ -207,10 +207,8 @@ private Q_SLOTS:
         });
         addPatch();
         m_fixture->start();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->agent->probe(u"/metrics"_s)
-                .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
-            20'000);
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s)
+                        .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
         QVERIFY(m_fixture->agent->output().contains("The secret store does not respond"));
     }

@@ -130,7 +130,7 @@ private Q_SLOTS:
             return AccessToken{.text = core::SecretBytes::copyOf("first"), .life = 5min};
         });
         const auto token = [&] { return core::toText(cache.token({}).value()); };
-        QTRY_VERIFY_WITH_TIMEOUT(token() == "first"_L1 && logins == 2, 60'000);
+        QTRY_VERIFY(token() == "first"_L1 && logins == 2);
         QCOMPARE(token(), u"first"_s);
         QCOMPARE(logins, 2);
         cache.drop(core::SecretBytes::copyOf("first"));

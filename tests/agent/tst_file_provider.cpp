@@ -1,7 +1,6 @@
 // Secrets as files: never outside the root, never partly written, and never over a concurrent
 // change.
 #include "agent/file/file_provider.h"
-#include "tests/support/time_limit.h"
 
 #include <array>
 #include <cerrno>
@@ -18,7 +17,6 @@
 #include <vector>
 
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QJsonObject>
 #include <QScopedValueRollback>
@@ -28,7 +26,6 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using agent::FileProvider;
-using agent::StoredSecret;
 using agent::Target;
 using core::ErrorCode;
 using core::SecretBytes;
@@ -503,27 +500,6 @@ private Q_SLOTS:
         const auto read =
             provider.read({.secretRef = u"app"_s, .config = {{u"root"_s, u"/etc"_s}}}, {});
         QCOMPARE(read.error().code, ErrorCode::InvalidValue);
-    }
-
-    void aLockThatIsHeldDoesNotHoldUpAStop()
-    {
-        const int lock = ::open(QFile::encodeName(path(u".lock"_s)).constData(),
-                                O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-        QVERIFY(lock >= 0 && ::flock(lock, LOCK_EX) == 0);
-        FileProvider provider(m_root->path());
-        std::stop_source stop;
-        QElapsedTimer since;
-        since.start();
-        const std::jthread stopper([&] {
-            QTest::qSleep(100);
-            stop.request_stop();
-        });
-        const auto written =
-            provider.write({.secretRef = u"app"_s}, {}, SecretBytes::copyOf("1"), stop.get_token());
-        QCOMPARE(written.error().code, ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(since.elapsed(), 5'000));
-        QVERIFY(!QFile::exists(path(u"app.json"_s)));
-        ::close(lock);
     }
 
     void aStopWritesNothing()

@@ -125,6 +125,7 @@ private Q_SLOTS:
         QTest::qWait(15'000);
         QCOMPARE_LE(azure.count("token"), before + 2);
         azure.intercept({});
+        // No pause may grow beyond this time.
         QTRY_VERIFY_WITH_TIMEOUT(watch.troubles().isEmpty(), 70'000);
     }
 };

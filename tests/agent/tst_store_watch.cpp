@@ -83,7 +83,7 @@ private Q_SLOTS:
         QTRY_COMPARE(watch.troubles().value(name), u"The token has expired."_s);
         QVERIFY(watch.isPaused(name));
         m_isWell = true;
-        QTRY_VERIFY_WITH_TIMEOUT(!watch.isPaused(name), 20'000);
+        QTRY_VERIFY(!watch.isPaused(name));
     }
 
     /// A broken webhook concerns a few secrets. The others must not wait.

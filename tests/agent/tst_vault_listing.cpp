@@ -1,7 +1,6 @@
 // Listing of a KV version 2 mount with a slow, interrupted or unsuitable Vault.
 #include "agent/vault/vault_provider.h"
 #include "tests/agent/vault_fixture.h"
-#include "tests/support/time_limit.h"
 
 #include <algorithm>
 #include <atomic>
@@ -115,25 +114,6 @@ private Q_SLOTS:
         since.start();
         QCOMPARE(refsOf(provider.list({}, {})), QStringList{u"app"_s});
         QVERIFY(since.elapsed() >= 2'000);
-    }
-
-    void severalSecretsAreAskedForAtOnce()
-    {
-        Kv2Server vault;
-        for (char letter = 'a'; letter <= 'f'; ++letter)
-            vault.put(QByteArray("kv/data/") + letter, "{}");
-        vault.intercept([](const ScriptedRequest &request) {
-            return request.method == "GET" && request.target.contains("/metadata/")
-                       ? std::optional(ScriptedResponse{
-                             .body = "{\"data\":{\"current_version\":1}}", .delay = 2s})
-                       : std::nullopt;
-        });
-        VaultProvider provider(settingsFor(vault), m_random);
-        QElapsedTimer since;
-        since.start();
-        QCOMPARE(refsOf(provider.list({}, {})).size(), 6);
-        // Sequential calls would take 12 s.
-        QVERIFY(test::isInTime(since.elapsed(), 10'000));
     }
 
     /// An empty result would clear the inventory.

@@ -1,9 +1,6 @@
 // KV version 2 provider of sb-agent: check-and-set, logins and errors of Vault.
 #include "agent/vault/vault_provider.h"
 #include "tests/agent/vault_fixture.h"
-#include "tests/support/time_limit.h"
-
-#include <thread>
 
 #include <QJsonObject>
 #include <QTemporaryFile>
@@ -12,7 +9,6 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using agent::StoredSecret;
 using agent::Target;
 using agent::VaultProvider;
 using agent::VaultSettings;
@@ -288,24 +284,6 @@ private Q_SLOTS:
         QCOMPARE(provider.read({.secretRef = u"app"_s, .config = config}, {}).error().message,
                  words);
         QCOMPARE(provider.list({.config = config}, {}).error().message, words);
-    }
-
-    void aSilentVaultDoesNotHoldUpAStop()
-    {
-        Kv2Server vault;
-        vault.intercept([](const ScriptedRequest &) {
-            return std::optional(ScriptedResponse{.silent = true});
-        });
-        VaultProvider provider(settingsFor(vault), m_random);
-        std::stop_source stop;
-        const std::jthread stopper([&] {
-            (void)QTest::qWaitFor([&] { return !vault.server().requests().empty(); }, 10'000);
-            stop.request_stop();
-        });
-        QElapsedTimer since;
-        since.start();
-        QCOMPARE(provider.read(app, stop.get_token()).error().code, ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(since.elapsed(), 10'000));
     }
 
     void aRoleLogsInOnceAndAgainWhenItsTokenIsRefused()

@@ -44,7 +44,7 @@ private Q_SLOTS:
         Kv2Server vault;
         vault.limitToken(1);
         const VaultProvider provider(settingsFor(vault), m_random);
-        QTRY_VERIFY_WITH_TIMEOUT(vault.requests("/auth/token/renew-self").size() >= 3, 20'000);
+        QTRY_VERIFY(vault.requests("/auth/token/renew-self").size() >= 3);
     }
 
     /// Near its max TTL, Vault renews a token with a shorter TTL each time.

@@ -1,5 +1,6 @@
 #include "tests/cli/sbctl_fixture.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/terminal.h"
 
 #include <QDir>
@@ -65,7 +66,7 @@ SbctlRun SbctlFixture::run(const QString &person, const QStringList &arguments,
     process.start(programPath(u"sbctl"_s), arguments);
     process.write(input);
     process.closeWriteChannel();
-    if (!process.waitForFinished(60'000))
+    if (!process.waitForFinished(deadlineMs))
         qFatal("sbctl %s does not end", qPrintable(arguments.join(u' ')));
     return {.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             .out = process.readAllStandardOutput(),

@@ -1,5 +1,6 @@
 #include "tests/e2e/server_group.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/services/own_cluster.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -69,7 +70,7 @@ ServerGroup::~ServerGroup()
 {
     m_agent.reset();
     m_proxy.kill();
-    m_proxy.waitForFinished();
+    m_proxy.waitForFinished(deadlineMs);
 }
 
 QUrl ServerGroup::url() const
@@ -108,7 +109,7 @@ void ServerGroup::startProxy()
         qFatal("haproxy is not installed");
     m_proxy.start(program, {u"-db"_s, u"-f"_s, file.fileName()});
     HttpCaller http(url());
-    if (!QTest::qWaitFor([&] { return http.send({.path = u"/readyz"_s}).status == 200; }, 20'000))
+    if (!waitUntil([&] { return http.send({.path = u"/readyz"_s}).status == 200; }))
         qFatal("haproxy does not serve");
 }
 

@@ -19,8 +19,6 @@ using namespace sb::test;
 
 namespace {
 
-constexpr int timeout = 30'000;
-
 /// What the server got of a call before the agent was killed.
 enum class Reached { Nothing, Call, CallLongAgo };
 
@@ -73,15 +71,13 @@ private:
         });
         start(deaf.url());
         ScriptedRequest call;
-        const bool isCalled = QTest::qWaitFor(
-            [&] {
-                for (const ScriptedRequest &request : deaf.requests()) {
-                    if (request.target.endsWith(path))
-                        call = request;
-                }
-                return !call.target.isEmpty();
-            },
-            timeout);
+        const bool isCalled = waitUntil([&] {
+            for (const ScriptedRequest &request : deaf.requests()) {
+                if (request.target.endsWith(path))
+                    call = request;
+            }
+            return !call.target.isEmpty();
+        });
         if (!isCalled)
             qWarning("%s", m_agent->output().constData());
         // Sends SIGKILL.
@@ -94,7 +90,7 @@ private:
     {
         const QString id = m_fixture->submitPatch();
         m_fixture->approve(id);
-        if (!QTest::qWaitFor([&] { return m_fixture->statusOf(id) == "executed"_L1; }, timeout))
+        if (!waitUntil([&] { return m_fixture->statusOf(id) == "executed"_L1; }))
             qWarning("%s", m_agent->output().constData());
         return m_fixture->statusOf(id);
     }
@@ -157,8 +153,8 @@ private Q_SLOTS:
         m_variables.erase(u"SB_ENROLLMENT_TOKEN"_s);
         age();
         start();
-        QTRY_COMPARE_WITH_TIMEOUT(audited("agent.rotate"), 1, timeout);
-        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), timeout);
+        QTRY_COMPARE(audited("agent.rotate"), 1);
+        QTRY_VERIFY(!identity().contains(u"next_agent_secret"_s));
         QVERIFY(identity().value(u"agent_secret"_s) != first.value(u"agent_secret"_s));
         QCOMPARE(statusOfPatch(), u"executed"_s);
 
@@ -194,7 +190,7 @@ private Q_SLOTS:
     {
         QFETCH(Reached, reached);
         start();
-        QTRY_VERIFY_WITH_TIMEOUT(identity().contains(u"agent_id"_s), timeout);
+        QTRY_VERIFY(identity().contains(u"agent_id"_s));
         m_agent.reset();
         age();
         const ScriptedRequest call = killDuring("/secret");
@@ -209,7 +205,7 @@ private Q_SLOTS:
             m_fixture->sql("UPDATE agents SET previous_secret_until = now()");
         start();
         QCOMPARE(statusOfPatch(), u"executed"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), timeout);
+        QTRY_VERIFY(!identity().contains(u"next_agent_secret"_s));
         QCOMPARE(identity().value(u"agent_secret"_s), between.value(u"next_agent_secret"_s));
         QCOMPARE(audited("agent.rotate"), 1);
     }
@@ -221,8 +217,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->post(u"/api/v1/agents/enroll"_s, {}, body).status, 200);
         start();
         // The server needs the events of this thread.
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_agent->output().contains("SB_ENROLLMENT_TOKEN is unknown, used or expired"), timeout);
+        QTRY_VERIFY(m_agent->output().contains("SB_ENROLLMENT_TOKEN is unknown, used or expired"));
         QCOMPARE(m_agent->exitCode(), 2);
     }
 
@@ -231,8 +226,7 @@ private Q_SLOTS:
         ScriptedHttpServer busy(
             [](const ScriptedRequest &) { return ScriptedResponse{.status = 503}; });
         start(busy.url());
-        QTRY_VERIFY_WITH_TIMEOUT(m_agent->output().contains("has not enrolled this agent yet"),
-                                 timeout);
+        QTRY_VERIFY(m_agent->output().contains("has not enrolled this agent yet"));
         QVERIFY(!m_agent->output().contains(m_token));
     }
 };

@@ -14,7 +14,6 @@ using namespace sb::test;
 
 namespace {
 
-constexpr int timeout = 60'000;
 const QByteArray placeInVault = "kv/data/app/db";
 
 QByteArray entryOf(const QByteArray &cluster, const Kv2Server &vault)
@@ -93,18 +92,17 @@ private Q_SLOTS:
         Kv2Server us;
         us.server().goAway();
         start(entryOf("eu", eu) + entryOf("us", us));
-        QTRY_VERIFY_WITH_TIMEOUT(m_agent->probe(u"/readyz"_s).second.contains("\"vault/us\":"),
-                                 timeout);
+        QTRY_VERIFY(m_agent->probe(u"/readyz"_s).second.contains("\"vault/us\":"));
         const QString waiting = patch("us");
         for (int count = 1; count <= 3; ++count) {
             const QString served = patch("eu");
-            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(served), timeout);
+            QTRY_VERIFY(isExecuted(served));
         }
         QCOMPARE(eu.content(placeInVault), "{\"K\":\"eu\"}"_ba);
         QCOMPARE(m_fixture->statusOf(waiting), u"approved"_s);
 
         us.server().comeBack();
-        QTRY_VERIFY_WITH_TIMEOUT(isExecuted(waiting), timeout);
+        QTRY_VERIFY(isExecuted(waiting));
         QCOMPARE(us.content(placeInVault), "{\"K\":\"us\"}"_ba);
         QCOMPARE(us.version(placeInVault), 1);
         // The values were there already, so only the first of the three patches wrote.
@@ -122,7 +120,7 @@ private Q_SLOTS:
               R"({"clusters":["eu","us","ap"]})");
         for (const QByteArray &cluster : {"us"_ba, "eu"_ba, "ap"_ba}) {
             const QString id = patch(cluster);
-            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(id), timeout);
+            QTRY_VERIFY(isExecuted(id));
             const Kv2Server &vault = cluster == "us" ? us : eu;
             QCOMPARE(vault.content(placeInVault), "{\"K\":\"" + cluster + "\"}");
         }

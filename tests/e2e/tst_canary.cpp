@@ -61,7 +61,7 @@ pid_t startWithCores(const QString &name, const QByteArrayList &arguments,
         return -1;
     const pid_t child = ::fork();
     if (child != 0)
-        return QTest::qWaitFor([&] { return output.size() > 0; }, 60'000) ? child : -1;
+        return test::waitUntil([&] { return output.size() > 0; }) ? child : -1;
     ::dup2(output.handle(), STDOUT_FILENO);
     ::dup2(output.handle(), STDERR_FILENO);
     const rlimit unlimited{RLIM_INFINITY, RLIM_INFINITY};
@@ -84,7 +84,7 @@ QByteArray dumpOf(const QString &url)
 {
     QProcess dump;
     dump.start(u"pg_dump"_s, {u"--inserts"_s, u"--no-owner"_s, u"-d"_s, url});
-    if (!dump.waitForFinished(60'000) || dump.exitCode() != 0)
+    if (!dump.waitForFinished(test::deadlineMs) || dump.exitCode() != 0)
         qFatal("pg_dump: %s", dump.readAllStandardError().constData());
     return dump.readAllStandardOutput();
 }
@@ -306,9 +306,9 @@ void TestCanary::reportsOfSecrets()
         return reply.object();
     };
     const QString plain = inspected("c/plain", canary("plain"));
-    QTRY_COMPARE_WITH_TIMEOUT(detailsAt(plain).value("state"_L1).toString(), u"present"_s, 30'000);
+    QTRY_COMPARE(detailsAt(plain).value("state"_L1).toString(), u"present"_s);
     const QString keyed = inspected("c/inspected", content);
-    QTRY_COMPARE_WITH_TIMEOUT(detailsAt(keyed).value("keys"_L1).toArray().size(), 3, 30'000);
+    QTRY_COMPARE(detailsAt(keyed).value("keys"_L1).toArray().size(), 3);
 
     m_search.watch(u"value of an added key"_s, canary("added"));
     const QString id =

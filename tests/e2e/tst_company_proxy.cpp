@@ -181,7 +181,7 @@ private Q_SLOTS:
         AgentProcess &agent = *stores.fixture.agent;
         const auto faults = [&] { return QString::fromUtf8(agent.probe(u"/readyz"_s).second); };
         const QRegularExpression setting(u"SB_OUTBOUND_PROXY\\b"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(faults().count(setting) == 3, agent.output().constData(), 30'000);
+        QTRY_VERIFY2(faults().count(setting) == 3, agent.output().constData());
         QCOMPARE(faults().count(u"the rules of the proxy"_s), 2);
         QCOMPARE(faults().count(u"SB_OUTBOUND_PROXY_NAMES lacks localhost"_s), 1);
         QVERIFY(!agent.output().contains("canary"));

@@ -77,15 +77,13 @@ const QByteArray withoutHourlyDiscovery =
 QString endOf(BrokerFixture &fixture, const QString &job)
 {
     QString status;
-    const bool isOver = QTest::qWaitFor(
-        [&] {
-            status = fixture.get(u"/api/v1/jobs/"_s + job, u"admin"_s)
-                         .object()
-                         .value(u"status"_s)
-                         .toString();
-            return status == u"succeeded"_s || status == u"failed"_s;
-        },
-        40'000);
+    const bool isOver = test::waitUntil([&] {
+        status = fixture.get(u"/api/v1/jobs/"_s + job, u"admin"_s)
+                     .object()
+                     .value(u"status"_s)
+                     .toString();
+        return status == u"succeeded"_s || status == u"failed"_s;
+    });
     if (!isOver || status == u"failed"_s)
         qWarning() << fixture.get(u"/api/v1/jobs/"_s + job, u"admin"_s).body;
     return status;
@@ -159,7 +157,7 @@ void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
     QCOMPARE(made.object().value(u"cluster_name"_s).toString(), u"prod-eu"_s);
     const QString id = made.object().value(u"id"_s).toString();
     fixture.approve(id);
-    QVERIFY(QTest::qWaitFor([&] { return fixture.statusOf(id) == u"executed"_s; }, 20'000));
+    QVERIFY(test::waitUntil([&] { return fixture.statusOf(id) == u"executed"_s; }));
     QCOMPARE(fixture.value("SELECT claimed_by::text FROM sync_jobs WHERE request_id = '" +
                            id.toLatin1() + "'"),
              eu.minted.id);
@@ -223,16 +221,16 @@ void TestDiscoveryFlow::scheduledDiscoveries()
             {.name = u"eu"_s, .cluster = u"prod-eu"_s, .providerType = u"file"_s}};
     });
     fixture.sql(withoutHourlyDiscovery);
-    QVERIFY(QTest::qWaitFor([&] { return fixture.count("sync_jobs") > 0; }, 10'000));
+    QVERIFY(test::waitUntil([&] { return fixture.count("sync_jobs") > 0; }));
     // No agent claims the job, so no second one is created.
     QTest::qWait(1'500);
     QCOMPARE(fixture.count("sync_jobs"), 1);
     Site eu(fixture, u"prod-eu"_s);
     eu.write(u"pay/db"_s, "{}");
     eu.start();
-    QVERIFY(QTest::qWaitFor([&] { return fixture.count("secrets") == 1; }, 20'000));
-    QVERIFY(QTest::qWaitFor(
-        [&] { return fixture.count("sync_jobs WHERE status = 'succeeded'") >= 2; }, 20'000));
+    QVERIFY(test::waitUntil([&] { return fixture.count("secrets") == 1; }));
+    QVERIFY(test::waitUntil(
+        [&] { return fixture.count("sync_jobs WHERE status = 'succeeded'") >= 2; }));
 }
 
 void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
@@ -257,11 +255,11 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
     const Reply made =
         fixture.post(u"/api/v1/jobs"_s, u"admin"_s,
                      R"({"job_type":"discover","payload":{"target_provider_type":"vault"}})");
-    QVERIFY(QTest::qWaitFor([&] { return isAsked->load(); }, 20'000));
+    QVERIFY(test::waitUntil([&] { return isAsked->load(); }));
     // The agent renews the lease while the provider is slow.
     const QString lease = fixture.value("SELECT claim_expires_at FROM sync_jobs");
-    QVERIFY(QTest::qWaitFor(
-        [&] { return fixture.value("SELECT claim_expires_at FROM sync_jobs") != lease; }, 10'000));
+    QVERIFY(test::waitUntil(
+        [&] { return fixture.value("SELECT claim_expires_at FROM sync_jobs") != lease; }));
     site.kill();
     QCOMPARE(fixture.count("secrets"), 0);
     site.start();

@@ -70,11 +70,10 @@ void TestExpiredCertificate::agent()
                         {u"SB_FILE_ROOT"_s, m_dir.path()},
                         {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s}});
     if (isGood) {
-        QTRY_VERIFY_WITH_TIMEOUT(!m_server->requests().empty(), 30'000);
+        QTRY_VERIFY(!m_server->requests().empty());
         return;
     }
-    QTRY_VERIFY2_WITH_TIMEOUT(agent.output().contains("expired"), agent.output().constData(),
-                              30'000);
+    QTRY_VERIFY2(agent.output().contains("expired"), agent.output().constData());
     QVERIFY(m_server->requests().empty());
 }
 
@@ -91,7 +90,7 @@ void TestExpiredCertificate::sbctl()
                   {u"login"_s, u"ada@example.org"_s, u"--password-stdin"_s});
     program.write("a long enough password\n");
     program.closeWriteChannel();
-    QVERIFY(program.waitForFinished(60'000));
+    QVERIFY(program.waitForFinished(deadlineMs));
     QVERIFY(program.exitCode() != 0);
     QCOMPARE(m_server->requests().empty(), !isGood);
     const QByteArray said = program.readAllStandardError();

@@ -23,7 +23,6 @@ using test::Reply;
 
 namespace {
 
-constexpr int timeout = 60'000;
 const QByteArray marker = "kill-run-value-";
 
 enum class Victim { Server, Agent, Postgres };
@@ -182,7 +181,7 @@ Reply TestKillRuns::insist(const Run &run, const QString &path, const QString &r
         if (reply.status == expected)
             return reply;
         reviveIfDead(run);
-    } while (since.elapsed() < timeout &&
+    } while (since.elapsed() < test::deadlineMs &&
              (reply.status == 0 || reply.status >= 500 || reply.status == 401));
     qWarning("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
     return reply;
@@ -215,7 +214,7 @@ void TestKillRuns::play(const Run &run)
     do {
         status = m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}, 100);
         reviveIfDead(run);
-    } while (since.elapsed() < timeout &&
+    } while (since.elapsed() < test::deadlineMs &&
              (m_killer.isActive() || m_isDead || (status != u"executed" && status != u"failed")));
     check(run, id, status);
 }

@@ -43,6 +43,14 @@ private:
         return test::sqlValue(m_fixture->databaseUrl(), sql);
     }
 
+    /// The agent would have got the job of an earlier request before this one.
+    void carryOutALaterChange()
+    {
+        const QString id = submit(u"team/later"_s, R"(,"key_values":{"A":"x"})");
+        decide(id, u"approve"_s);
+        QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    }
+
     std::unique_ptr<ProgramFixture> m_fixture;
 };
 
@@ -92,7 +100,7 @@ void TestLifeCycle::patchArrives()
     const QString id =
         submit(u"team/new"_s,
                R"(,"key_values":{"USER":"ada","EMPTY":""},"key_values_b64":{"TEXT":"w7w="})");
-    QTest::qWait(300);
+    carryOutALaterChange();
     QVERIFY2(bundle(u"team/new"_s).isEmpty(), "nothing is carried out before somebody approves");
     decide(id, u"approve"_s);
     QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
@@ -189,7 +197,7 @@ void TestLifeCycle::rejectedGoesNowhere()
 {
     const QString id = submit(u"team/rejected"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"reject"_s, R"({"reason":"not today"})");
-    QTest::qWait(400);
+    carryOutALaterChange();
     QVERIFY(bundle(u"team/rejected"_s).isEmpty());
     QCOMPARE(value("SELECT count(*) FROM sync_jobs WHERE request_id = '" + id.toLatin1() + "'"),
              u"0"_s);
@@ -207,7 +215,7 @@ void TestLifeCycle::cancelledGoesNowhere()
         m_fixture->call("POST", u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s, "{}")
             .status,
         409);
-    QTest::qWait(400);
+    carryOutALaterChange();
     QVERIFY(bundle(u"team/cancelled"_s).isEmpty());
 }
 

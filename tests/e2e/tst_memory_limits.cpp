@@ -34,15 +34,13 @@ struct Sockets : std::vector<std::unique_ptr<QTcpSocket>>
             socket->connectToHost(server.host(), static_cast<quint16>(server.port()));
             socket->write(bytes);
         }
-        const bool connected = QTest::qWaitFor(
-            [&] {
-                return std::all_of(begin(), end(), [](const auto &socket) {
-                    return socket->state() == QAbstractSocket::ConnectedState ||
-                           socket->bytesAvailable() > 0 ||
-                           socket->state() == QAbstractSocket::UnconnectedState;
-                });
-            },
-            20'000);
+        const bool connected = test::waitUntil([&] {
+            return std::all_of(begin(), end(), [](const auto &socket) {
+                return socket->state() == QAbstractSocket::ConnectedState ||
+                       socket->bytesAvailable() > 0 ||
+                       socket->state() == QAbstractSocket::UnconnectedState;
+            });
+        });
         if (!connected)
             qFatal("no connections");
     }
@@ -115,6 +113,7 @@ void TestMemoryLimits::strangersAnnounceMuch()
         "POST /api/v1/requests HTTP/1.1\r\nHost: a\r\nContent-Length: 268435456\r\n\r\n" +
             QByteArray(60'000, 'x'));
     QVERIFY(slowestGoodCall() < 5'000);
+    // An idle connection would end after 75 s.
     QVERIFY(QTest::qWaitFor(
         [&] {
             return std::all_of(sockets.begin(), sockets.end(), [](const auto &socket) {
@@ -228,7 +227,7 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
     since.start();
     qint64 slowest = 0;
     std::size_t done = 0;
-    while (done < sockets.size() && since.elapsed() < 120'000) {
+    while (done < sockets.size() && since.elapsed() < test::deadlineMs) {
         QTest::qWait(20);
         for (std::size_t at = 0; at < sockets.size(); ++at) {
             QTcpSocket &socket = *sockets[at];

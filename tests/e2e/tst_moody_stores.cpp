@@ -11,7 +11,6 @@
 #include <random>
 
 #include <QDir>
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -93,8 +92,8 @@ private Q_SLOTS:
         m_vaultOnly = startAgent({}, {u"vault"_s});
         // An agent without its file directory at the start would end. This test needs agents that
         // run already.
-        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, timeout);
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
+        QTRY_COMPARE(m_both->probe(u"/readyz"_s).first, 200);
+        QTRY_COMPARE(m_vaultOnly->probe(u"/readyz"_s).first, 200);
     }
 
     void everyRequestIsCarriedOutOnce()
@@ -114,15 +113,15 @@ private Q_SLOTS:
         setRootAway(false);
         for (const Asked &request : asked) {
             const QString status =
-                m_fixture.waitForStatus(request.id, {u"executed"_s, u"failed"_s}, timeout);
+                m_fixture.waitForStatus(request.id, {u"executed"_s, u"failed"_s});
             if (status != "executed"_L1)
                 qWarning("%s", qPrintable(storyOf(request) + u'\n' + logs()));
             QVERIFY2(status == "executed"_L1,
                      qPrintable(u"SB_TEST_SEED=%1 %2 %3"_s.arg(seed).arg(request.ref, status)));
             QCOMPARE(timesWritten(request), 1);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, timeout);
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
+        QTRY_COMPARE(m_both->probe(u"/readyz"_s).first, 200);
+        QTRY_COMPARE(m_vaultOnly->probe(u"/readyz"_s).first, 200);
         qInfo("%s claims, %s given back for a store",
               qPrintable(value("SELECT count(*) FROM audit_events WHERE action = 'job.claim'")),
               qPrintable(value("SELECT sum(store_troubles) FROM sync_jobs")));
@@ -138,7 +137,7 @@ private Q_SLOTS:
                 qFatal("%d %s", made.status, made.body.constData());
             QString id = made.object().value("id"_L1).toString();
             approve({.id = id});
-            m_fixture.waitForStatus(id, {u"executed"_s, u"failed"_s}, timeout);
+            m_fixture.waitForStatus(id, {u"executed"_s, u"failed"_s});
             return id;
         };
         m_vault.put(place, R"({"K":"old","GONE":5432,"OTHER":"x"})");
@@ -171,17 +170,14 @@ private Q_SLOTS:
                        request.id.toLatin1() + "' RETURNING id"),
                  request.id);
         approve(request);
-        QCOMPARE(m_fixture.waitForStatus(request.id, {u"expired"_s, u"executed"_s, u"failed"_s},
-                                         timeout),
+        QCOMPARE(m_fixture.waitForStatus(request.id, {u"expired"_s, u"executed"_s, u"failed"_s}),
                  u"expired"_s);
         m_mood = Mood::Well;
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
+        QTRY_COMPARE(m_vaultOnly->probe(u"/readyz"_s).first, 200);
         QCOMPARE(timesWritten(request), 0);
     }
 
 private:
-    static constexpr int timeout = 90'000;
-
     [[nodiscard]] QString root() const { return m_fixture.directory() + u"/files"_s; }
 
     [[nodiscard]] QString value(const QByteArray &sql) const

@@ -54,7 +54,7 @@ QByteArray settingToShareStatements()
 {
     QProcess process;
     process.start(pgBouncerPath(), {u"--version"_s});
-    process.waitForFinished();
+    process.waitForFinished(test::deadlineMs);
     const auto version =
         QVersionNumber::fromString(QString::fromUtf8(process.readAll()).section(u' ', 1));
     return version >= QVersionNumber(1, 21) ? "max_prepared_statements = 0" : "";
@@ -87,14 +87,14 @@ public:
             socket.connectToServer(m_dir.filePath(u".s.PGSQL.6432"_s));
             return socket.waitForConnected(100);
         };
-        if (!QTest::qWaitFor(isListening, 30'000))
+        if (!test::waitUntil(isListening))
             qFatal("PgBouncer does not start: %s", m_process.readAll().constData());
     }
 
     ~Pooler()
     {
         m_process.kill();
-        m_process.waitForFinished();
+        m_process.waitForFinished(test::deadlineMs);
     }
 
     [[nodiscard]] QString url() const
@@ -141,7 +141,8 @@ private Q_SLOTS:
     void theServerStartsInSessionMode()
     {
         const Pooler pooler("pool_mode = session");
-        test::ServeProcess server(pooler.url(), test::freePort());
+        // The pooler would refuse the options of the fixture.
+        test::ServeProcess server(pooler.url(), test::freePort(), {{u"PGOPTIONS"_s, QString()}});
         server.start();
         QCOMPARE(test::People(server.url()).call("GET", u"/readyz"_s, {}).status, 200);
     }

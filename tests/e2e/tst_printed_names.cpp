@@ -114,7 +114,7 @@ private Q_SLOTS:
             secret.id = made[u"secret_id"].toString();
             secret.requestId = made[u"id"].toString();
         }
-        QTRY_COMPARE_WITH_TIMEOUT(m_mail->mails().size(), m_secrets.size(), 60'000);
+        QTRY_COMPARE(m_mail->mails().size(), m_secrets.size());
     }
 
     void cleanupTestCase()

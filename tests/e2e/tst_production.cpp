@@ -107,7 +107,7 @@ void TestProduction::runToEnd(const QStringList &arguments, const Settings &sett
     process.start(programPath(u"sb-server"_s), arguments);
     process.write(input);
     process.closeWriteChannel();
-    QVERIFY(process.waitForFinished(60'000));
+    QVERIFY(process.waitForFinished(deadlineMs));
     QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
 }
 
@@ -142,7 +142,7 @@ void TestProduction::checkConfigAgrees()
     QProcess process;
     process.setProcessEnvironment(environmentOf(open));
     process.start(programPath(u"sb-server"_s), {u"check-config"_s});
-    QVERIFY(process.waitForFinished(30'000));
+    QVERIFY(process.waitForFinished(deadlineMs));
     // Exit code 1 allows systemd to restart the server, because the file may be corrected by then.
     QCOMPARE(process.exitCode(), 1);
     const QByteArray said = process.readAllStandardError();
@@ -160,7 +160,7 @@ void TestProduction::startServer()
         client::TransportSettings{.caCertificates = m_authority.certificates()});
     QElapsedTimer timer;
     timer.start();
-    while (m_http->send({.path = u"/readyz"_s}).status != 200 && timer.elapsed() < 60'000) {
+    while (m_http->send({.path = u"/readyz"_s}).status != 200 && timer.elapsed() < deadlineMs) {
         if (m_server.waitForFinished(50))
             break;
     }
@@ -190,7 +190,7 @@ void TestProduction::startAgent()
     m_agent.setProcessChannelMode(QProcess::MergedChannels);
     m_agent.setStandardOutputFile(m_dir.filePath(u"agent.log"_s), QIODevice::Append);
     m_agent.start(programPath(u"sb-agent"_s), QStringList());
-    QVERIFY(m_agent.waitForStarted());
+    QVERIFY(m_agent.waitForStarted(deadlineMs));
 }
 
 Reply TestProduction::call(const QByteArray &method, const QString &path, const QString &who,
@@ -218,7 +218,7 @@ QString TestProduction::waitForEnd(const QString &request)
                      .toString();
         return status == u"executed"_s || status == u"failed"_s;
     };
-    (void)QTest::qWaitFor(isOver, 30'000);
+    (void)waitUntil(isOver);
     return status;
 }
 
@@ -265,7 +265,7 @@ QSslCertificate TestProduction::shown() const
     tls.setCaCertificates(m_authority.certificates());
     socket.setSslConfiguration(tls);
     socket.connectToHostEncrypted(u"127.0.0.1"_s, m_port);
-    return socket.waitForEncrypted(10'000) ? socket.peerCertificate() : QSslCertificate();
+    return socket.waitForEncrypted(deadlineMs) ? socket.peerCertificate() : QSslCertificate();
 }
 
 void TestProduction::reloadBySignal()
@@ -296,9 +296,9 @@ void TestProduction::keysOfVaultOnly()
 void TestProduction::cleanupTestCase()
 {
     m_agent.terminate();
-    QVERIFY(m_agent.waitForFinished(30'000));
+    QVERIFY(m_agent.waitForFinished(deadlineMs));
     m_server.terminate();
-    QVERIFY(m_server.waitForFinished(30'000));
+    QVERIFY(m_server.waitForFinished(deadlineMs));
     QCOMPARE(m_server.exitCode(), 0);
 }
 

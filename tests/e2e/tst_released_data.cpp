@@ -187,7 +187,7 @@ void TestReleasedData::openRequestsAreCarriedOut()
                 .value("status"_L1)
                 .toString();
         };
-        QTRY_COMPARE_WITH_TIMEOUT(status(), u"executed"_s, 30'000);
+        QTRY_COMPARE(status(), u"executed"_s);
     }
     const QJsonObject stored =
         QJsonDocument::fromJson(contentOf(dir.filePath(u"files/shop/database.json"_s))).object();

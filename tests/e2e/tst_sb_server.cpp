@@ -45,9 +45,9 @@ Ended serverRun(const QStringList &arguments, const std::map<QString, QString> &
     process.write(input);
     process.closeWriteChannel();
     // `dev` creates a database first, which takes long on a busy machine.
-    if (!process.waitForFinished(120'000)) {
+    if (!process.waitForFinished(test::deadlineMs)) {
         process.kill();
-        process.waitForFinished();
+        process.waitForFinished(test::deadlineMs);
     }
     return {.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             .out = process.readAllStandardOutput(),
@@ -121,7 +121,7 @@ void TestSbServer::dataOutlivesRestarts()
     Reply away;
     do {
         away = fixture.call("GET", path, u"developer"_s);
-    } while (away.status == 200 && since.elapsed() < 10'000);
+    } while (away.status == 200 && since.elapsed() < test::deadlineMs);
     QCOMPARE(away.status, 503);
     QVERIFY(away.header("retry-after").toInt() >= 1);
     fixture.stopServer();
@@ -185,12 +185,12 @@ void TestSbServer::stopsCleanly()
     server.start(test::programPath(u"sb-server"_s),
                  {u"dev"_s, u"--data-dir"_s, dir.filePath(u"d"_s), u"--listen"_s, u"127.0.0.1:0"_s,
                   u"--ready-file"_s, ready});
-    QVERIFY(QTest::qWaitFor([&] { return QFile::exists(ready); }, 60'000));
+    QVERIFY(test::waitUntil([&] { return QFile::exists(ready); }));
     const auto postmaster = static_cast<pid_t>(
         contentOf(dir.filePath(u"d/postgres/data/postmaster.pid"_s)).split('\n').value(0).toInt());
     QCOMPARE(::kill(postmaster, 0), 0);
     QCOMPARE(::kill(static_cast<pid_t>(server.processId()), signal), 0);
-    QVERIFY(server.waitForFinished(60'000));
+    QVERIFY(server.waitForFinished(test::deadlineMs));
     QCOMPARE(server.exitStatus(), QProcess::NormalExit);
     QCOMPARE(server.exitCode(), 0);
     QVERIFY2(::kill(postmaster, 0) != 0, "the cluster was stopped with it");
@@ -201,7 +201,8 @@ void TestSbServer::stopsCleanly()
 /// the running calls.
 void TestSbServer::drainFinishesWhatRuns()
 {
-    ProgramFixture fixture(ProgramFixture::Environment{{u"SB_DRAIN_DELAY"_s, u"1s"_s}});
+    ProgramFixture fixture(ProgramFixture::Environment{{u"SB_DRAIN_DELAY"_s, u"10m"_s},
+                                                       {u"API_SHUTDOWN_GRACE"_s, u"1h"_s}});
     fixture.startServer();
     const QUrl url(QJsonDocument::fromJson(contentOf(fixture.directory() + u"/ready.json"_s))
                        .object()[u"url"_s]
@@ -210,28 +211,29 @@ void TestSbServer::drainFinishesWhatRuns()
         fixture.call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"waits"})");
     QTcpSocket waiting;
     waiting.connectToHost(url.host(), quint16(url.port()));
-    QVERIFY(waiting.waitForConnected());
+    QVERIFY(waiting.waitForConnected(test::deadlineMs));
     waiting.write("POST /api/v1/agents/" + minted.object()[u"id"_s].toString().toLatin1() +
                   "/jobs/claim HTTP/1.1\r\nHost: a\r\nX-Agent-Secret: " +
                   minted.object()[u"agent_secret"_s].toString().toLatin1() +
                   "\r\nPrefer: wait=30\r\nContent-Length: 0\r\n\r\n");
-    QVERIFY(waiting.waitForBytesWritten());
-    QTest::qWait(300);
+    QVERIFY(waiting.waitForBytesWritten(test::deadlineMs));
+    QTRY_VERIFY(
+        fixture.call("GET", u"/metrics"_s, {}).body.contains("\nsb_http_waiting_calls 1\n"));
     QCOMPARE(::kill(static_cast<pid_t>(fixture.serverPid()), SIGTERM), 0);
     Reply probe;
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            probe = fixture.call("GET", u"/readyz"_s, {});
-            return probe.status == 503;
-        },
-        5'000));
+    QVERIFY(test::waitUntil([&] {
+        probe = fixture.call("GET", u"/readyz"_s, {});
+        return probe.status == 503;
+    }));
     QVERIFY2(probe.body.contains("draining"), probe.body.constData());
     QCOMPARE(fixture.call("GET", u"/routez"_s, {}).status, 503);
     // The server still accepts calls, because the load balancer has not noticed yet.
     QCOMPARE(fixture.call("GET", u"/api/v1/users/me"_s, u"admin"_s).status, 200);
-    QVERIFY(waiting.waitForReadyRead(10'000));
+    // A second signal ends the delay. The claim is answered before its 30 s are over.
+    QCOMPARE(::kill(static_cast<pid_t>(fixture.serverPid()), SIGTERM), 0);
+    QVERIFY(waiting.waitForReadyRead(20'000));
     QVERIFY(waiting.readAll().startsWith("HTTP/1.1 204"));
-    QVERIFY(QTest::qWaitFor([&] { return !fixture.serverRuns(); }, 10'000));
+    QVERIFY(test::waitUntil([&] { return !fixture.serverRuns(); }));
 }
 
 void TestSbServer::needsNoWindow()
@@ -239,7 +241,7 @@ void TestSbServer::needsNoWindow()
     for (const QString &name : {u"sb-server"_s, u"sb-agent"_s, u"sbctl"_s}) {
         QProcess ldd;
         ldd.start(u"ldd"_s, {test::programPath(name)});
-        QVERIFY(ldd.waitForFinished());
+        QVERIFY(ldd.waitForFinished(test::deadlineMs));
         const QByteArray libraries = ldd.readAllStandardOutput();
         QVERIFY(libraries.contains("libQt6Core"));
         for (const char *unwanted : {"Qt6Gui", "Qt6Widgets", "libX11", "libGL"})
@@ -295,7 +297,7 @@ void TestSbServer::helpAndVersion()
         QProcess full;
         full.setStandardOutputFile(u"/dev/full"_s);
         full.start(test::programPath(program), {u"--version"_s});
-        QVERIFY(full.waitForFinished());
+        QVERIFY(full.waitForFinished(test::deadlineMs));
         QCOMPARE(full.exitCode(), 1);
     }
 }

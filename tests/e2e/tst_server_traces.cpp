@@ -94,7 +94,7 @@ void TestServerTraces::oneLineForEachCall()
                             {{"X-Request-Id", requestId}, {"traceparent", trace}});
         QCOMPARE(reply.status, row.status);
         QCOMPARE(reply.header("x-request-id"), requestId);
-        QVERIFY(QTest::qWaitFor([&] { return !linesOf(requestId).empty(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return !linesOf(requestId).empty(); }));
         const auto lines = linesOf(requestId);
         QCOMPARE(lines.size(), std::size_t(1));
         const QJsonObject &line = lines.front();
@@ -118,7 +118,7 @@ void TestServerTraces::noLineForRoutine()
     QCOMPARE(asAgent("POST", u"/jobs/claim"_s).status, 204);
     const QByteArray last = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
     (void)m_fixture->call("GET", u"/api/v1/openapi.json"_s, {}, {}, {{"X-Request-Id", last}});
-    QVERIFY(QTest::qWaitFor([&] { return !linesOf(last).empty(); }, 60'000));
+    QVERIFY(test::waitUntil([&] { return !linesOf(last).empty(); }));
     for (const char *route : {"/healthz", "/readyz", "/heartbeat", "/jobs/claim"})
         QVERIFY2(!m_fixture->logs().contains(route), route);
 }
@@ -229,12 +229,10 @@ void TestServerTraces::bodiesAreWiped()
             each = static_cast<char>(each ^ test::memoryMask);
         int copies = -1;
         QVERIFY2(
-            QTest::qWaitFor(
-                [&] {
-                    copies = test::copiesInMemory(masked, m_fixture->serverPid());
-                    return copies == 0;
-                },
-                10'000),
+            test::waitUntil([&] {
+                copies = test::copiesInMemory(masked, m_fixture->serverPid());
+                return copies == 0;
+            }),
             qPrintable(u"%1 copies of %2"_s.arg(copies).arg(QString::fromLatin1(value.first(12)))));
     }
 }

@@ -34,7 +34,7 @@ private Q_SLOTS:
         QVERIFY(inbox.has("READY=1"));
         QTcpSocket socket;
         socket.connectToHost(u"127.0.0.1"_s, server.port());
-        QVERIFY(socket.waitForConnected());
+        QVERIFY(socket.waitForConnected(test::deadlineMs));
         QVERIFY(inbox.has("WATCHDOG=1", 3));
         QVERIFY(!inbox.all().contains("STOPPING=1"));
 
@@ -50,7 +50,10 @@ private Q_SLOTS:
 
         // A hung server sends no watchdog messages, so systemd can restart it.
         QCOMPARE(::kill(static_cast<pid_t>(server.pid()), SIGSTOP), 0);
-        QTest::qWait(300);
+        QVERIFY(test::waitUntil([&] {
+            QFile status(u"/proc/%1/status"_s.arg(server.pid()));
+            return status.open(QIODevice::ReadOnly) && status.readAll().contains("T (stopped)");
+        }));
         const auto before = inbox.all().count("WATCHDOG=1");
         QTest::qWait(600);
         QCOMPARE(inbox.all().count("WATCHDOG=1"), before);
@@ -80,7 +83,7 @@ private Q_SLOTS:
         environment.insert(u"SB_JWT_SECRET"_s, u"short"_s);
         server.setProcessEnvironment(environment);
         server.start(test::programPath(u"sb-server"_s), {u"serve"_s});
-        QVERIFY(server.waitForFinished());
+        QVERIFY(server.waitForFinished(test::deadlineMs));
         QCOMPARE(server.exitCode(), 2);
         QCOMPARE(inbox.all(), QByteArrayList());
     }
@@ -103,12 +106,12 @@ private Q_SLOTS:
             environment.insert(name, value);
         agent.setProcessEnvironment(environment);
         agent.start(test::programPath(u"sb-agent"_s), QStringList());
-        QVERIFY(agent.waitForStarted());
+        QVERIFY(agent.waitForStarted(test::deadlineMs));
         QVERIFY(inbox.has("READY=1"));
         QVERIFY(inbox.has("WATCHDOG=1", 3));
         agent.terminate();
         QVERIFY(inbox.has("STOPPING=1"));
-        QVERIFY(agent.state() == QProcess::NotRunning || agent.waitForFinished());
+        QVERIFY(agent.state() == QProcess::NotRunning || agent.waitForFinished(test::deadlineMs));
         QCOMPARE(agent.exitCode(), 0);
     }
 };

@@ -25,7 +25,6 @@ using test::ServerGroup;
 namespace {
 
 const QByteArray marker = "several-servers-value-";
-constexpr int timeout = 60'000;
 constexpr int drivers = 3;
 
 unsigned seedOfThisRun()
@@ -87,7 +86,7 @@ private:
 Reply Load::insist(People &people, const QString &path, const QString &role, const QByteArray &body,
                    int expected, const QByteArray &key)
 {
-    const QDeadlineTimer deadline(timeout);
+    const QDeadlineTimer deadline(test::deadlineMs);
     for (;;) {
         Reply reply = people.call("POST", path, role, body, {{"Idempotency-Key"_ba, key}});
         if (reply.status == expected)
@@ -131,7 +130,7 @@ void Load::drive(int driver)
             return;
         insist(people, u"/api/v1/requests/"_s + played.id + u"/approve"_s, u"approver"_s, "{}", 200,
                key + "-vote");
-        played.status = people.waitForStatus(played.id, {u"executed"_s, u"failed"_s}, timeout);
+        played.status = people.waitForStatus(played.id, {u"executed"_s, u"failed"_s});
         const std::lock_guard lock(m_mutex);
         m_played.push_back(played);
     }

@@ -103,7 +103,7 @@ private:
                 expected[asked.store].insert(asked.key, asked.value);
         }
         for (const Asked &asked : burst) {
-            QCOMPARE(m_fixture.waitForStatus(asked.id, {u"executed"_s, u"failed"_s}, 120'000),
+            QCOMPARE(m_fixture.waitForStatus(asked.id, {u"executed"_s, u"failed"_s}),
                      u"executed"_s);
             if (asked.value.isEmpty())
                 QCOMPARE(revealed(asked.id).section(u' ', 0, 0), asked.store);

@@ -37,7 +37,7 @@ private Q_SLOTS:
         const test::BorrowedDatabase borrowed;
         const QString owner = test::PostgresFixture::ownerUrl(borrowed.url());
         test::runSql(owner, "CREATE SEQUENCE attempts");
-        const storage::Database other({.url = owner, .statementTimeout = std::chrono::minutes(2)});
+        const storage::Database other({.url = owner, .statementTimeout = test::deadlineTime});
         storage::Transaction tx(other.connection());
         tx.query(u"SELECT set_config('deadlock_timeout', '1h', true), pg_advisory_xact_lock(1)"_s);
         std::thread victim([&] { test::runSql(owner, victimOfDeadlock); });

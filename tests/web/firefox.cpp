@@ -1,5 +1,6 @@
 #include "tests/web/firefox.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <QFile>
@@ -31,12 +32,12 @@ Firefox::Firefox()
     m_process.setProcessEnvironment(environment);
     m_process.start(u"firefox-esr"_s, {u"--headless"_s, u"--marionette"_s, u"--no-remote"_s,
                                        u"--profile"_s, m_profile.path()});
-    if (!m_process.waitForStarted())
+    if (!m_process.waitForStarted(deadlineMs))
         qFatal("Firefox does not start. Install the package firefox-esr.");
     const auto connect = [&] {
         m_socket.abort();
         m_socket.connectToHost(QHostAddress::LocalHost, port);
-        return m_socket.waitForConnected();
+        return m_socket.waitForConnected(deadlineMs);
     };
     if (!QTest::qWaitFor(connect, 180'000))
         qFatal("Firefox does not answer: %s", m_process.readAllStandardError().constData());
@@ -48,7 +49,7 @@ Firefox::Firefox()
 Firefox::~Firefox()
 {
     m_process.terminate();
-    m_process.waitForFinished();
+    m_process.waitForFinished(deadlineMs);
 }
 
 /// A message is its length, a colon and JSON.

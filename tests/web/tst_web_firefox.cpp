@@ -30,7 +30,7 @@ class TestWebFirefox : public QObject
     {
         if (QTest::currentTestFailed())
             return {};
-        for (const QDeadlineTimer end(60'000); !end.hasExpired(); QTest::qWait(50)) {
+        for (const QDeadlineTimer end(test::deadlineMs); !end.hasExpired(); QTest::qWait(50)) {
             const QJsonValue value = evaluate(expression, wanted);
             if (value.isObject() || value.toBool())
                 return value.isObject() ? value.toObject().constBegin()->toString() : QString();

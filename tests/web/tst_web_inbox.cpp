@@ -393,7 +393,7 @@ private Q_SLOTS:
         person.press(u"Send message"_s);
         person.see(u"You called them on "_s);
         person.miss(u"This is urgent…"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->linkInMailTo("omar").endsWith(id), 30'000);
+        QTRY_VERIFY(m_fixture->linkInMailTo("omar").endsWith(id));
 
         visit(u"omar"_s, u"/"_s);
         person.press(u"Emergency"_s);

@@ -52,7 +52,7 @@ class TestWebLocked : public QObject
         QString id = m_fixture->submit(u"developer"_s, ref, keys);
         if (isExecuted) {
             broker().approve(id);
-            if (!QTest::qWaitFor([&] { return broker().statusOf(id) == "executed"_L1; }, 30'000))
+            if (!test::waitUntil([&] { return broker().statusOf(id) == "executed"_L1; }))
                 qFatal("the request is not executed");
         }
         broker().sql("UPDATE access_requests SET order_text = 'signed' WHERE id = '" + id.toUtf8() +

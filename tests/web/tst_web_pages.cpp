@@ -161,7 +161,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     const QString id =
         m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray{u"PASSWORD"_s},
                           u"INC-2291: the replica refuses connections since 03:10."_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->linkInMailTo("marta").isEmpty(), 30'000);
+    QTRY_VERIFY(!m_fixture->linkInMailTo("marta").isEmpty());
     const QString link = m_fixture->linkInMailTo("marta");
     m_fixture->provider.behave({.error = u"access_denied"_s});
     person.open(link);

@@ -296,7 +296,7 @@ private Q_SLOTS:
             // `statusOf` asks as the developer, who does not see this request.
             const QByteArray status =
                 "SELECT status FROM access_requests WHERE id = '" + id.toUtf8() + '\'';
-            QTRY_COMPARE_WITH_TIMEOUT(broker().value(status), u"executed"_s, 60'000);
+            QTRY_COMPARE(broker().value(status), u"executed"_s);
         }
         visit(u"developer"_s, u"/secrets"_s).see(u"60 secrets"_s);
         m_person->miss(u"Known values"_s);
@@ -348,7 +348,7 @@ private Q_SLOTS:
         person.see(u"The renamed file keeps its readers."_s);
         person.look(u"work-approve-delete"_s);
         person.press(u"Approve delete"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(broker().statusOf(id), u"executed"_s, 60'000);
+        QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
         QVERIFY(m_fixture->secret(ref).isEmpty());
 
         visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
@@ -360,7 +360,7 @@ private Q_SLOTS:
         person.see(u"Show the delete that this undoes"_s);
         broker().approve(
             broker().value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->secret(ref).contains(u"PASSWORD"_s), 60'000);
+        QTRY_VERIFY(m_fixture->secret(ref).contains(u"PASSWORD"_s));
     }
 };
 

@@ -213,8 +213,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.saveDownloadsIn(downloads.path());
     person.press(u"Save shop.jks…"_s);
     QVERIFY(!QTest::currentTestFailed());
-    QTRY_COMPARE_WITH_TIMEOUT(contentOfDownload(downloads.filePath(u"shop.jks"_s)), keystoreOf(300),
-                              30'000);
+    QTRY_COMPARE(contentOfDownload(downloads.filePath(u"shop.jks"_s)), keystoreOf(300));
 
     // Another program comes to the front, and the page stays visible.
     const QString turnAway = u"dispatchEvent(new Event('blur'))"_s;
@@ -240,8 +239,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
 
     person.press(u"Save all as .env…"_s);
     person.see(u"Saved 3 of 9 values."_s);
-    QTRY_VERIFY_WITH_TIMEOUT(
-        contentOfDownload(downloads.filePath(u"values.env"_s)).contains("HOST=db:5432\n"), 30'000);
+    QTRY_VERIFY(contentOfDownload(downloads.filePath(u"values.env"_s)).contains("HOST=db:5432\n"));
     person.press(u"Copy all as .env"_s);
     person.see(u"Copied 3 of 9 values."_s);
     for (const QString &key : {u"PRICE"_s, u"SHARE"_s, u"URL"_s, u"WIN"_s, u"a b"_s, u"shop.jks"_s})

@@ -1,6 +1,6 @@
 #include "tests/web/visitor.h"
 
-#include "tests/support/sanitized.h"
+#include "tests/support/deadline.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -13,8 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// A server with a sanitizer takes many times as long for a long list.
-constexpr int timeoutMs = isSanitized ? 120'000 : 30'000;
 // A page that lets more clicks miss would annoy a person too.
 constexpr int maxClickTries = 4;
 
@@ -106,7 +104,7 @@ QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Wher
     if (QTest::currentTestFailed())
         return {};
     Reply reply;
-    for (const QDeadlineTimer end(timeoutMs); !end.hasExpired(); QTest::qWait(30)) {
+    for (const QDeadlineTimer end(deadlineMs); !end.hasExpired(); QTest::qWait(30)) {
         reply = browser.attempt(u"/execute/sync"_s, scriptCall(script, argument));
         const QJsonValue value = reply.object().value("value"_L1);
         if (reply.status == 200 && (value.isObject() || value.toBool()))

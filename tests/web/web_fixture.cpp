@@ -2,6 +2,7 @@
 
 #include "tests/architecture/source_tree.h"
 #include "tests/support/broker/notified_workflows.h"
+#include "tests/support/deadline.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <QDir>
@@ -51,7 +52,7 @@ WebFixture::WebFixture() : mail(receiverIdentity().configuration)
 WebFixture::~WebFixture()
 {
     m_proxy.kill();
-    m_proxy.waitForFinished();
+    m_proxy.waitForFinished(deadlineMs);
 }
 
 void WebFixture::configure(config::ServerConfig &config) const
@@ -96,8 +97,7 @@ void WebFixture::startProxy(quint16 port)
             .toUtf8());
     m_proxy.start(u"/usr/sbin/haproxy"_s, {u"-f"_s, file});
     HttpCaller probe(QUrl(u"http://127.0.0.1:%1"_s.arg(port)));
-    if (!QTest::qWaitFor([&] { return probe.send({.path = u"/broker/healthz"_s}).status == 200; },
-                         30'000))
+    if (!waitUntil([&] { return probe.send({.path = u"/broker/healthz"_s}).status == 200; }))
         qFatal("haproxy does not forward: %s", m_proxy.readAllStandardError().constData());
 }
 
@@ -144,7 +144,7 @@ void WebFixture::discover(const QStringList &refs)
                          R"("payload":{"target_provider_type":"file"}})"));
     const QByteArray found = "secrets WHERE status = 'present' AND secret_ref IN ('" +
                              refs.join(u"', '"_s).toUtf8() + "')";
-    if (!QTest::qWaitFor([&] { return broker->count(found) == refs.size(); }, 60'000))
+    if (!waitUntil([&] { return broker->count(found) == refs.size(); }))
         qFatal("the agent finds no secrets: %s", m_agent->output().constData());
 }
 

@@ -154,9 +154,9 @@ void TestSbctlGitops::fromThePatchToTheVerdict()
             .at(0)
             .toObject();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(state().value("polls_count"_L1).toInt() > 0, 30'000);
+    QTRY_VERIFY(state().value("polls_count"_L1).toInt() > 0);
     m_argocd.set(u"shop"_s, {.phase = u"Succeeded"_s, .finishedAt = u"2097-01-10T00:00:00Z"_s});
-    QTRY_COMPARE_WITH_TIMEOUT(state().value("polling_state"_L1).toString(), u"applied"_s, 30'000);
+    QTRY_COMPARE(state().value("polling_state"_L1).toString(), u"applied"_s);
     const SbctlRun table =
         m_fixture->run(u"developer"_s, {u"request"_s, u"gitops"_s, id.first(12)});
     QVERIFY2(table.out.contains("operation_finished") && table.out.contains("Healthy"),

@@ -258,7 +258,8 @@ void TestSbctlRules::fishCompletesNames()
     fish.start(u"fish"_s,
                {u"--no-config"_s, u"--command"_s,
                 u"sbctl completion fish | source; complete -C 'sbctl workflow show st'"_s});
-    QVERIFY2(fish.waitForFinished(), "the package fish is needed (scripts/test-packages.txt)");
+    QVERIFY2(fish.waitForFinished(test::deadlineMs),
+             "the package fish is needed (scripts/test-packages.txt)");
     const QByteArray names = fish.readAllStandardOutput();
     QVERIFY2(names.startsWith("standard"), names.constData());
 }

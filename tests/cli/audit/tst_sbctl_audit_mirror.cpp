@@ -1,6 +1,7 @@
 // `sbctl audit mirror` against an operator who edits the database, and against a server that lies.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/programs/server_command.h"
 #include "tests/support/services/postgres_fixture.h"
@@ -94,7 +95,7 @@ private:
                                           last + "'")
                         .isNull();
         };
-        if (!QTest::qWaitFor(isVisible, 60'000))
+        if (!waitUntil(isVisible))
             qFatal("a transaction stays open");
     }
 
@@ -359,11 +360,11 @@ $)"_s);
         QProcess holder;
         holder.start(u"psql"_s, {u"-XqAt"_s, m_owner});
         holder.write("BEGIN; SELECT pg_current_xact_id();\n");
-        QVERIFY(holder.waitForReadyRead());
+        QVERIFY(holder.waitForReadyRead(deadlineMs));
         runSql(m_owner, insertion("held", "6 minutes"));
         const SbctlRun held = mirror();
         holder.closeWriteChannel();
-        QVERIFY(holder.waitForFinished());
+        QVERIFY(holder.waitForFinished(deadlineMs));
         VERIFY_MATCH(held.ending(), u"(?s)^7 .*open transaction.*not complete"_s);
         tamper({});
         QCOMPARE(found(), u"0"_s);
@@ -442,7 +443,7 @@ $)"_s);
         shell.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
         shell.start(u"bash"_s, {u"-c"_s, uR"(trap '' XFSZ; ulimit -f 1; "$0" audit mirror "$1")"_s,
                                 programPath(u"sbctl"_s), m_copy});
-        QVERIFY(shell.waitForFinished());
+        QVERIFY(shell.waitForFinished(deadlineMs));
         VERIFY_MATCH(QString::fromUtf8(shell.readAllStandardError()), u"copy cannot be written"_s);
         QCOMPARE(shell.exitCode(), 1);
         QCOMPARE(found(), u"0"_s);
@@ -455,7 +456,7 @@ $)"_s);
         QProcess first;
         first.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
         first.start(programPath(u"sbctl"_s), {u"audit"_s, u"mirror"_s, m_copy});
-        QTRY_VERIFY_WITH_TIMEOUT(m_liar->requests().size() == 2, 60'000);
+        QTRY_VERIFY(m_liar->requests().size() == 2);
         lie({.body = lineOf(u"a"_s)});
         // A long run keeps its lock, also against another name of the file.
         QFile lock(m_copy + u".lock"_s);
@@ -466,7 +467,7 @@ $)"_s);
         QVERIFY(QFile::link(std::exchange(m_copy, link), link));
         VERIFY_MATCH(mirror().ending(), u"^6 .*Another run is using"_s);
         first.kill();
-        QVERIFY(first.waitForFinished());
+        QVERIFY(first.waitForFinished(deadlineMs));
         QCOMPARE(found(), u"0"_s);
         QCOMPARE(copied(), u"a"_s);
     }

@@ -42,7 +42,7 @@ private Q_SLOTS:
         });
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, listener.listen());
-        QVERIFY(socket.waitForConnected());
+        QVERIFY(socket.waitForConnected(sb::test::deadlineMs));
         const QByteArray whole = "POST /a HTTP/1.1\r\n" + head + "\r\n" + sent;
         // Sent byte by byte and twice, so that leftovers of the first request would break the
         // second.
@@ -78,7 +78,7 @@ private Q_SLOTS:
         });
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, listener.listen());
-        QVERIFY(socket.waitForConnected());
+        QVERIFY(socket.waitForConnected(sb::test::deadlineMs));
         socket.write(sent);
         QTRY_COMPARE(socket.state(), QTcpSocket::UnconnectedState);
         QVERIFY(socket.readAll().startsWith("HTTP/1.1 400 "));

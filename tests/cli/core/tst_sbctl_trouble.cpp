@@ -64,7 +64,7 @@ private:
             environment.insert(u"LSAN_OPTIONS"_s, u"exitcode=0"_s);
         process.setProcessEnvironment(environment);
         process.start(programPath(u"sbctl"_s), words);
-        if (!process.waitForFinished(60'000))
+        if (!process.waitForFinished(deadlineMs))
             qFatal("sbctl %s does not end", qPrintable(words.join(u' ')));
         return {.exitCode = process.exitCode(),
                 .out = process.readAllStandardOutput(),

@@ -1,6 +1,7 @@
 // The keys, history and due dates of secrets in sbctl, with a real agent for files.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/kv2_server.h"
 #include "tests/support/programs/agent_process.h"
 #include "tests/support/programs/terminal.h"
@@ -50,7 +51,7 @@ private:
     /// sbctl waits only a moment for the agent, which a busy machine can outlast.
     bool hasKnownKeys(const QString &name)
     {
-        return QTest::qWaitFor([&] { return !secret(name)[u"keys"].toArray().isEmpty(); }, 30'000);
+        return waitUntil([&] { return !secret(name)[u"keys"].toArray().isEmpty(); });
     }
 
     QString submit(const QString &what)

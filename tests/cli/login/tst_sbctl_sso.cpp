@@ -60,19 +60,17 @@ private:
     QByteArray openedAddress() const
     {
         QByteArray address;
-        (void)QTest::qWaitFor(
-            [&] {
-                QFile file(m_opened);
-                address = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-                return address.endsWith('\n');
-            },
-            30'000);
+        (void)waitUntil([&] {
+            QFile file(m_opened);
+            address = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+            return address.endsWith('\n');
+        });
         return address.trimmed();
     }
 
     static bool hasEnded(QProcess &process)
     {
-        return QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 30'000);
+        return waitUntil([&] { return process.state() == QProcess::NotRunning; });
     }
 
 private Q_SLOTS:
@@ -103,7 +101,7 @@ private Q_SLOTS:
         QProcess whoami;
         whoami.setProcessEnvironment(environment());
         whoami.start(programPath(u"sbctl"_s), {u"whoami"_s});
-        QVERIFY(whoami.waitForFinished(30'000));
+        QVERIFY(whoami.waitForFinished(deadlineMs));
         const QByteArray said = whoami.readAllStandardError();
         QVERIFY2(said.contains("Log in: sbctl login <email>, or sbctl login --sso"),
                  said.constData());
@@ -125,7 +123,7 @@ private Q_SLOTS:
         QProcess whoami;
         whoami.setProcessEnvironment(environment());
         whoami.start(programPath(u"sbctl"_s), {u"whoami"_s, u"-o"_s, u"json"_s});
-        QVERIFY(whoami.waitForFinished(30'000));
+        QVERIFY(whoami.waitForFinished(deadlineMs));
         const QJsonObject me = QJsonDocument::fromJson(whoami.readAllStandardOutput()).object();
         QCOMPARE(me.value("email"_L1), QJsonValue(u"ada@corp.example"_s));
         const auto end =
@@ -160,7 +158,7 @@ private Q_SLOTS:
         QProcess sessions;
         sessions.setProcessEnvironment(environment());
         sessions.start(programPath(u"sbctl"_s), {u"sessions"_s, u"-o"_s, u"json"_s});
-        QVERIFY(sessions.waitForFinished(30'000));
+        QVERIFY(sessions.waitForFinished(deadlineMs));
         const QByteArray list = sessions.readAllStandardOutput();
         QVERIFY2(list.count("\"created_at\"") == 1, list.constData());
     }
@@ -192,7 +190,7 @@ private Q_SLOTS:
         QProcess sbctl;
         sbctl.setProcessEnvironment(other);
         sbctl.start(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s});
-        QVERIFY(sbctl.waitForFinished(30'000));
+        QVERIFY(sbctl.waitForFinished(deadlineMs));
         QCOMPARE(sbctl.exitCode(), 1);
         QVERIFY(sbctl.readAllStandardError().contains("has no login with an identity provider"));
     }

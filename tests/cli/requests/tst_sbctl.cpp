@@ -376,11 +376,9 @@ void TestSbctl::discoveries()
                                     u"cli-site"_s, u"--scope"_s, u"cli-"_s});
     QVERIFY2(asked.exitCode == 0, asked.error.constData());
     const QString job = QString::fromLatin1(asked.out.trimmed());
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            return m_fixture->run(u"admin"_s, {u"job"_s, u"show"_s, job}).out.contains("succeeded");
-        },
-        20'000));
+    QVERIFY(test::waitUntil([&] {
+        return m_fixture->run(u"admin"_s, {u"job"_s, u"show"_s, job}).out.contains("succeeded");
+    }));
     const SbctlRun table =
         m_fixture->run(u"developer"_s, {u"secret"_s, u"list"_s, u"--cluster"_s, u"cli-site"_s,
                                         u"--prefix"_s, u"cli-fo"_s});

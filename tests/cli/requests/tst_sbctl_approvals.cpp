@@ -130,7 +130,7 @@ private Q_SLOTS:
              {u"request approve "_s, u"request emergency --reason outage "_s}) {
             Terminal terminal(programPath(u"sbctl"_s), QString(step + older).split(u' '),
                               m_fixture->environmentOf(u"approver"_s), 120);
-            QVERIFY2(terminal.hasNext("would overwrite it") && terminal.hasNext("anyway?", 5000),
+            QVERIFY2(terminal.hasNext("would overwrite it") && terminal.hasNext("anyway?"),
                      terminal.shown());
             terminal.type("\n");
             QCOMPARE(terminal.exitCode(), 1);

@@ -1,6 +1,7 @@
 // `sbctl copy` and `sbctl delete`, with a real server and a real agent for files.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/aws_secrets_server.h"
 #include "tests/support/programs/agent_process.h"
 #include "tests/support/programs/terminal.h"
@@ -74,14 +75,14 @@ class TestSbctlCopyDelete : public QObject
         process.start(programPath(u"sbctl"_s),
                       QProcess::splitCommand(u"copy --reason move "_s + words));
         while (!process.peek(4096).contains("Pending")) {
-            if (!process.waitForReadyRead(60'000))
+            if (!process.waitForReadyRead(deadlineMs))
                 qFatal("%s", process.readAllStandardError().constData());
         }
         const QString id = newestId();
         if (meanwhile)
             meanwhile();
         approver(u"approve "_s + id);
-        if (process.state() != QProcess::NotRunning && !process.waitForFinished(60'000))
+        if (process.state() != QProcess::NotRunning && !process.waitForFinished(deadlineMs))
             qFatal("sbctl does not end: %s", process.readAllStandardError().constData());
         return {.exitCode = process.exitCode(),
                 .out = process.readAllStandardOutput(),
@@ -120,11 +121,10 @@ private Q_SLOTS:
             VERIFY_MATCH(admin(line).ending(), u"^0 "_s);
         for (const char *name :
              {"shop/db", "shop/many", "shop/cache", "shop/grows", "shop/old", "shop/older"})
-            QTRY_VERIFY_WITH_TIMEOUT(!developer(u"show -o json "_s + QString::fromUtf8(name))
-                                          .json()[u"keys"]
-                                          .toArray()
-                                          .isEmpty(),
-                                     30'000);
+            QTRY_VERIFY(!developer(u"show -o json "_s + QString::fromUtf8(name))
+                             .json()[u"keys"]
+                             .toArray()
+                             .isEmpty());
     }
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -313,7 +313,7 @@ private Q_SLOTS:
                                   {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
                                   {u"AWS_SECRET_ACCESS_KEY"_s, u"secret"_s},
                                   {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
-        QTRY_VERIFY_WITH_TIMEOUT(admin(u"store list -o json"_s).out.contains("aws-sm"), 60'000);
+        QTRY_VERIFY(admin(u"store list -o json"_s).out.contains("aws-sm"));
         VERIFY_MATCH(admin(u"job discover aws-sm --store aws --wait"_s).ending(), u"^0 "_s);
 
         VERIFY_MATCH(copy(u"cli-site:shop/files aws:shop/key --key FILE --as value --whole-value"_s)

@@ -1,6 +1,7 @@
 // The short commands for every day, at a terminal of 80 columns, with a real agent for files.
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/deadline.h"
 #include "tests/support/programs/terminal.h"
 
 #include <QDir>
@@ -72,9 +73,8 @@ private Q_SLOTS:
         QCOMPARE(
             m_fixture->runLine(u"admin"_s, u"job discover file --store cli-site --wait"_s).exitCode,
             0);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->runLine(m_developer, u"show shop/db -o json"_s).out.contains("PASSWORD"),
-            30'000);
+        QTRY_VERIFY(
+            m_fixture->runLine(m_developer, u"show shop/db -o json"_s).out.contains("PASSWORD"));
     }
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -303,8 +303,9 @@ private Q_SLOTS:
             script.start(programPath(u"sbctl"_s), line.split(u' '));
             script.write("a password\n");
             script.closeWriteChannel();
-            return script.waitForFinished() ? QString::fromUtf8(script.readAllStandardError())
-                                            : QString();
+            return script.waitForFinished(deadlineMs)
+                       ? QString::fromUtf8(script.readAllStandardError())
+                       : QString();
         };
         const QString login = u"login a@example.org --password-stdin"_s;
         VERIFY_MATCH(errorOf(u"whoami"_s), u"(?s)not logged in.*set SB_SERVER"_s);
@@ -364,7 +365,7 @@ private Q_SLOTS:
         QProcess script;
         script.setProcessEnvironment(environment);
         script.start(programPath(u"sbctl"_s), {u"request"_s, u"reject"_s, u"abcd"_s});
-        QVERIFY(script.waitForFinished());
+        QVERIFY(script.waitForFinished(deadlineMs));
         VERIFY_MATCH(QString::fromUtf8(script.readAllStandardError()),
                      u"^sbctl: Give the reason"_s);
         for (const QString &name : {u"SB_SERVER"_s, u"SB_TOKEN_FILE"_s, u"SB_SERVICE_ACCOUNT"_s}) {

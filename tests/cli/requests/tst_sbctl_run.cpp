@@ -53,7 +53,7 @@ private:
         process->setReadChannel(QProcess::StandardError);
         process->start(programPath(u"sbctl"_s), QProcess::splitCommand(line) << u"--"_s << command);
         while (!process->peek(4096).contains("Pending")) {
-            if (!process->waitForReadyRead(30'000))
+            if (!process->waitForReadyRead(deadlineMs))
                 qFatal("%s", process->readAllStandardError().constData());
         }
         return process;
@@ -63,7 +63,7 @@ private:
     {
         process.closeWriteChannel();
         // It may have ended while the test waited for another program.
-        if (process.state() != QProcess::NotRunning && !process.waitForFinished(30'000))
+        if (process.state() != QProcess::NotRunning && !process.waitForFinished(deadlineMs))
             qFatal("sbctl does not end: %s", process.readAllStandardError().constData());
         // Qt gives the number of the signal.
         const int sign = process.exitStatus() == QProcess::NormalExit ? 1 : -1;
@@ -165,7 +165,7 @@ private Q_SLOTS:
             waiting(m_new + u"--key USER"_s, shell(u"trap 'exit 7' INT; echo ready; read -r _"_s));
         decide();
         process->setReadChannel(QProcess::StandardOutput);
-        QVERIFY(process->waitForReadyRead(30'000));
+        QVERIFY(process->waitForReadyRead(deadlineMs));
         ::kill(static_cast<pid_t>(process->processId()), SIGINT);
         QCOMPARE(endOf(*process).exitCode, 7);
         QCOMPARE(approved(m_new + u"--key USER"_s, shell(u"kill -TERM $$"_s)).exitCode, -SIGTERM);
@@ -177,7 +177,7 @@ private Q_SLOTS:
         m_fixture->variables[u"LC_ALL"_s] = u"C"_s;
         const auto first = waiting(m_new + u"--key USER"_s, {u"true"_s});
         first->kill();
-        first->waitForFinished();
+        first->waitForFinished(deadlineMs);
         decide();
         const QString report = writeFile(m_dir.path(), u"report"_s,
                                          "printf '%s\\n' \"$1\"; env | sort; ls /proc/$$/fd; "
@@ -254,7 +254,7 @@ private Q_SLOTS:
             const QString first = u'/' + made[1][u"id"].toString();
             (void)call("POST", first + u"/approve"_s);
             while (!process->peek(8192).contains("Done."))
-                QVERIFY2(process->waitForReadyRead(30'000), process->peek(8192).constData());
+                QVERIFY2(process->waitForReadyRead(deadlineMs), process->peek(8192).constData());
             // The first secret is ready, and its value is still there.
             QVERIFY(call("GET", first)[u"values_expire_at"].isString());
             if (isApproved)

@@ -32,14 +32,14 @@ struct Follower
     {
         process.setProcessEnvironment(fixture.environmentOf(person));
         process.start(test::programPath(u"sbctl"_s), QStringList{u"events"_s} + arguments);
-        if (!process.waitForStarted())
+        if (!process.waitForStarted(test::deadlineMs))
             qFatal("sbctl does not start");
     }
 
     ~Follower()
     {
         process.kill();
-        process.waitForFinished();
+        process.waitForFinished(test::deadlineMs);
     }
 
     QProcess process;
@@ -94,13 +94,14 @@ private Q_SLOTS:
     {
         const SbctlRun before = m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s});
         const QString last = linesOf(before.out).back().value("position"_L1).toString();
-        Follower follower(*m_fixture, u"approver"_s, {u"--last-id"_s, last, u"--count"_s, u"1"_s});
-        QTest::qWait(1000);
+        Follower follower(*m_fixture, u"approver"_s, {u"--last-id"_s, last, u"--count"_s, u"2"_s});
+        const QByteArray first = submit().toLatin1();
+        QTRY_VERIFY(follower.process.peek(follower.process.bytesAvailable()).contains(first));
         m_fixture->programs.killServer();
         QTest::qWait(500);
         m_fixture->programs.startServer();
         const QString id = submit();
-        QVERIFY(follower.process.waitForFinished(60'000));
+        QTRY_COMPARE(follower.process.state(), QProcess::NotRunning);
         QCOMPARE(follower.process.exitCode(), 0);
         QVERIFY(follower.process.readAllStandardOutput().contains(id.toLatin1()));
         QVERIFY(follower.process.readAllStandardError().contains("Retrying"));
@@ -111,10 +112,10 @@ private Q_SLOTS:
     {
         QProcess pipe;
         pipe.setProcessEnvironment(m_fixture->environmentOf(u"approver"_s));
-        pipe.start(u"bash"_s,
-                   {u"-o"_s, u"pipefail"_s, u"-c"_s, u"timeout 20 \"$0\" events | true"_s,
-                    test::programPath(u"sbctl"_s)});
-        QVERIFY(pipe.waitForFinished());
+        pipe.start(u"bash"_s, {u"-o"_s, u"pipefail"_s, u"-c"_s,
+                               u"timeout %1 \"$0\" events | true"_s.arg(test::deadlineMs / 1000),
+                               test::programPath(u"sbctl"_s)});
+        QVERIFY(pipe.waitForFinished(test::deadlineMs));
         QCOMPARE(pipe.exitCode(), 0);
         QCOMPARE(pipe.readAllStandardError(), QByteArray());
     }
@@ -146,7 +147,7 @@ private Q_SLOTS:
         shell.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
         shell.start(u"bash"_s,
                     {u"-o"_s, u"pipefail"_s, u"-c"_s, command, test::programPath(u"sbctl"_s)});
-        QVERIFY(shell.waitForFinished());
+        QVERIFY(shell.waitForFinished(test::deadlineMs));
         const QByteArray error = shell.readAllStandardError();
         QCOMPARE(shell.exitCode(), exitCode);
         QVERIFY2(error.contains("Cannot write to standard output") == complains, error.constData());

@@ -532,7 +532,7 @@ private:
         process.setProcessEnvironment(environment);
         const QString script = assignments + u" \"$0\" \"$@\""_s;
         process.start(u"bash"_s, QStringList{u"-c"_s, script, programPath(u"sbctl"_s)} + words);
-        if (!process.waitForFinished(60'000))
+        if (!process.waitForFinished(deadlineMs))
             qFatal("sbctl %s does not end", qPrintable(words.join(u' ')));
         return {.exitCode = process.exitCode(),
                 .out = process.readAllStandardOutput(),

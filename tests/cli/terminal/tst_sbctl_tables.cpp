@@ -214,11 +214,9 @@ void TestSbctlTables::initTestCase()
     file.close();
     const QString job = QString::fromLatin1(
         admin({u"job"_s, u"discover"_s, u"file"_s, u"--cluster"_s, u"cli-site"_s}).out.trimmed());
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            return admin({u"job"_s, u"show"_s, job}).out.contains("succeeded");
-        },
-        20'000));
+    QVERIFY(test::waitUntil([&] {
+        return admin({u"job"_s, u"show"_s, job}).out.contains("succeeded");
+    }));
     // Otherwise the agent changes the time at which it was last seen.
     m_fixture->programs.stopAgent();
 
@@ -430,7 +428,7 @@ void TestSbctlTables::aReaderMayStopEarly()
                                            isLong ? u"head -n 1"_s : u"true"_s),
                                        test::programPath(u"sbctl"_s)} +
                                command);
-    QVERIFY(shell.waitForFinished());
+    QVERIFY(shell.waitForFinished(test::deadlineMs));
     QCOMPARE(shell.readAllStandardError(), QByteArray());
     QCOMPARE(shell.readAllStandardOutput().count('\n'), isLong ? 1 : 0);
     QCOMPARE(shell.exitCode(), exitCode);

@@ -315,11 +315,9 @@ private Q_SLOTS:
                u"provider_type=file,secret_ref_prefix=ask-pay"_s});
         const QString job = admin({u"job"_s, u"discover"_s, u"file"_s, u"--cluster"_s,
                                    u"cli-site"_s, u"--scope"_s, u"ask-"_s});
-        QVERIFY(QTest::qWaitFor(
-            [&] {
-                return admin({u"job"_s, u"show"_s, job}).contains(u"succeeded"_s);
-            },
-            20'000));
+        QVERIFY(waitUntil([&] {
+            return admin({u"job"_s, u"show"_s, job}).contains(u"succeeded"_s);
+        }));
 
         // The second one of the three is found by a part of its name.
         const auto terminal = open(u"developer"_s, {u"request"_s});

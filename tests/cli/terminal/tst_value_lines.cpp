@@ -34,7 +34,7 @@ QByteArray printedBy(const QString &shell, const QByteArray &script)
 {
     QProcess process;
     process.start(shell, {u"-c"_s, QString::fromUtf8(script)});
-    if (!process.waitForFinished())
+    if (!process.waitForFinished(test::deadlineMs))
         qFatal("%s does not end", qPrintable(shell));
     return process.readAllStandardOutput();
 }

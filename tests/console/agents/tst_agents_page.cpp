@@ -140,7 +140,7 @@ private Q_SLOTS:
                 .body.contains(R"("cluster_name":"files-of-the-shop")");
         });
         agent.kill();
-        agent.waitForFinished();
+        agent.waitForFinished(test::deadlineMs);
         QVERIFY2(isServing, agent.readAll().constData());
     }
 

@@ -305,7 +305,7 @@ private Q_SLOTS:
                                                                  credentials, QString()));
         for (const auto &dialog : dialogs) {
             dialog->show();
-            QVERIFY(QTest::qWaitForWindowActive(dialog.get()));
+            QVERIFY(QTest::qWaitForWindowActive(dialog.get(), test::deadlineMs));
             if (const QStringList steps = backwardStepsIn(*dialog); steps.size() > 1)
                 faults += steps;
             dialog->hide();
@@ -322,7 +322,7 @@ private Q_SLOTS:
         };
         console::ConfirmDialog dialog({.title = u"Do it?"_s, .action = u"Do it"_s}, fail);
         dialog.show();
-        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        QVERIFY(QTest::qWaitForWindowActive(&dialog, test::deadlineMs));
         // A key pressed twice must not confirm.
         const auto *focused = qobject_cast<QPushButton *>(dialog.focusWidget());
         QVERIFY(focused && focused->text() == "Cancel"_L1);
@@ -339,7 +339,7 @@ private Q_SLOTS:
         console::ConfirmDialog dialog(
             {.title = u"Do it?"_s, .action = u"Do it"_s, .isDanger = false}, {});
         dialog.show();
-        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        QVERIFY(QTest::qWaitForWindowActive(&dialog, test::deadlineMs));
         auto *send = ConsoleFixture::child<QPushButton>(&dialog, u"send"_s);
         QCOMPARE(dialog.focusWidget(), send);
         QEvent restyled(QEvent::StyleChange);
@@ -374,7 +374,7 @@ private Q_SLOTS:
             if (!form)
                 continue;
             form->show();
-            QVERIFY(QTest::qWaitForWindowActive(form));
+            QVERIFY(QTest::qWaitForWindowActive(form, test::deadlineMs));
             auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
             test::settle(fixture.session());
             if (!send->isVisible() || !send->isEnabled())

@@ -98,7 +98,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
         // On a busy machine, the console may still be starting.
         QVERIFY(ConsoleFixture::waitFor([&] { return QProcess::execute(program, quit) == 0; }));
-        QVERIFY(running.waitForFinished());
+        QVERIFY(running.waitForFinished(test::deadlineMs));
         QCOMPARE(running.exitStatus(), QProcess::NormalExit);
         QCOMPARE(running.exitCode(), 0);
     }
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QProcess program;
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
                       {u"--"_s, u"sbroker://x"_s, u"-platform"_s, u"other"_s, u"--version"_s});
-        QVERIFY(program.waitForFinished());
+        QVERIFY(program.waitForFinished(test::deadlineMs));
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
         QCOMPARE(program.exitCode(), 2);
     }
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(
             ConsoleFixture::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
         program.kill();
-        QVERIFY(program.waitForFinished());
+        QVERIFY(program.waitForFinished(test::deadlineMs));
         SingleInstance next(path);
         QCOMPARE(next.begin({}), SingleInstance::Role::First);
     }

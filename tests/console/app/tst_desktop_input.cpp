@@ -123,7 +123,8 @@ public Q_SLOTS:
 };
 
 /// Returns nullopt if the desktop does not tell within the timeout.
-std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input, int timeoutMs = 30'000)
+std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input,
+                                                   int timeoutMs = test::deadlineMs)
 {
     std::optional<std::chrono::milliseconds> told;
     const auto connection = QObject::connect(&input, &DesktopInput::seen,
@@ -143,7 +144,7 @@ private Q_SLOTS:
     void x11CountsInputIntoAllPrograms()
     {
         DesktopInput input;
-        QVERIFY(QTest::qWaitFor([&] { return askedFrom(input) > 700ms; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return askedFrom(input) > 700ms; }));
         const auto before = askedFrom(input);
         QCOMPARE(QProcess::execute(u"xdotool"_s, {u"mousemove"_s, u"10"_s, u"10"_s}), 0);
         QVERIFY(askedFrom(input) < before);
@@ -171,9 +172,9 @@ private Q_SLOTS:
         DesktopInput input;
         QCOMPARE(askedFrom(input), std::optional(0ms));
         compositor.tell(FakeCompositor::Idled);
-        QVERIFY(QTest::qWaitFor([&] { return askedFrom(input) >= 5s; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return askedFrom(input) >= 5s; }));
         compositor.tell(FakeCompositor::Resumed);
-        QVERIFY(QTest::qWaitFor([&] { return askedFrom(input) == 0ms; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return askedFrom(input) == 0ms; }));
     }
 };
 
@@ -189,7 +190,7 @@ int main(int argc, char *argv[])
     }
     QProcess screen;
     screen.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s});
-    if (!screen.waitForReadyRead())
+    if (!screen.waitForReadyRead(test::deadlineMs))
         qFatal("Xvfb does not start");
     qputenv("DISPLAY", ':' + screen.readLine().trimmed());
     qputenv("QT_QPA_PLATFORM", "xcb");
@@ -201,7 +202,7 @@ int main(int argc, char *argv[])
         status = QTest::qExec(&test, argc, argv);
     }
     screen.terminate();
-    screen.waitForFinished();
+    screen.waitForFinished(test::deadlineMs);
     return status;
 }
 

@@ -112,7 +112,7 @@ private Q_SLOTS:
         QProcess agent;
         const auto stop = qScopeGuard([&agent] {
             agent.kill();
-            agent.waitForFinished();
+            agent.waitForFinished(test::deadlineMs);
         });
         startCopiedAgent(
             agent, machine,

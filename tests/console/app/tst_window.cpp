@@ -214,13 +214,13 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.window().askForLogin();
-        QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&fixture.window(), test::deadlineMs));
         const auto buttons = fixture.window().findChildren<QToolButton *>(u"menu"_s);
         QVERIFY(std::ranges::any_of(buttons, &QWidget::isVisible));
         QTest::keyClick(&fixture.window(), Qt::Key_F10);
         QVERIFY(fixture.window().menu().isVisible());
         fixture.window().menu().close();
-        QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&fixture.window(), test::deadlineMs));
         QTest::keyClick(&fixture.window(), Qt::Key_Comma, Qt::ControlModifier);
         fixture.dialog<console::SettingsDialog>()->reject();
     }

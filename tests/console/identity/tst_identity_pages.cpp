@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(!end->isEnabled());
         list.selectSourceRow(1);
         QVERIFY(end->isEnabled());
-        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QVERIFY(QTest::qWaitForWindowActive(dialog, test::deadlineMs));
         list.setFocus();
         QTest::keyClick(&list, Qt::Key_Delete);
         confirmIt(fixture);

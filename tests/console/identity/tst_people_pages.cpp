@@ -417,7 +417,7 @@ private Q_SLOTS:
             [&] { return test::listIn(tokens, u"tokens"_s).shownState() == u"table"_s; }));
         test::listIn(tokens, u"tokens"_s).view().selectSourceRow(0);
         tokens->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(tokens));
+        QVERIFY(QTest::qWaitForWindowActive(tokens, test::deadlineMs));
         test::listIn(tokens, u"tokens"_s).view().setFocus();
         QTest::keyClick(&test::listIn(tokens, u"tokens"_s).view(), Qt::Key_Delete);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();

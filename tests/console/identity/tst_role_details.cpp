@@ -248,7 +248,7 @@ private Q_SLOTS:
         TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
         QTest::keyClick(&page->panel().view(), Qt::Key_Return);
         const QPointer<QDialog> form = fixture.dialog<console::EditDialogBase>();
-        QVERIFY(QTest::qWaitForWindowActive(form));
+        QVERIFY(QTest::qWaitForWindowActive(form, test::deadlineMs));
         test::settle(fixture.session());
         QCOMPARE(form->focusWidget()->objectName(), u"description"_s);
         QTest::keyClicks(form->focusWidget(), u"Leads the shop."_s);

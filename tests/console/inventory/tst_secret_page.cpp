@@ -22,8 +22,7 @@ using test::rowsIn;
 using test::sectionIn;
 using test::storyIn;
 
-#define SB_COMES_TO_SAY(text, part)                                                                \
-    QTRY_VERIFY2_WITH_TIMEOUT((text).contains(part), qPrintable(text), 30'000)
+#define SB_COMES_TO_SAY(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
 
 namespace {
 

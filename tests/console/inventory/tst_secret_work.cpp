@@ -80,8 +80,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
         vault.work();
         for (const console::KeyValueEditor *editor : editors) {
-            QTRY_COMPARE_WITH_TIMEOUT(editor->keys(), (QStringList{u"PASSWORD"_s, u"USER"_s}),
-                                      15'000);
+            QTRY_COMPARE(editor->keys(), (QStringList{u"PASSWORD"_s, u"USER"_s}));
             QVERIFY(editor->generated().isEmpty());
         }
         test::settle(fixture.session());

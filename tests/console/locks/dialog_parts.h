@@ -12,8 +12,7 @@
 #include <QTest>
 
 /// Waits for it, and tells the text otherwise.
-#define SB_SAYS(text, part)                                                                        \
-    QTRY_VERIFY2_WITH_TIMEOUT((text).contains(part), qPrintable(text), 15'000)
+#define SB_SAYS(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
 
 namespace sb::test {
 

@@ -301,7 +301,7 @@ private Q_SLOTS:
     {
         SubmitRequestDialog *form = formWithLateSearch();
         form->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(form));
+        QVERIFY(QTest::qWaitForWindowActive(form, test::deadlineMs));
         LockedFixture::child<QLineEdit>(form, u"secret"_s)->setFocus();
         addText(form, u"kvPrefix"_s, u"prod"_s);
         addText(form, u"secret"_s, u"db"_s);

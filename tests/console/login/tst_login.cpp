@@ -189,7 +189,7 @@ private Q_SLOTS:
         fixture.window().currentPage()->refresh();
         auto *login = fixture.dialog<console::LoginDialog>();
         auto *password = ConsoleFixture::child<QLineEdit>(login, u"password"_s);
-        QVERIFY(QTest::qWaitForWindowActive(login));
+        QVERIFY(QTest::qWaitForWindowActive(login, test::deadlineMs));
         QTest::keyClicks(login->focusWidget(), u"rest of a value"_s);
         QVERIFY(password->text().isEmpty());
         // After a pause, the password can be typed.

@@ -176,13 +176,13 @@ private Q_SLOTS:
         QWidget browser;
         browser.show();
         browser.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&browser));
+        QVERIFY(QTest::qWaitForWindowActive(&browser, test::deadlineMs));
         m_fixture->session().signOut();
         signIn(m_fixture->dialog<console::LoginDialog>(), u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return m_fixture->session().isSignedIn(); }));
         QTRY_VERIFY(!m_fixture->window().loginDialog());
         m_fixture->window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_fixture->window()));
+        QVERIFY(QTest::qWaitForWindowActive(&m_fixture->window(), test::deadlineMs));
         const auto *page = m_fixture->window().currentPage();
         QTRY_VERIFY(page->isAncestorOf(QApplication::focusWidget()));
     }

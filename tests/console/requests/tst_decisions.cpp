@@ -187,7 +187,7 @@ private Q_SLOTS:
         comment->setFocus();
         QTest::keyClicks(comment, u"ok"_s);
         QTest::keyClick(comment, Qt::Key_Return);
-        QTest::qWait(200);
+        test::settle(fixture.session());
         QVERIFY(dialog->isVisible());
         QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
         QCOMPARE(fixture.broker.count("approvals"), 0);
@@ -217,7 +217,7 @@ private Q_SLOTS:
             decided.insert(id);
             // Window managers do this by themselves.
             fixture.window().activateWindow();
-            QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+            QVERIFY(QTest::qWaitForWindowActive(&fixture.window(), test::deadlineMs));
             QTest::keyClick(&view, Qt::Key_A);
             auto *dialog = fixture.dialog<DecideRequestDialog>();
             QPushButton *send = waitForSend(dialog);
@@ -419,7 +419,7 @@ private Q_SLOTS:
         QCOMPARE(test::cardIn(dialog).count(u"A_KEY"_s), 100);
         // The dialog fits on the screen and scrolls the rest.
         QVERIFY(ConsoleFixture::waitFor([&] { return facts->verticalScrollBar()->maximum() > 0; }));
-        QTest::qWait(100);
+        test::settle();
         QVERIFY2(dialog->height() < 700, qPrintable(QString::number(dialog->height())));
     }
 

@@ -88,7 +88,7 @@ InboxPage *inboxOfLaptop(ConsoleFixture &fixture, const QString &user = u"approv
 void pressInList(InboxPage *inbox, Qt::Key key, Qt::KeyboardModifiers held = {})
 {
     inbox->window()->activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(inbox->window()));
+    QVERIFY(QTest::qWaitForWindowActive(inbox->window(), test::deadlineMs));
     QCOMPARE(QApplication::focusWidget(), &inbox->panel().view());
     QTest::keyClick(&inbox->panel().view(), key, held);
 }

@@ -62,7 +62,7 @@ InboxPage *inboxWith(ConsoleFixture &fixture, int rows)
 void press(ConsoleFixture &fixture, Qt::Key key, Qt::KeyboardModifiers held = {})
 {
     fixture.window().activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
+    QVERIFY(QTest::qWaitForWindowActive(&fixture.window(), test::deadlineMs));
     QTest::keyClick(fixture.window().focusWidget(), key, held);
 }
 

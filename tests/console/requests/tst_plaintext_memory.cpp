@@ -104,7 +104,7 @@ console::ConnectionProfile profileBehindTls(QProcess &speaker, const QUrl &serve
 {
     speaker.start(QCoreApplication::applicationFilePath(),
                   {u"--speak-tls"_s, QString::number(server.port())});
-    if (!speaker.waitForReadyRead())
+    if (!speaker.waitForReadyRead(test::deadlineMs))
         qFatal("nobody speaks TLS");
     const QList<QByteArray> told = speaker.readLine().trimmed().split(' ');
     return {.id = u"p"_s,
@@ -121,7 +121,7 @@ QString readableRequest(test::ProgramFixture &fixture)
                            u"printf '{\"K\":\"%s\"}' \"$(printf %s \"$1\" | "
                            "tr A-Za-z N-ZA-Mn-za-m)\" > \"$2\""_s,
                            u"sh"_s, QString::fromLatin1(turned), fixture.filePath(u"app"_s)});
-    if (!writer.waitForFinished() || writer.exitCode() != 0)
+    if (!writer.waitForFinished(test::deadlineMs) || writer.exitCode() != 0)
         qFatal("nothing to read");
     fixture.startAgent();
     const test::Reply asked = fixture.call(
@@ -194,7 +194,7 @@ private Q_SLOTS:
         for (const auto &[masked, name] : forms)
             QVERIFY2(test::copiesInMemory(masked) == 0, name);
         speaker.kill();
-        QVERIFY(speaker.waitForFinished());
+        QVERIFY(speaker.waitForFinished(test::deadlineMs));
     }
 };
 

@@ -78,7 +78,7 @@ QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &te
 void pressShiftWith(Qt::Key key, console::InboxPage *inbox)
 {
     inbox->window()->activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(inbox->window()));
+    QVERIFY(QTest::qWaitForWindowActive(inbox->window(), test::deadlineMs));
     inbox->panel().view().setFocus();
     QTest::keyClick(&inbox->panel().view(), key, Qt::ShiftModifier);
 }

@@ -297,7 +297,7 @@ private Q_SLOTS:
             openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
         ConsoleFixture::click(buttonOf(dialog, u"A"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
-        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QVERIFY(QTest::qWaitForWindowActive(dialog, test::deadlineMs));
         QTest::keyClick(dialog->windowHandle(), Qt::Key_L, Qt::ControlModifier);
         QVERIFY(!dialog->isVisible());
         QVERIFY(valueIn(dialog).isEmpty());

@@ -4,6 +4,7 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
+#include "tests/console/support/settle.h"
 #include "tests/support/services/secret_rows.h"
 #include "tests/support/value_table.h"
 
@@ -293,7 +294,7 @@ private Q_SLOTS:
         dialog = fixture.dialog<SubmitRequestDialog>();
         secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
         dialog->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QVERIFY(QTest::qWaitForWindowActive(dialog, test::deadlineMs));
         QTest::keyClick(secret, Qt::Key_Down);
         QTest::keyClick(suggestions(3), Qt::Key_Return);
         QCOMPARE(secret->text(), u"mail/relay"_s);
@@ -633,7 +634,7 @@ private Q_SLOTS:
         dialog->keys().take(oneValue("canary-91c2"));
         dialog->close();
         fixture.window().showPage(u"inbox"_s);
-        QTest::qWait(100);
+        test::settle(fixture.session());
         const QByteArray kept = fixture.store().layout(
             u"submit/draft/"_s + core::toText(fixture.broker.idOf(u"developer"_s)));
         QVERIFY(!kept.isEmpty());

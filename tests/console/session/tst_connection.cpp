@@ -4,6 +4,7 @@
 #include "console/style/time_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"
+#include "tests/console/support/settle.h"
 #include "tests/support/fakes/tls_identity.h"
 
 #include <algorithm>
@@ -183,7 +184,7 @@ private Q_SLOTS:
         session.retryNow();
         QVERIFY(ConsoleFixture::waitFor([&] { return !session.offlineSince(); }));
         window.raiseUp();
-        QTest::qWait(200);
+        test::settle(session);
         QVERIFY(!window.findChild<console::TrustCertificateDialog *>());
     }
 
@@ -323,7 +324,7 @@ private Q_SLOTS:
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
         QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         broker.server.comeBack();
-        QVERIFY(QTest::qWaitFor([&] { return !banner->isVisible(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return !banner->isVisible(); }));
     }
 
     void theBannerGoesWithTheSession()

@@ -72,7 +72,7 @@ int signInWithoutKeychain()
     auto *remember = login->findChild<QCheckBox *>();
     // Waits until the keychain has reported whether it is available.
     QTest::qWait(500);
-    if (!remember->isEnabled())
+    if (!ConsoleFixture::waitFor([&] { return remember->isEnabled(); }))
         return 1;
     remember->setChecked(true);
     if (!lockKeychain())
@@ -152,7 +152,7 @@ private Q_SLOTS:
             u"printf pass | gnome-keyring-daemon --unlock --components=secrets >/dev/null && "
             "\"$0\" \"$1\""_s;
         session.start(u"dbus-run-session"_s, {u"--"_s, u"sh"_s, u"-c"_s, script, self, task});
-        QVERIFY(session.waitForFinished(60'000));
+        QVERIFY(session.waitForFinished(test::deadlineMs));
         QVERIFY2(session.exitCode() == 0,
                  (QByteArray::number(session.exitCode()) + ": " + session.readAll()).constData());
     }

@@ -7,6 +7,7 @@
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
 
 #include <QPushButton>
 #include <QTest>
@@ -64,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(valueIn(dialog), ""_ba);
         // Without a login, nothing is accessible.
         fixture.dialog<console::LoginDialog>()->reject();
-        QTest::qWait(100);
+        test::settle();
         QVERIFY(fixture.window().loginDialog()->isVisible());
         QVERIFY(!dialog->isVisible());
         QVERIFY(!fixture.window().currentPage()->isVisible());
@@ -199,7 +200,8 @@ private Q_SLOTS:
             fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"r","permissions":[]})")
                 .status,
             201);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().page(u"policies"_s); }));
+        // Without the event, the console would notice after a minute.
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.window().page(u"policies"_s), 40'000);
     }
 };
 

@@ -14,7 +14,6 @@
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/story_reader.h"
-#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -463,7 +462,6 @@ private Q_SLOTS:
         fixture.proxy.delay(path, 1s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(path).empty(); }));
-        QTest::qWait(300);
         fixture.session().lock();
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
@@ -478,7 +476,6 @@ private Q_SLOTS:
         fixture.proxy.delay(submits, 1s);
         revealKey(dialog, u"A"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(submits).empty(); }));
-        QTest::qWait(300);
         fixture.session().lock();
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
@@ -495,14 +492,7 @@ private Q_SLOTS:
         constexpr std::chrono::milliseconds late = 10s;
         fixture.proxy.delay("", late);
         QElapsedTimer sinceClick;
-        QElapsedTimer sinceTick;
-        qint64 maxStandstill = 0;
-        QTimer ticks;
-        connect(&ticks, &QTimer::timeout, this,
-                [&] { maxStandstill = std::max(maxStandstill, sinceTick.restart()); });
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
-        sinceTick.start();
-        ticks.start(20ms);
         sinceClick.start();
         ConsoleFixture::click(send);
         const auto *busy = dialog->findChild<console::BusyBar *>();
@@ -512,7 +502,9 @@ private Q_SLOTS:
         QVERIFY(sinceClick.elapsed() >= 250);
         // Simulates an impatient user who clicks repeatedly. The form makes two calls, because it
         // first asks whether the secret is locked. Each has the same time.
-        while (open && open->isVisible() && sinceClick.elapsed() < 2 * 3 * late.count()) {
+        bool hasClickedWhileSubmitting = false;
+        while (open && open->isVisible() && !sinceClick.hasExpired(test::deadlineMs)) {
+            hasClickedWhileSubmitting = !fixture.proxy.submissions().empty();
             QTest::mouseClick(send, Qt::LeftButton);
             QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
             QTest::keyClick(ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s), Qt::Key_Return);
@@ -520,7 +512,7 @@ private Q_SLOTS:
         }
         QVERIFY(!open || !open->isVisible());
         QVERIFY(sinceClick.elapsed() >= late.count() * 9 / 10);
-        QVERIFY(test::isInTime(maxStandstill, late.count() / 3));
+        QVERIFY2(hasClickedWhileSubmitting, "the window stood still until the answer came");
         QCOMPARE(fixture.proxy.submissions().size(), std::size_t{1});
         QCOMPARE(fixture.broker.count("access_requests"), 1);
     }

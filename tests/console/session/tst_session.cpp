@@ -4,11 +4,13 @@
 #include "console/session/name_directory.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/scripted_broker.h"
+#include "tests/console/support/settle.h"
 
 #include <functional>
 #include <memory>
 
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -95,7 +97,7 @@ private Q_SLOTS:
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        // With the event stream, polling happens only once a minute.
+        // With the event stream, the fixture lets no poll happen.
         fixture.broker.submitPatch();
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
         QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
@@ -110,7 +112,7 @@ private Q_SLOTS:
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         const auto lists = [&] { return broker.count("GET /api/v1/requests"); };
-        QTest::qWait(500);
+        test::settle(console.app.session());
         const int before = lists();
         QVERIFY(ConsoleFixture::waitFor([&] { return lists() > before; }));
         QVERIFY(!console.app.session().isLive());
@@ -185,18 +187,25 @@ private Q_SLOTS:
 
     void idlenessLocks()
     {
-        console::IdleLock idle;
+        std::chrono::milliseconds now = std::chrono::hours(1);
+        console::IdleLock idle(nullptr, [&] { return now; });
         bool isIdle = false;
         connect(&idle, &console::IdleLock::idled, this, [&] { isIdle = true; });
         QWidget widget;
         widget.show();
         idle.setLimit(std::chrono::milliseconds(300));
         for (int touch = 0; touch < 5; ++touch) {
-            QTest::qWait(100);
+            now += std::chrono::milliseconds(100);
             QTest::keyClick(&widget, Qt::Key_A);
         }
         QVERIFY(!isIdle);
+        now += std::chrono::milliseconds(300);
         QVERIFY(ConsoleFixture::waitFor([&] { return isIdle; }));
+
+        console::IdleLock byRealClock;
+        const QSignalSpy idled(&byRealClock, &console::IdleLock::idled);
+        byRealClock.setLimit(std::chrono::milliseconds(50));
+        QTRY_COMPARE(idled.count(), 1);
     }
 
     /// Timers stop while the machine sleeps.

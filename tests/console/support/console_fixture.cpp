@@ -3,10 +3,12 @@
 #include "console/forms/change_preview.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/settle.h"
+#include "tests/support/deadline.h"
 #include "tests/support/services/own_cluster.h"
 
 #include <QAbstractButton>
 #include <QPushButton>
+#include <QTimer>
 
 namespace sb::test {
 
@@ -44,6 +46,14 @@ void ConsoleFixture::start()
 {
     m_console = std::make_unique<console::ConsoleApplication>(
         console::StartOptions{.settingsPath = m_settings.filePath(u"console.ini"_s)});
+    // While events arrive, the poll of each minute would make up for a missed one before the
+    // deadline.
+    auto *updates = session().findChild<console::LiveUpdates *>();
+    auto *poll = updates->findChild<QTimer *>(u"poll"_s);
+    QObject::connect(updates, &console::LiveUpdates::liveChanged, poll, [poll](bool isLive) {
+        if (isLive)
+            poll->stop();
+    });
     window().show();
 }
 
@@ -75,7 +85,7 @@ void ConsoleFixture::signIn(const QString &name)
         qFatal("the login stays open");
     // Only the active window receives keys and mnemonics.
     window().activateWindow();
-    if (!QTest::qWaitForWindowActive(&window()))
+    if (!QTest::qWaitForWindowActive(&window(), deadlineMs))
         qFatal("the window does not become active");
     // Its many calls must not mix with those that a test counts.
     if (window().currentPage()->info().id == "overview"_L1)

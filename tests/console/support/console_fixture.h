@@ -3,18 +3,12 @@
 
 #include "console/app/console_application.h"
 #include "tests/support/broker/broker_fixture.h"
-#include "tests/support/sanitized.h"
+#include "tests/support/deadline.h"
 
 #include <memory>
 
 #include <QTemporaryDir>
 #include <QTest>
-
-// Qt waits 5 s. A list may rest for 10 s between two loads, and does so on a busy machine.
-#undef QTRY_COMPARE
-#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
-#undef QTRY_VERIFY
-#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
 
 namespace sb::console {
 class InboxPage;
@@ -49,16 +43,14 @@ public:
     template <typename T> T *dialog(const QString &name = {})
     {
         T *found = nullptr;
-        const bool isThere = QTest::qWaitFor(
-            [&] {
-                for (QWidget *widget : QApplication::allWidgets()) {
-                    auto *each = qobject_cast<T *>(widget);
-                    if (each && each->isVisible() && (name.isEmpty() || each->objectName() == name))
-                        found = each;
-                }
-                return found != nullptr;
-            },
-            10'000);
+        const bool isThere = waitUntil([&] {
+            for (QWidget *widget : QApplication::allWidgets()) {
+                auto *each = qobject_cast<T *>(widget);
+                if (each && each->isVisible() && (name.isEmpty() || each->objectName() == name))
+                    found = each;
+            }
+            return found != nullptr;
+        });
         if (!isThere)
             qFatal("no %s is open",
                    name.isEmpty() ? T::staticMetaObject.className() : qPrintable(name));
@@ -88,11 +80,8 @@ public:
         return found;
     }
 
-    /// Waits while the event loop runs. With a sanitizer, long lists take many times as long.
-    static bool waitFor(const std::function<bool()> &condition)
-    {
-        return QTest::qWaitFor(condition, isSanitized ? 120'000 : 30'000);
-    }
+    /// Waits while the event loop runs.
+    static bool waitFor(const std::function<bool()> &condition) { return waitUntil(condition); }
 
     /// Waits for the effect that the dialog shows for its input, and returns it.
     static QString awaitPreview(QWidget *dialog);

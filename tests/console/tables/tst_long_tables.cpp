@@ -71,7 +71,7 @@ private Q_SLOTS:
         fixture.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
                            "('eu-1', 'vault', 'a/needle'), ('eu-1', 'vault', 'zz/needle-z')");
         page->refresh();
-        QVERIFY(QTest::qWaitFor([&] { return panel.filter().rowCount() == 5; }, 30'000));
+        QVERIFY(test::waitUntil([&] { return panel.filter().rowCount() == 5; }));
         panel.filter().clearColumnFilters();
         QCOMPARE(table.rowCount(), 2502);
         panel.filter().setColumnFilter(0, u"needle"_s);
@@ -82,7 +82,7 @@ private Q_SLOTS:
         // The rows stay until all pages have arrived.
         page->refresh();
         QCOMPARE(table.rowCount(), 2502);
-        QVERIFY(QTest::qWaitFor([&] { return table.rowCount() == 2501; }, 30'000));
+        QVERIFY(test::waitUntil([&] { return table.rowCount() == 2501; }));
         // Each signal makes filter and sorting process the whole list.
         QCOMPARE(changes.count(), 1);
         QCOMPARE(panel.filter().rowCount(), 4);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         const QString chosen = table.rowId(1050);
         const QSignalSpy resets(&table, &QAbstractItemModel::modelReset);
         const auto verifyStaysAt = [&](int row) {
-            QTRY_COMPARE_WITH_TIMEOUT(table.rowOf(chosen), row, 30'000);
+            QTRY_COMPARE(table.rowOf(chosen), row);
             QCOMPARE(panel.view().currentSourceRow(), row);
             // The view may have requested one more page of 100 while scrolling.
             QVERIFY2(table.rowCount() == 1100 || table.rowCount() == 1200,

@@ -1,5 +1,7 @@
 #include "tests/server/agents/public_agent.h"
 
+#include "tests/support/deadline.h"
+
 #include <tuple>
 
 #include <QDeadlineTimer>
@@ -9,8 +11,6 @@
 namespace sb::test {
 
 namespace {
-
-constexpr int timeout = 10'000;
 
 /// Returns the value of the header `name`, which is in lower case, or an empty text.
 QByteArray headerOf(const QByteArray &head, const QByteArray &name)
@@ -40,8 +40,7 @@ WireReply PublicAgent::send(const QByteArray &method, const QString &pathBehindI
 {
     if (m_socket.state() != QAbstractSocket::ConnectedState) {
         m_socket.connectToHost(m_base.host(), static_cast<quint16>(m_base.port()));
-        if (!QTest::qWaitFor([&] { return m_socket.state() == QAbstractSocket::ConnectedState; },
-                             timeout))
+        if (!waitUntil([&] { return m_socket.state() == QAbstractSocket::ConnectedState; }))
             return {};
         ++m_connections;
     }
@@ -62,7 +61,7 @@ WireReply PublicAgent::send(const QByteArray &method, const QString &pathBehindI
 
 WireReply PublicAgent::read()
 {
-    const QDeadlineTimer deadline(timeout);
+    const QDeadlineTimer deadline(deadlineMs);
     const auto readMore = [&] {
         const auto hasNews = [&] {
             return m_socket.bytesAvailable() > 0 ||

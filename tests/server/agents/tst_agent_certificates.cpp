@@ -243,17 +243,15 @@ void TestAgentCertificates::renewedOnesAreShown()
          {u"SB_AGENT_TLS_KEY_FILE"_s, m_dir->filePath(u"agent-key.pem"_s)},
          {u"SB_FILE_ROOT"_s, m_dir->path()},
          {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s}});
-    QTRY_VERIFY2_WITH_TIMEOUT(process.output().contains("public-key"), process.output().constData(),
-                              20'000);
+    QTRY_VERIFY2(process.output().contains("public-key"), process.output().constData());
     QVERIFY(!process.output().contains("has the public key of this agent"));
     // The administrator replaces one file after the other, so that they do not match for a while.
     const Issued renewed = m_agentIssuer.issue({.commonName = agent.id});
     writeFile(m_dir->path(), u"agent.pem"_s, renewed.certificate);
-    QTRY_VERIFY2_WITH_TIMEOUT(process.output().contains("do not belong together"),
-                              process.output().constData(), 40'000);
+    QTRY_VERIFY2(process.output().contains("do not belong together"), process.output().constData());
     put(renewed);
-    QTRY_VERIFY2_WITH_TIMEOUT(process.output().contains("has the public key of this agent"),
-                              process.output().constData(), 40'000);
+    QTRY_VERIFY2(process.output().contains("has the public key of this agent"),
+                 process.output().constData());
 }
 
 QTEST_GUILESS_MAIN(TestAgentCertificates)

@@ -4,10 +4,8 @@
 #include "shared/crypto/sha256.h"
 #include "tests/server/agents/public_agent.h"
 #include "tests/support/broker/broker_fixture.h"
-#include "tests/support/time_limit.h"
 
 #include <QDateTime>
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QRegularExpression>
 #include <QTest>
@@ -134,12 +132,9 @@ void TestPublicAgent::bootAndIdle()
                       beat.object().value("next_heartbeat_seconds"_L1).toInt() > 0),
                  beat.head.constData());
     }
-    QElapsedTimer since;
-    since.start();
     const WireReply idle = agent.send("POST", u"/jobs/claim"_s);
     QCOMPARE(idle.status, 204);
     QVERIFY(idle.body.isEmpty());
-    QVERIFY2(test::isInTime(since.elapsed(), 2000), "without Prefer the answer is at once");
     QCOMPARE(agent.connections(), 1);
     QCOMPARE(fixture.value("SELECT agent_version FROM agents"), u"1.9.0"_s);
     QCOMPARE(fixture.count("audit_events WHERE action = 'agent.public_key.set'"), 1);

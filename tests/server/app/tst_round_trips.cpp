@@ -36,7 +36,6 @@ void withoutBackgroundWork(config::ServerConfig &config)
 /// after the start. The lowest of several counts is the call's own. While it is too high, it is
 /// counted again.
 constexpr int rounds = 3;
-constexpr std::chrono::seconds timeout{30};
 
 struct CountedRead
 {
@@ -142,7 +141,7 @@ private:
     /// Returns how often the call waits when nothing else does.
     template <typename Call> int lowestDuring(int expected, const Call &call)
     {
-        const QDeadlineTimer end(timeout);
+        const QDeadlineTimer end(test::deadlineMs);
         int lowest = during(call);
         for (int round = 1; round < rounds || (lowest > expected && !end.hasExpired()); ++round)
             lowest = std::min(lowest, during(call));
@@ -309,7 +308,7 @@ void TestRoundTrips::writes()
         const auto known = waited.emplace(what, trips).first;
         known->second = std::min(known->second, trips);
     };
-    const QDeadlineTimer end(timeout);
+    const QDeadlineTimer end(test::deadlineMs);
     for (int round = 0; round < rounds || (waited != expected && !end.hasExpired()); ++round) {
         QString request;
         QString job;

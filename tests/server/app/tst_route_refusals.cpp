@@ -114,8 +114,7 @@ std::vector<Reply> sendRaw(const std::vector<const app::Application *> &servers,
     const auto isOver = [](const auto &socket) {
         return socket->state() == QAbstractSocket::UnconnectedState;
     };
-    (void)QTest::qWaitFor([&] { return std::all_of(sockets.begin(), sockets.end(), isOver); },
-                          20'000);
+    (void)test::waitUntil([&] { return std::all_of(sockets.begin(), sockets.end(), isOver); });
     const test::ResponseCheck check(servers.front()->routes());
     std::vector<Reply> replies;
     for (std::size_t at = 0; at < calls.size(); ++at) {

@@ -75,8 +75,8 @@ QSslCertificate TestTlsReload::shown() const
     socket.setSslConfiguration(tls);
     const QUrl url(m_fixture->application->url());
     socket.connectToHostEncrypted(url.host(), static_cast<quint16>(url.port()));
-    return QTest::qWaitFor([&] { return socket.isEncrypted(); }, 5000) ? socket.peerCertificate()
-                                                                       : QSslCertificate();
+    return waitUntil([&] { return socket.isEncrypted(); }) ? socket.peerCertificate()
+                                                           : QSslCertificate();
 }
 
 QByteArray TestTlsReload::metric(const QByteArray &name) const
@@ -113,7 +113,7 @@ void TestTlsReload::byTheFilesThemselves()
     m_fixture->application->reloadTls();
     QCOMPARE(shown(), m_first);
     QVERIFY(QFile::setPermissions(key, QFile::ReadOwner | QFile::WriteOwner));
-    QTRY_VERIFY_WITH_TIMEOUT(shown() != m_first, 15'000);
+    QTRY_VERIFY(shown() != m_first);
     QVERIFY(!shown().isNull());
 }
 

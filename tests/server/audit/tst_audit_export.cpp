@@ -333,7 +333,7 @@ private Q_SLOTS:
         // The server asks for each page of 200 rows from this thread's event loop. So the export
         // stands still after its first pages, while the user loses the permission.
         QByteArray received;
-        const QDeadlineTimer deadline(20'000);
+        const QDeadlineTimer deadline(test::deadlineMs);
         while (!received.contains("test.row") && !deadline.hasExpired()) {
             test::awaitEvents();
             received += socket.readAll();
@@ -341,9 +341,8 @@ private Q_SLOTS:
         QVERIFY(received.contains("test.row"));
         fixture.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
                     "'auditor@%')");
-        QTRY_VERIFY_WITH_TIMEOUT(
-            (received += socket.readAll(), socket.state() == QAbstractSocket::UnconnectedState),
-            20'000);
+        QTRY_VERIFY(
+            (received += socket.readAll(), socket.state() == QAbstractSocket::UnconnectedState));
         received += socket.readAll();
         QVERIFY(received.startsWith("HTTP/1.1 200 OK"));
         QVERIFY(!received.endsWith("0\r\n\r\n"));

@@ -1,6 +1,7 @@
 #include "tests/server/commands/peer_cluster.h"
 
 #include "server/commands/postgres_programs.h"
+#include "tests/support/deadline.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <signal.h>
@@ -26,7 +27,7 @@ PeerCluster::PeerCluster() : m_dir(u"/tmp/sbp-XXXXXX"_s), m_port(freePort())
                  {u"-D"_s, m_dir.filePath(u"data"_s), u"--auth-local=peer"_s,
                   u"--auth-host=scram-sha-256"_s, u"-E"_s, u"SQL_ASCII"_s, u"--no-locale"_s,
                   u"--no-sync"_s});
-    if (!initdb.waitForFinished(60'000) || initdb.exitCode() != 0)
+    if (!initdb.waitForFinished(deadlineMs) || initdb.exitCode() != 0)
         qFatal("initdb: %s", initdb.readAll().constData());
 }
 
@@ -51,7 +52,7 @@ void PeerCluster::stop()
     if (m_server.state() == QProcess::NotRunning)
         return;
     ::kill(static_cast<pid_t>(m_server.processId()), SIGINT);
-    m_server.waitForFinished(30'000);
+    m_server.waitForFinished(deadlineMs);
 }
 
 void PeerCluster::start(const QByteArray &firstRule)
@@ -73,12 +74,10 @@ void PeerCluster::start(const QByteArray &firstRule)
                     u"hba_file="_s + rules.fileName(), u"-c"_s, u"fsync=off"_s});
     // PostgreSQL writes "ready" to this file when it accepts connections.
     const QString postmaster = m_dir.filePath(u"data/postmaster.pid"_s);
-    const bool isReady = QTest::qWaitFor(
-        [&] {
-            QFile file(postmaster);
-            return file.open(QIODevice::ReadOnly) && file.readAll().contains("\nready");
-        },
-        60'000);
+    const bool isReady = waitUntil([&] {
+        QFile file(postmaster);
+        return file.open(QIODevice::ReadOnly) && file.readAll().contains("\nready");
+    });
     if (!isReady)
         qFatal("PostgreSQL does not start");
 }

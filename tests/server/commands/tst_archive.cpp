@@ -250,7 +250,7 @@ void TestArchive::fullDiskDeletesNothing()
     process.start(u"sh"_s, QStringList{u"-c"_s, uR"(trap '' XFSZ; ulimit -f 100; exec "$0" "$@")"_s,
                                        programPath(u"sb-server"_s)} +
                                arguments(u"a"_s));
-    QVERIFY(process.waitForFinished(60'000));
+    QVERIFY(process.waitForFinished(deadlineMs));
     const QByteArray error = process.readAllStandardError();
     QVERIFY2(process.exitCode() == 1 && error.contains("File too large. Nothing was deleted."),
              error.constData());
@@ -271,16 +271,15 @@ void TestArchive::killLeavesTheFileAndItsEvent()
         QProcess process;
         process.setProcessEnvironment(environmentOf({{u"DATABASE_URL"_s, m_owner}}));
         process.start(programPath(u"sb-server"_s), arguments(u"old.ndjson"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(value(ofArchive + " AND wait_event_type = 'Lock'"), u"1"_s,
-                                  30'000);
+        QTRY_COMPARE(value(ofArchive + " AND wait_event_type = 'Lock'"), u"1"_s);
         submit(u"meanwhile"_s, u"/read"_s, R"("target_keys":["KEY"])");
         const Ended second = archive(u"second"_s);
         QVERIFY2(second.exitCode == 1 && second.error.contains("Another sb-server archive"),
                  second.error.constData());
         process.kill();
-        QVERIFY(process.waitForFinished());
+        QVERIFY(process.waitForFinished(deadlineMs));
     }
-    QTRY_COMPARE_WITH_TIMEOUT(value(ofArchive), u"0"_s, 30'000);
+    QTRY_COMPARE(value(ofArchive), u"0"_s);
     QCOMPARE(QDir(m_dir.path()).entryList(QDir::Files), (QStringList{u"notes"_s, u"old.ndjson"_s}));
     QCOMPARE(value("SELECT string_agg(resource, ' ') FROM audit_events WHERE resource IN "
                    "('test:1', 'test:700')"),

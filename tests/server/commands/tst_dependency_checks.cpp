@@ -282,7 +282,7 @@ void TestDependencyChecks::tooFewFilesAreToldAtOnce()
     QProcess process;
     process.start(u"prlimit"_s, {u"--nofile=64:64"_s, programPath(u"sb-server"_s), u"dev"_s,
                                  u"--data-dir"_s, folder.filePath(u"data"_s)});
-    QVERIFY(process.waitForFinished());
+    QVERIFY(process.waitForFinished(deadlineMs));
     QCOMPARE(process.exitCode(), 1);
     QVERIFY(process.readAllStandardError().contains("ulimit -n"));
 }

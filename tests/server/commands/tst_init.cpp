@@ -289,9 +289,9 @@ void TestInit::serverStarts()
     server.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     server.start(programPath(u"sb-server"_s), {u"serve"_s});
     HttpCaller http(QUrl(u"http://"_s + settings.at(u"API_ADDR"_s)));
-    QTRY_COMPARE_WITH_TIMEOUT(http.send({.path = u"/readyz"_s}).status, 200, 30'000);
+    QTRY_COMPARE(http.send({.path = u"/readyz"_s}).status, 200);
     server.terminate();
-    QVERIFY(server.waitForFinished(30'000));
+    QVERIFY(server.waitForFinished(deadlineMs));
 }
 
 void TestInit::doctorFindsFaults_data()
@@ -477,7 +477,7 @@ void TestInit::doctorLooksAtEveryDisk()
     process.setProcessEnvironment(environmentOf(settingsFrom(m_envFile)));
     process.start(u"unshare"_s,
                   {u"--mount"_s, u"sh"_s, u"-c"_s, full, programPath(u"sb-server"_s)});
-    QVERIFY(process.waitForFinished(60'000));
+    QVERIFY(process.waitForFinished(deadlineMs));
     const QByteArray said = process.readAll();
     QVERIFY2(said.contains("warn  disk"), said.constData());
     QVERIFY2(said.contains("/var/log: 0 % of the space"), said.constData());

@@ -195,13 +195,12 @@ void TestPrivateCluster::comesBackWhenItHasEnded()
     cluster.keepRunning();
     for (int round = 0; round < 2; ++round) {
         // The file with its process ID appears a moment after the start.
-        QTRY_VERIFY_WITH_TIMEOUT(postmasterIn(m_directory) > 0, 15'000);
+        QTRY_VERIFY(postmasterIn(m_directory) > 0);
         const pid_t before = postmasterIn(m_directory);
         QCOMPARE(::kill(before, SIGKILL), 0);
-        QTRY_VERIFY_WITH_TIMEOUT(!cluster.isRunning(), 5'000);
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.isRunning() && postmasterIn(m_directory) > 0 &&
-                                     postmasterIn(m_directory) != before,
-                                 15'000);
+        QTRY_VERIFY(!cluster.isRunning());
+        QTRY_VERIFY(cluster.isRunning() && postmasterIn(m_directory) > 0 &&
+                    postmasterIn(m_directory) != before);
     }
     cluster.stop();
     QTest::qWait(1'500);

@@ -44,7 +44,7 @@ Ended runOn(const QString &program, const QStringList &arguments, const QString 
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(program, arguments);
-    if (!process.waitForFinished(120'000))
+    if (!process.waitForFinished(test::deadlineMs))
         process.kill();
     return {.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             .said = process.readAll()};
@@ -391,14 +391,14 @@ void TestRestore::theLifeCycleGoesOn()
         environment.insert(name, value);
     wrongKey.setProcessEnvironment(environment);
     wrongKey.start(test::programPath(u"sb-server"_s), {u"serve"_s});
-    QVERIFY(wrongKey.waitForFinished(60'000));
+    QVERIFY(wrongKey.waitForFinished(test::deadlineMs));
     QCOMPARE(wrongKey.exitCode(), 78);
 
     ServeProcess server(app, test::freePort());
     server.start();
     startAgent(server.url());
     People people(server.url());
-    QTRY_COMPARE_WITH_TIMEOUT(people.call("GET", u"/readyz"_s, {}).status, 200, 60'000);
+    QTRY_COMPARE(people.call("GET", u"/readyz"_s, {}).status, 200);
     // The waiting value is gone, and the pending request has expired. A new one is executed.
     QCOMPARE(reveal(people, m_unseen), "");
     QCOMPARE(people.waitForStatus(m_pending, {u"expired"_s, u"pending"_s}), u"expired"_s);
@@ -500,7 +500,7 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
     const QString newIds = test::sqlValue(
         owner, "SELECT string_agg(id::text, ' ' ORDER BY seq) FROM audit_events WHERE '" +
                    oldIds.toLatin1() + "' NOT LIKE '%' || id || '%'");
-    QTRY_COMPARE_WITH_TIMEOUT(exportedIds(people), oldIds + u' ' + newIds, 60'000);
+    QTRY_COMPARE(exportedIds(people), oldIds + u' ' + newIds);
     QCOMPARE(exportedIds(people, u"?cursor="_s + cursor), newIds);
 }
 

@@ -152,9 +152,9 @@ void TestServerCommands::signalsEndThem()
     migrate.setProcessEnvironment(environmentOf(
         {{u"DATABASE_URL"_s, u"postgresql://a@127.0.0.1:%1/b"_s.arg(silent.serverPort())}}));
     migrate.start(programPath(u"sb-server"_s), {u"migrate"_s});
-    QVERIFY(silent.waitForNewConnection(30'000));
+    QVERIFY(silent.waitForNewConnection(deadlineMs));
     QCOMPARE(::kill(static_cast<pid_t>(migrate.processId()), signal), 0);
-    QVERIFY(migrate.waitForFinished());
+    QVERIFY(migrate.waitForFinished(deadlineMs));
     QCOMPARE(migrate.exitStatus(), QProcess::CrashExit);
 }
 

@@ -108,7 +108,7 @@ Ended TestStockPostgres::type(QString commands) const
          u"PATH=$PATH:/usr/sbin; systemctl() { :; }; sb-server() { '%1' \"$@\" --env-file '%2' --service-user nobody; }\n"_s
                  .arg(programPath(u"sb-server"_s), m_envFile) +
              commands});
-    if (!shell.waitForFinished(120'000))
+    if (!shell.waitForFinished(deadlineMs))
         qFatal("the commands do not end");
     return {.exitCode = shell.exitCode(), .out = shell.readAll()};
 }

@@ -41,7 +41,7 @@ Ended runWithInput(const QString &program, const QStringList &arguments, const S
     process.start(programPath(program), arguments);
     process.write(input + '\n');
     process.closeWriteChannel();
-    const bool hasEnded = process.waitForFinished(60'000);
+    const bool hasEnded = process.waitForFinished(deadlineMs);
     return {.exitCode = hasEnded ? process.exitCode() : -1,
             .out = process.readAllStandardOutput(),
             .error = process.readAllStandardError()};
@@ -200,11 +200,11 @@ void TestTrial::printedCommandsLeadToAnApprovedRequest()
         // Without the brackets and the "&", so that the process is the program.
         program.start(u"sh"_s, {u"-c"_s, start.section(u'(', 1).section(u')', 0, -2)});
         HttpCaller http(QUrl(u"http://"_s + m_given.at(u"API_ADDR"_s)));
-        QTRY_COMPARE_WITH_TIMEOUT(http.send({.path = u"/readyz"_s}).status, 200, 30'000);
+        QTRY_COMPARE(http.send({.path = u"/readyz"_s}).status, 200);
     }
     (void)sbctl(u"login ada@example.org --password-stdin"_s, chosenPassword);
     // A name needs the store, which the agent reports with its first heartbeat.
-    QTRY_VERIFY_WITH_TIMEOUT(sbctl(u"store list -o json"_s).contains("\"file\""), 30'000);
+    QTRY_VERIFY(sbctl(u"store list -o json"_s).contains("\"file\""));
     const QString id = QJsonDocument::fromJson(
                            sbctl(u"change app/db --value-stdin PASSWORD --reason try -o json"_s,
                                  "the first value"))
@@ -275,7 +275,7 @@ void TestTrial::anInterruptedRunIsContinued()
         QProcess init;
         QByteArray said;
         const auto says = [&](const char *text) {
-            while (!said.contains(text) && init.waitForReadyRead(60'000))
+            while (!said.contains(text) && init.waitForReadyRead(deadlineMs))
                 said += init.readAllStandardOutput();
             return said.contains(text);
         };
@@ -288,7 +288,7 @@ void TestTrial::anInterruptedRunIsContinued()
         QVERIFY2(says("ok: database"), init.readAllStandardError().constData());
         if (isKilled)
             init.kill();
-        init.waitForFinished(60'000);
+        init.waitForFinished(deadlineMs);
         QVERIFY(isKilled || init.readAllStandardError().contains("run this again"));
         QVERIFY(QDir().rmdir(settings));
     }
@@ -312,7 +312,7 @@ void TestTrial::cleanupTestCase()
 {
     for (QProcess &program : m_programs) {
         program.kill();
-        program.waitForFinished();
+        program.waitForFinished(deadlineMs);
     }
 }
 

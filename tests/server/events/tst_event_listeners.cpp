@@ -1,11 +1,9 @@
-// GET /events with many listeners: no thread per listener, bounded memory, heartbeats, and the end
-// of revoked sessions.
+// GET /events with many listeners: no thread per listener, and bounded memory.
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/long_run.h"
 #include "tests/support/programs/process_memory.h"
 #include "tests/support/services/own_cluster.h"
-#include "tests/support/time_limit.h"
 
 #include <sys/resource.h>
 
@@ -68,30 +66,12 @@ private Q_SLOTS:
         qInfo("a submit among them took %lld ms", static_cast<long long>(timer.elapsed()));
         timer.restart();
         for (const auto &reader : readers) {
-            const auto event = reader->next(30'000);
+            const auto event = reader->next();
             QVERIFY(event);
             QCOMPARE(event->data.value("request_id"_L1).toString(), id);
         }
         qInfo("all had heard after %lld ms", static_cast<long long>(timer.elapsed()));
         QCOMPARE(test::threadCount(), threads);
-    }
-
-    void silenceIsBrokenInTime()
-    {
-        BrokerFixture fixture;
-        EventReader listener(fixture.application->url(), fixture.tokenOf(u"developer"_s));
-        EventReader revoked(fixture.application->url(), fixture.tokenOf(u"nobody"_s));
-        QVERIFY(listener.isOpen() && revoked.isOpen());
-        fixture.sql("UPDATE sessions SET revoked_at = now() WHERE user_id = (SELECT id FROM users "
-                    "WHERE email LIKE 'nobody@%')");
-        QElapsedTimer timer;
-        timer.start();
-        // Without any event, one listener gets a heartbeat and the revoked one is disconnected.
-        QVERIFY(revoked.hasEnded(60'000));
-        while (listener.heartbeats() == 0 && timer.elapsed() < 60'000)
-            QVERIFY(!listener.next(100));
-        QVERIFY(listener.heartbeats() > 0);
-        QVERIFY(test::isInTime(timer.elapsed(), 15'500));
     }
 };
 

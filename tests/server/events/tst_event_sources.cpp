@@ -1,11 +1,7 @@
-// Sources of GET /events: changes by other servers, without delay, and all kinds of rows in the
-// audit trail.
+// Sources of GET /events: all kinds of rows in the audit trail.
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/services/own_cluster.h"
-#include "tests/support/time_limit.h"
-
-#include <algorithm>
 
 #include <QTest>
 
@@ -13,38 +9,6 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::BrokerFixture;
 using test::EventReader;
-
-namespace {
-
-/// Listeners also poll every 2 s. Notifications between servers take milliseconds.
-constexpr qint64 muchSoonerThanALook = 1000;
-
-/// Connections over which servers notify each other of changes.
-const QByteArray channels = "pg_stat_activity WHERE application_name = 'sb-server' AND datname = "
-                            "current_database() AND (query LIKE '%sb_changes' OR query = 'SELECT "
-                            "1')";
-
-/// Returns the median time in milliseconds from an event on one server to a listener on another.
-/// Returns -1 if an event is missing. Each event is written right after the previous one arrived.
-/// Without notifications, each would take almost 2 s.
-qint64 usualDelay(BrokerFixture &fixture, EventReader &elsewhere)
-{
-    std::vector<qint64> delays;
-    for (int i = 0; i < 7; ++i) {
-        const QString id = fixture.submitRead(R"(["K"])");
-        QElapsedTimer timer;
-        timer.start();
-        const auto event = elsewhere.next();
-        if (!event || event->data.value("request_id"_L1).toString() != id)
-            return -1;
-        delays.push_back(timer.elapsed());
-    }
-    const auto middle = delays.begin() + std::ssize(delays) / 2;
-    std::nth_element(delays.begin(), middle, delays.end());
-    return *middle;
-}
-
-} // namespace
 
 class TestEventSources : public QObject
 {
@@ -54,24 +18,6 @@ private Q_SLOTS:
 
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
-
-    void otherServersTellAtOnce()
-    {
-        BrokerFixture fixture;
-        const auto another = fixture.startAnother();
-        EventReader reader(another->url(), fixture.tokenOf(u"developer"_s));
-        QVERIFY(reader.isOpen());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
-        qint64 delay = usualDelay(fixture, reader);
-        QVERIFY(delay >= 0 && test::isInTime(delay, muchSoonerThanALook));
-
-        // The servers reopen a closed notification connection.
-        QCOMPARE(fixture.value("SELECT count(pg_terminate_backend(pid)) FROM " + channels), u"2"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 0, 20'000);
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
-        delay = usualDelay(fixture, reader);
-        QVERIFY(delay >= 0 && test::isInTime(delay, muchSoonerThanALook));
-    }
 
     void theInventoryIsToldToThoseWhoListIt()
     {

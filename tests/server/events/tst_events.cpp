@@ -154,7 +154,7 @@ void TestEvents::eachHearsWhatTheyMaySee()
     for (std::size_t at = 0; at < people.size(); ++at) {
         const auto &[name, hears] = people[at];
         bool heard = false;
-        while (const auto event = readers[at].next(hears && !heard ? 8'000 : quietTime))
+        while (const auto event = readers[at].next(hears && !heard ? test::deadlineMs : quietTime))
             heard = heard || event->data.value("request_id"_L1).toString() == id;
         QVERIFY2(heard == hears, qPrintable(name));
     }
@@ -272,8 +272,8 @@ void TestEvents::aLostSessionEndsTheStream()
     fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'second@%'");
     (void)fixture.login(u"nobody"_s);
     // The streams end at the next event and do not send it.
-    QVERIFY(loggedOut.hasEnded(8000));
-    QVERIFY(disabled.hasEnded(8000));
+    QVERIFY(loggedOut.hasEnded());
+    QVERIFY(disabled.hasEnded());
     QVERIFY(!loggedOut.next(0));
     QVERIFY(!disabled.next(0));
 }
@@ -346,7 +346,7 @@ void TestEvents::aLogoutEndsAStreamThatHearsNothing()
     (void)fixture.submitRead();
     QCOMPARE(fixture.post(u"/api/v1/auth/logout"_s, u"outside"_s, "").status, 204);
     // The periodic check would come after 12 s.
-    QVERIFY(reader.hasEnded(8000));
+    QVERIFY(reader.hasEnded(10'000));
     QVERIFY(!reader.next(0));
 }
 
@@ -371,7 +371,7 @@ void TestEvents::tokensMayListen()
     QCOMPARE(event->type, "agent.mint"_ba);
     fixture.sql("UPDATE api_tokens SET revoked_at = now()");
     (void)fixture.mintAgent();
-    QVERIFY(reader.hasEnded(8000));
+    QVERIFY(reader.hasEnded());
     QVERIFY(!reader.next(0));
 }
 
@@ -419,13 +419,14 @@ void TestEvents::strangersAreRefused()
 
 void TestEvents::drainEndsTheStream()
 {
-    BrokerFixture fixture;
+    BrokerFixture fixture(
+        [](config::ServerConfig &config) { config.shutdownGrace = std::chrono::hours(1); });
     EventReader reader = listen(fixture, u"admin"_s);
     QVERIFY(reader.isOpen());
     const QSignalSpy stopped(fixture.application.get(), &app::Application::stopped);
     fixture.application->stop();
-    QVERIFY(reader.hasEnded(5000));
-    QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, 8000);
+    QVERIFY(reader.hasEnded());
+    QTRY_COMPARE(stopped.count(), 1);
 }
 
 void TestEvents::nobodyHoldsAllPlaces()
@@ -437,7 +438,7 @@ void TestEvents::nobodyHoldsAllPlaces()
     };
     // The server may notice the end of a stream with a short delay.
     const auto opensSoon = [&](const QByteArray &token) {
-        const QDeadlineTimer deadline(8'000);
+        const QDeadlineTimer deadline(test::deadlineMs);
         bool isOpen = false;
         while (!isOpen && !deadline.hasExpired())
             isOpen = opens(token);
@@ -461,7 +462,7 @@ void TestEvents::nobodyHoldsAllPlaces()
     QVERIFY(opensSoon(token));
     fixture.sql("UPDATE api_tokens SET revoked_at = now()");
     fixture.submitPatch();
-    QVERIFY(second.hasEnded(8'000));
+    QVERIFY(second.hasEnded());
     EventReader one = listen(fixture, u"developer"_s);
     QVERIFY(one.isOpen() || opensSoon(fixture.tokenOf(u"developer"_s)));
 }

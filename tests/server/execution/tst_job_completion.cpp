@@ -180,12 +180,10 @@ void TestJobCompletion::revokeAndClaimExcludeEachOther()
             fixture.db.database.closeThreadConnection();
         });
         // The revocation either waits for the lock or has already finished.
-        QVERIFY(QTest::qWaitFor(
-            [&] {
-                return fixture.count(lockWaits) > 0 ||
-                       fixture.count("agents WHERE status = 'revoked'") > 0;
-            },
-            10'000));
+        QVERIFY(test::waitUntil([&] {
+            return fixture.count(lockWaits) > 0 ||
+                   fixture.count("agents WHERE status = 'revoked'") > 0;
+        }));
         claim.commit();
     }
     revoking.join();
@@ -210,7 +208,7 @@ void TestJobCompletion::claimDuringRevokeGetsNothing()
             gotJob = job && job->has_value();
             fixture.db.database.closeThreadConnection();
         });
-        QVERIFY(QTest::qWaitFor([&] { return fixture.count(lockWaits) > 0; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return fixture.count(lockWaits) > 0; }));
         revocation.commit();
     }
     claiming.join();

@@ -32,7 +32,8 @@ QByteArray vaultCalled(const QByteArray &name)
 
 struct WaitingAgent
 {
-    /// Returns whether the claim is answered with that job.
+    /// Returns whether the claim is answered with that job. The wait is shorter than the 30 s after
+    /// which the claim would look again by itself.
     [[nodiscard]] bool gets(const QString &jobId) const
     {
         QByteArray answer;

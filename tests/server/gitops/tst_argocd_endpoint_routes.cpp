@@ -1,8 +1,6 @@
 // Routes of /argocd-endpoints: every documented status, and responses without the token.
 #include "tests/support/broker/gitops_fixture.h"
-#include "tests/support/time_limit.h"
 
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QTest>
 #include <QTimer>
@@ -365,16 +363,22 @@ void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
 
 void TestArgocdEndpointRoutes::waitingEndsWithTheServer()
 {
-    m_fixture = std::make_unique<GitopsFixture>(
-        [](config::ServerConfig &config) { config.gitops.httpTimeout = std::chrono::seconds(15); });
+    m_fixture = std::make_unique<GitopsFixture>([](config::ServerConfig &config) {
+        config.gitops.httpTimeout = config.shutdownGrace = std::chrono::hours(1);
+    });
     const QString path = endpointsPath + u'/' + m_fixture->addEndpoint() + u"/discovered-apps"_s;
     m_fixture->argocd.setMood(ArgocdMood::Silent);
     m_fixture->tokenOf(u"admin"_s);
-    QTimer::singleShot(500, m_fixture->application.get(), &app::Application::stop);
-    QElapsedTimer timer;
-    timer.start();
+    const std::size_t before = m_fixture->argocd.requests().size();
+    QTimer stopper;
+    connect(&stopper, &QTimer::timeout, this, [&] {
+        if (m_fixture->argocd.requests().size() == before)
+            return;
+        stopper.stop();
+        m_fixture->application->stop();
+    });
+    stopper.start(10);
     QCOMPARE(m_fixture->get(path, u"admin"_s).status, 503);
-    QVERIFY(test::isInTime(timer.elapsed(), 8'000));
     // The server ended the call, so the endpoint stores no ArgoCD error.
     QCOMPARE(m_fixture->count("argocd_endpoints WHERE last_health_error <> ''"), 0);
 }

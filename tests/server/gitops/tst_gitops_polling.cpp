@@ -283,7 +283,7 @@ void TestGitopsPolling::stoppingReleases()
     fixture.argocd.setMood(test::ArgocdMood::Silent);
     auto polling = fixture.polling();
     std::thread stopper([&] {
-        std::this_thread::sleep_for(300ms);
+        (void)test::waitUntil([&] { return !fixture.argocd.requests().empty(); });
         polling.stop();
     });
     QCOMPARE(polling.pollDue(PollFixture::system()), 2);

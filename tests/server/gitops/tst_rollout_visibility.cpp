@@ -99,15 +99,15 @@ void TestRolloutVisibility::nobodyElseIsToldOfIt()
     }
     const auto heard = [](test::EventReader &reader, int timeout) {
         QStringList types;
-        while (const auto event =
-                   reader.next(types.contains(u"request.transition"_s) ? timeout : 8'000)) {
+        while (const auto event = reader.next(
+                   types.contains(u"request.transition"_s) ? timeout : test::deadlineMs)) {
             types.append(QString::fromLatin1(event->type));
             if (event->type == "request.gitops_observation_started")
                 break;
         }
         return types;
     };
-    QVERIFY(heard(own, 8'000).contains(u"request.gitops_observation_started"_s));
+    QVERIFY(heard(own, test::deadlineMs).contains(u"request.gitops_observation_started"_s));
     for (test::EventReader *reader : {&narrowed, &approver}) {
         const QStringList types = heard(*reader, 700);
         QVERIFY(types.contains(u"request.transition"_s));

@@ -1,8 +1,6 @@
 // POST /agents/{id}/secrets/bulk: every documented response, and reports of up to 50,000 secrets.
 #include "tests/support/broker/broker_fixture.h"
-#include "tests/support/time_limit.h"
 
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QTest>
 
@@ -328,20 +326,13 @@ void TestBulkRoutes::twoMountsMayHoldOneName()
 
 void TestBulkRoutes::fiftyThousandInOnePost()
 {
-    // Beside other tests, a statement may take longer than the server allows.
-    BrokerFixture fixture([](config::ServerConfig &config) {
-        if (!qEnvironmentVariableIsSet("SB_TEST_ALONE"))
-            test::withoutStatementTimeout(config);
-    });
+    BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
     const QByteArray body = postOf(manyItems(50'000));
     QVERIFY2(body.size() > 4 * 1024 * 1024, "more than other routes take");
     for (const char *round : {"new", "again"}) {
-        QElapsedTimer timer;
-        timer.start();
         const Reply reply = fixture.asAgent(agent, "POST", bulk, body);
         QVERIFY2(reply.status == 200, round);
-        QVERIFY(test::isInTime(timer.elapsed(), 120'000));
         QCOMPARE(reply.object().value(u"count").toInt(), 50'000);
         QCOMPARE(reply.object().value(u"upserted_ids").toArray().size(), 50'000);
     }

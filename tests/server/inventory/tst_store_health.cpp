@@ -94,7 +94,7 @@ void TestStoreHealth::aWrongMountIsNamedAndItsCorrectionIsDiscovered()
     };
     const auto waiting = [&] { return fixture.count("sync_jobs WHERE status = 'queued'"); };
     QVERIFY(health().startsWith(u"unchecked"));
-    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
+    QTRY_COMPARE(waiting(), 1);
     agent.fail(agent.claim(u"discover"_s), u"Vault does not have this mount."_s);
     QCOMPARE(health(),
              u"failing: The last discovery has failed: Vault does not have this mount."_s);
@@ -103,7 +103,7 @@ void TestStoreHealth::aWrongMountIsNamedAndItsCorrectionIsDiscovered()
     const QString path = u"/api/v1/stores/%1/default-mount"_s.arg(store()[u"id"].toString());
     QCOMPARE(fixture.call("PUT", path, u"admin"_s, R"({"default_mount":"secret"})").status, 200);
     QVERIFY(health().startsWith(u"unchecked"));
-    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
+    QTRY_COMPARE(waiting(), 1);
     const QJsonObject job = agent.claim(u"discover"_s);
     QCOMPARE(QJsonValue(job)[u"payload"][u"target_provider_config"][u"kvMount"], u"secret"_s);
     agent.list(job, {{u"shop/db"_s, 1}, {u"shop/pay"_s, 1}});

@@ -157,13 +157,13 @@ void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
     const auto waiting = [&] { return fixture.count("sync_jobs WHERE status = 'queued'"); };
-    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
+    QTRY_COMPARE(waiting(), 1);
     const QJsonObject first = agent.claim(u"discover"_s);
     agent.list(first, {{u"app/db"_s, 1}});
     agent.complete(first);
     QCOMPARE(fixture.listed(), QStringList{u"app/db"_s});
 
-    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 1, 60'000);
+    QTRY_COMPARE(waiting(), 1);
     QCOMPARE(
         fixture
             .send("PUT", pathOfFirstStore(fixture) + u"/discovery"_s, {{u"auto_discover"_s, false}})
@@ -174,7 +174,7 @@ void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '1 day'");
     // The job for another store shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"us"_s, u"secret"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1);
     QCOMPARE(waiting(), 1);
 }
 
@@ -184,7 +184,7 @@ void TestStoreRoutes::aLargeStoreIsDiscoveredLessOften()
     PlayedAgent large(fixture, servedVault(u"eu"_s, u"secret"_s));
     PlayedAgent small(fixture, servedVault(u"us"_s, u"secret"_s));
     const auto waiting = [&] { return fixture.count("sync_jobs WHERE status = 'queued'"); };
-    QTRY_COMPARE_WITH_TIMEOUT(waiting(), 2, 30'000);
+    QTRY_COMPARE(waiting(), 2);
     PlayedAgent::Listing many;
     for (int number = 0; number < 501; ++number)
         many.emplace(QString::number(number), 1);
@@ -195,7 +195,7 @@ void TestStoreRoutes::aLargeStoreIsDiscoveredLessOften()
     QCOMPARE(firstStore(fixture).value("discover_every_seconds"_L1).toInt(), 7200);
 
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '90 minutes'");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 2, 30'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 2);
     QCOMPARE(waiting(), 1);
 }
 
@@ -215,16 +215,16 @@ void TestStoreRoutes::aStoresOwnIntervalComesBeforeTheSetting()
     // Older clients send no interval.
     QCOMPARE(set(QJsonValue::Null).object().value("discover_interval_seconds"_L1).toInt(), 600);
     QCOMPARE(fixture.count("audit_events WHERE action = 'store.discovery.set'"), 1);
-    QTRY_COMPARE_WITH_TIMEOUT(jobs(), 1, 60'000);
+    QTRY_COMPARE(jobs(), 1);
     agent.complete(agent.claim(u"discover"_s));
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '5 minutes'");
     // The job for another store shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"us"_s, u"secret"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 1);
     QCOMPARE(jobs(), 1);
 
     QVERIFY(!set(0).object().contains("discover_interval_seconds"_L1));
-    QTRY_COMPARE_WITH_TIMEOUT(jobs(), 2, 60'000);
+    QTRY_COMPARE(jobs(), 2);
 }
 
 void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
@@ -232,7 +232,7 @@ void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
     SecretFixture fixture([](config::ServerConfig &config) { config.hasPeriodicWork = true; });
     PlayedAgent throttled(fixture, servedVault(u"eu"_s, u"secret"_s));
     const PlayedAgent busy(fixture, servedVault(u"us"_s, u"secret"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs"), 2, 30'000);
+    QTRY_COMPARE(fixture.count("sync_jobs"), 2);
     QCOMPARE(throttled
                  .call(throttled.claim(u"discover"_s), u"release"_s,
                        {{u"store_trouble"_s, u"Too many calls."_s}})
@@ -241,7 +241,7 @@ void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
 
     fixture.sql("UPDATE sync_jobs SET created_at = created_at - interval '30 minutes'");
     // No agent has tried the job of this store, so the next one follows at once.
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 2, 30'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'us'"), 2);
     QCOMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'eu' AND status <> 'expired'"), 0);
 }
 
@@ -251,7 +251,7 @@ void TestStoreRoutes::aStoreWithoutANameNeedsTheAbility()
     PlayedAgent older(fixture, servedVault({}, u"secret"_s), {u"versions"_s});
     QVERIFY(firstStore(fixture).value("discovery_note"_L1).toString().contains("Upgrade"_L1));
     PlayedAgent newer(fixture, servedVault({}, u"secret"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
     QCOMPARE(older.claim(), QJsonObject());
     const QJsonObject job = newer.claim(u"discover"_s);
     newer.list(job, {{u"app/db"_s, 1}});
@@ -314,15 +314,14 @@ void TestStoreRoutes::anAgentListsOneStoreAtATime()
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
     agent.serveAll({servedVault(u"eu"_s, u"secret"_s), servedVault(u"us"_s, u"secret"_s)});
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs"), 1);
     const QJsonObject first = agent.claim(u"discover"_s);
     // The job for another agent shows that the sweeper has run since.
     const PlayedAgent other(fixture, servedVault(u"asia"_s, u"secret"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE scope_cluster = 'asia'"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'asia'"), 1);
     QCOMPARE(fixture.count("sync_jobs"), 2);
     agent.complete(first);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"),
-                              u"3"_s, 60'000);
+    QTRY_COMPARE(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"), u"3"_s);
 }
 
 void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()

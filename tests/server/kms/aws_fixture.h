@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/kms/aws_kms.h"
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/scripted_http_server.h"
 
 namespace sb::test {
@@ -61,6 +62,8 @@ inline config::AwsKmsSettings settingsFor(const ScriptedHttpServer &server)
 }
 
 inline constexpr kms::CallTimes quick{.oneTry = 300ms, .deadline = 700ms, .firstPause = 10ms};
+inline constexpr kms::CallTimes unhurried{
+    .oneTry = deadlineTime, .deadline = deadlineTime, .firstPause = 10ms};
 
 /// The time of all signatures in these tests.
 inline const auto clock_ = [] { return then; };

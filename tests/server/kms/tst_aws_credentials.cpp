@@ -53,7 +53,7 @@ Seen seenWith(const std::function<void(aws::CredentialSettings &)> &adjust,
     });
     config::AwsKmsSettings settings = settingsFor(aws);
     adjust(settings.credentials);
-    kms::AwsKms kms(std::move(settings), quick, clock_);
+    kms::AwsKms kms(std::move(settings), unhurried, clock_);
     if (!kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s))
         return {};
     // The second call uses the cached credentials.
@@ -259,7 +259,7 @@ void TestAwsCredentials::none()
     ScriptedHttpServer aws([](const ScriptedRequest &) { return json("{}"); });
     config::AwsKmsSettings settings = settingsFor(aws);
     forgetKeys(settings.credentials);
-    kms::AwsKms kms(std::move(settings), quick, clock_);
+    kms::AwsKms kms(std::move(settings), unhurried, clock_);
     QCOMPARE(kms.generateDataKey().error().code, ErrorCode::Unavailable);
     QVERIFY(aws.requests().empty());
 }
@@ -312,7 +312,7 @@ void TestAwsCredentials::keptOnesServeToTheirEnd()
     QTRY_COMPARE(asked.load(), 2);
     QVERIFY(kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s));
     QVERIFY(!isDone);
-    QTRY_VERIFY_WITH_TIMEOUT(isDone.load(), 20'000);
+    QTRY_VERIFY(isDone.load());
     QVERIFY(isGood);
     // After a failure the next calls do not query the source for a while.
     QVERIFY(kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s));
@@ -340,7 +340,7 @@ void TestAwsCredentials::refusedOnesAreReadAgain()
     forgetKeys(settings.credentials);
     settings.credentials.sharedFile = path;
     write(good);
-    kms::AwsKms kms(std::move(settings), quick, clock_);
+    kms::AwsKms kms(std::move(settings), unhurried, clock_);
     QVERIFY(kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s));
     good = "SECOND";
     // While the file still holds the old credentials, each call tries them once.

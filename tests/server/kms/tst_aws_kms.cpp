@@ -31,7 +31,7 @@ void TestAwsKms::wrapsAndUnwraps()
         return json(R"({"EncryptionAlgorithm":"SYMMETRIC_DEFAULT","KeyId":")" + arn +
                     R"(","Plaintext":")" + plaintext + "\"}");
     });
-    kms::AwsKms kms(settingsFor(aws), quick, clock_);
+    kms::AwsKms kms(settingsFor(aws), unhurried, clock_);
     QCOMPARE(kms.currentKeyId(), u"aws-kms:eu-central-1:alias/broker"_s);
     const auto made = kms.generateDataKey();
     QVERIFY(made);
@@ -66,7 +66,7 @@ void TestAwsKms::rowsNameTheirKey()
 {
     QFETCH(QString, keyId);
     ScriptedHttpServer aws([](const ScriptedRequest &) { return json("{}"); });
-    kms::AwsKms kms(settingsFor(aws), quick, clock_);
+    kms::AwsKms kms(settingsFor(aws), unhurried, clock_);
     QCOMPARE(kms.decryptDataKey(wrapped, keyId).error().code, ErrorCode::InvalidValue);
     QVERIFY(aws.requests().empty());
 }
@@ -96,7 +96,8 @@ void TestAwsKms::answers()
     QFETCH(QByteArray, body);
     QFETCH(bool, isForeign);
     ScriptedHttpServer aws([&](const ScriptedRequest &) { return json(body, status); });
-    kms::AwsKms kms(settingsFor(aws), quick, clock_);
+    // Only errors of the service are repeated until the time is up.
+    kms::AwsKms kms(settingsFor(aws), status >= 500 ? quick : unhurried, clock_);
     QCOMPARE(kms.generateDataKey().error().code, ErrorCode::Unavailable);
     QCOMPARE(kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s).error().code,
              isForeign ? ErrorCode::InvalidValue : ErrorCode::Unavailable);
@@ -110,7 +111,7 @@ void TestAwsKms::throttlingIsOutlasted()
             return json(R"({"__type":"ThrottlingException"})", 400);
         return json(R"({"Plaintext":")" + plaintext + "\"}");
     });
-    kms::AwsKms kms(settingsFor(aws), quick, clock_);
+    kms::AwsKms kms(settingsFor(aws), unhurried, clock_);
     QVERIFY(kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s));
     QCOMPARE(calls.load(), 3);
 }

@@ -162,8 +162,7 @@ void TestKmsFaults::nothingIsLost()
     QCOMPARE(fixture.count("access_requests"), requests + (wraps ? 1 : 0));
     QCOMPARE(fixture.asAgent(m_agent, "POST", u"/dek"_s, "{}").status, wraps ? 201 : 503);
     Reply ready;
-    QTRY_VERIFY_WITH_TIMEOUT((ready = fixture.http->send({.path = u"/readyz"_s})).status == 503,
-                             25'000);
+    QTRY_VERIFY((ready = fixture.http->send({.path = u"/readyz"_s})).status == 503);
     QVERIFY2(ready.object().value("failures"_L1).toObject().contains(u"kms"_s),
              ready.body.constData());
     // All servers have this fault, and they still serve every call that needs no key.
@@ -174,8 +173,7 @@ void TestKmsFaults::nothingIsLost()
     // QTRY_ macros evaluate the condition again after success, but the value can be fetched only
     // once.
     QVERIFY2(
-        QTest::qWaitFor(
-            [&] { return (again = fixture.asAgent(m_agent, "GET", fetch)).status == 200; }, 15'000),
+        waitUntil([&] { return (again = fixture.asAgent(m_agent, "GET", fetch)).status == 200; }),
         again.body.constData());
     QCOMPARE(QByteArray::fromBase64(again.object().value("value"_L1).toString().toLatin1()),
              "canary"_ba);

@@ -1,7 +1,6 @@
 // An HSM with a PKCS#11 module as key service. SoftHSM2 replaces the HSM.
 #include "server/kms/pkcs11_kms.h"
 #include "tests/support/fakes/soft_hsm.h"
-#include "tests/support/time_limit.h"
 
 #include <atomic>
 #include <dlfcn.h>
@@ -20,7 +19,7 @@ using test::SoftHsm;
 namespace {
 
 /// For tests that are not about time. A busy machine may need seconds for a call.
-constexpr kms::CallTimes patient{.deadline = 1min};
+constexpr kms::CallTimes patient{.deadline = test::deadlineTime};
 
 qsizetype threadCount()
 {
@@ -75,7 +74,7 @@ void TestPkcs11Kms::initTestCase()
 /// The last call that an earlier test has given up finalises the library for the whole process.
 void TestPkcs11Kms::init()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(threadCount() <= m_ownThreads, 30'000);
+    QTRY_VERIFY(threadCount() <= m_ownThreads);
 }
 
 config::Pkcs11Settings TestPkcs11Kms::settings() const
@@ -311,7 +310,7 @@ void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor()
     QFETCH(bool, isRight);
     config::Pkcs11Settings given = m_hsm.settings();
     given.pin = core::SecretBytes::copyOf(pin.toStdString());
-    kms::Pkcs11Kms kms(std::move(given), m_random, {.deadline = 500ms, .rest = 1min});
+    kms::Pkcs11Kms kms(std::move(given), m_random, {.deadline = 500ms, .rest = 1h});
     m_hsm.become(SoftHsm::Mood::Hangs);
     {
         const std::jthread awakening([&] {
@@ -323,7 +322,7 @@ void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor()
         QVERIFY(isRight || checked.error().code == ErrorCode::Forbidden);
     }
     if (isRight)
-        QTRY_VERIFY_WITH_TIMEOUT(kms.generateDataKey(), 30'000);
+        QTRY_VERIFY(kms.generateDataKey());
     else
         QVERIFY(!kms.generateDataKey());
 }
@@ -344,31 +343,30 @@ void TestPkcs11Kms::nonsenseEndsNothing()
 void TestPkcs11Kms::aHangingModuleIsGivenUp()
 {
     // A call that comes back late ends the rest.
-    kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 1min});
+    kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 1h});
     auto made = kms.generateDataKey();
-    QTRY_VERIFY_WITH_TIMEOUT(made || (made = kms.generateDataKey()), 30'000);
+    QTRY_VERIFY(made || (made = kms.generateDataKey()));
     m_hsm.become(SoftHsm::Mood::Hangs);
+    // If so many calls took their second one after the other, they would miss the deadline.
+    constexpr int calls = test::deadlineMs / 1000 + 1;
     QElapsedTimer timer;
     timer.start();
     std::atomic<int> refused = 0;
     {
         std::vector<std::jthread> callers;
-        for (int i = 0; i < 20; ++i)
+        for (int i = 0; i < calls; ++i)
             callers.emplace_back([&] {
                 const auto opened = kms.decryptDataKey(made->wrapped, made->keyId);
                 refused += !opened && opened.error().code == ErrorCode::Unavailable ? 1 : 0;
             });
     }
-    QCOMPARE(refused.load(), 20);
-    // Not one after the other.
-    QVERIFY(test::isInTime(timer.elapsed(), 15'000));
+    QCOMPARE(refused.load(), calls);
     QVERIFY(timer.elapsed() >= 1'000);
-    timer.restart();
-    for (int i = 0; i < 100; ++i)
+    for (int i = 0; i < calls; ++i)
         QVERIFY(!kms.generateDataKey());
-    QVERIFY(test::isInTime(timer.elapsed(), 1'000));
+    QVERIFY(!timer.hasExpired(test::deadlineMs));
     m_hsm.become(SoftHsm::Mood::Well);
-    QTRY_VERIFY_WITH_TIMEOUT(kms.decryptDataKey(made->wrapped, made->keyId), 30'000);
+    QTRY_VERIFY(kms.decryptDataKey(made->wrapped, made->keyId));
 }
 
 /// Calls that hang in the module must not block new calls, whatever their number.
@@ -384,7 +382,7 @@ void TestPkcs11Kms::callsThatAreLostKeepNobodyOut()
     }
     QCOMPARE(refused.load(), 40);
     m_hsm.become(SoftHsm::Mood::Forgetful);
-    QTRY_VERIFY_WITH_TIMEOUT(kms.generateDataKey(), 30'000);
+    QTRY_VERIFY(kms.generateDataKey());
     // The hanging calls return now. They must not finalise the module while other calls use it.
     m_hsm.become(SoftHsm::Mood::Well);
     QElapsedTimer timer;
@@ -401,7 +399,7 @@ void TestPkcs11Kms::aHangingModuleKeepsNobodyFromEnding()
 {
     {
         kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 100ms});
-        QTRY_VERIFY_WITH_TIMEOUT(kms.generateDataKey(), 30'000);
+        QTRY_VERIFY(kms.generateDataKey());
         m_hsm.become(SoftHsm::Mood::Hangs);
         QVERIFY(!kms.generateDataKey());
         // Without an answer from the module, the PIN does not count as correct.

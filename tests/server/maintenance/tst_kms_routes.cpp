@@ -59,7 +59,7 @@ SbctlEnd sbctl(const BrokerFixture &fixture, const QString &runtimeDirectory,
     process.start(programPath(u"sbctl"_s), arguments);
     process.write(input);
     process.closeWriteChannel();
-    if (!finished.wait(60'000))
+    if (!finished.wait(deadlineMs))
         return {};
     return {.exitCode = process.exitCode(), .said = process.readAll()};
 }

@@ -2,11 +2,10 @@
 #include "server/notifications/notifier.h"
 #include "tests/support/fakes/smtp_server.h"
 #include "tests/support/fakes/tls_identity.h"
-#include "tests/support/time_limit.h"
 
 #include <thread>
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -283,18 +282,17 @@ private Q_SLOTS:
     void whoStopsDoesNotWaitForTheServer()
     {
         SmtpServer server;
-        server.thinkingTime = 1min;
+        server.thinkingTime = 1h;
         std::stop_source stop;
         const std::jthread stopper([&](const std::stop_token &isOver) {
             while (server.mails().empty() && !isOver.stop_requested())
                 std::this_thread::sleep_for(10ms);
             stop.request_stop();
         });
-        QElapsedTimer timer;
-        timer.start();
+        const QDeadlineTimer deadline(test::deadlineMs);
         QCOMPARE(MailClient(inTheClear(server)).send(aMail, stop.get_token()).error().code,
                  ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(timer.elapsed(), 10'000));
+        QVERIFY(!deadline.hasExpired());
     }
 
     void aServerWithoutGoodbyeHasTheMail()
@@ -304,12 +302,11 @@ private Q_SLOTS:
         MailSettings settings = inTheClear(server);
         settings.connectTimeout = 3s;
         const MailClient client(std::move(settings));
-        QElapsedTimer timer;
-        timer.start();
+        const QDeadlineTimer deadline(test::deadlineMs);
         QVERIFY(client.send(aMail));
         server.recipientReply = "550 5.1.1 nobody";
         QCOMPARE(client.send(aMail).error().code, ErrorCode::InvalidValue);
-        QVERIFY(test::isInTime(timer.elapsed(), 20'000));
+        QVERIFY(!deadline.hasExpired());
     }
 
     void anAddressCannotBringACommand()

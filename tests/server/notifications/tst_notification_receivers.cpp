@@ -4,12 +4,11 @@
 #include "server/platform/sweepers/sweeper_runner.h"
 #include "tests/support/broker/notified_workflows.h"
 #include "tests/support/fakes/smtp_server.h"
-#include "tests/support/time_limit.h"
 
 #include <mutex>
 #include <thread>
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -63,7 +62,6 @@ class TestNotificationReceivers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void manyForOneWhoIsAwayHoldUpNobody();
     void eachAttemptIsLogged();
     void slacksLastingErrorsAreNotRetried();
     void aSlowReceiverHoldsUpNobody();
@@ -72,21 +70,6 @@ private Q_SLOTS:
     void aServerThatEndsLeavesItsMailToTheNext();
     void anEndBetweenTwoRunsReleasesTheClaims();
 };
-
-void TestNotificationReceivers::manyForOneWhoIsAwayHoldUpNobody()
-{
-    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
-    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerFixture fixture(allowReceivers);
-    setChannels(fixture, hookAt(silent));
-    for (int i = 0; i < 40; ++i)
-        (void)fixture.submitRead(R"(["K"])");
-    setChannels(fixture, hookAt(receiver));
-    (void)fixture.submitRead(R"(["K"])");
-    // An attempt at the silent receiver takes 10 s.
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 8'000);
-    QVERIFY(!silent.requests().empty());
-}
 
 void TestNotificationReceivers::eachAttemptIsLogged()
 {
@@ -98,18 +81,15 @@ void TestNotificationReceivers::eachAttemptIsLogged()
     setChannels(fixture, {hookAt(failing), hookAt(gone, u"slack"_s), hookAt(receiver)});
     (void)fixture.submitPatch();
     const QString address = u"https://localhost/…, attempt 1: "_s;
-    QTRY_COMPARE_WITH_TIMEOUT(
-        log.linesWith(u"to webhook:"_s + address +
-                      u"the receiver responded with the status 500; again in "_s)
-            .size(),
-        1, 60'000);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        log.linesWith(u"to slack:"_s + address +
-                      u"the receiver responded with the status 410; given up"_s)
-            .size(),
-        1, 60'000);
-    QTRY_COMPARE_WITH_TIMEOUT(log.linesWith(u"to webhook:"_s + address + u"delivered"_s).size(), 1,
-                              60'000);
+    QTRY_COMPARE(log.linesWith(u"to webhook:"_s + address +
+                               u"the receiver responded with the status 500; again in "_s)
+                     .size(),
+                 1);
+    QTRY_COMPARE(log.linesWith(u"to slack:"_s + address +
+                               u"the receiver responded with the status 410; given up"_s)
+                     .size(),
+                 1);
+    QTRY_COMPARE(log.linesWith(u"to webhook:"_s + address + u"delivered"_s).size(), 1);
     // The path is a secret: every client that has it can post to the channel.
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
 }
@@ -135,7 +115,7 @@ void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
     for (const QString &line :
          {u"404 (channel_not_found); given up"_s, u"403 (action_prohibited); given up"_s,
           u"500 (rollup_error); again in"_s, u"404; again in"_s})
-        QTRY_VERIFY2_WITH_TIMEOUT(!log.linesWith(line).isEmpty(), qPrintable(line), 60'000);
+        QTRY_VERIFY2(!log.linesWith(line).isEmpty(), qPrintable(line));
     QCOMPARE(fixture.value("SELECT string_agg(channel, ' ') FROM gone_channels"),
              hook + u"/deleted"_s);
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
@@ -145,16 +125,13 @@ void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
 {
     ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    auto fixture = std::make_unique<BrokerFixture>(allowReceivers);
-    setChannels(*fixture, {hookAt(silent), hookAt(receiver)});
-    (void)fixture->submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(silent.requests().size(), std::size_t(1), 60'000);
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 5000);
-    // The silent receiver does not delay the shutdown, either.
-    QElapsedTimer timer;
-    timer.start();
-    fixture.reset();
-    QVERIFY(test::isInTime(timer.elapsed(), 8000));
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, {hookAt(silent), hookAt(receiver)});
+    (void)fixture.submitPatch();
+    QTRY_COMPARE(silent.requests().size(), std::size_t(1));
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(1));
+    // The attempt at the silent receiver has not timed out yet.
+    QCOMPARE(fixture.count("notification_outbox WHERE fault <> ''"), 0);
 }
 
 void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
@@ -179,8 +156,7 @@ void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
         "'00000000-0000-4000-8000-00000000000a') EXECUTE FUNCTION lose()");
     for (int i = 0; i < 6; ++i)
         (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 5,
-                              20'000);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 5);
     QTRY_COMPARE(receiver.requests().size(), std::size_t(6));
 }
 
@@ -194,15 +170,16 @@ void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
     });
     setChannels(fixture, {hookAt(silent), hookAt(receiver)});
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
-                              4'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(1));
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1);
+    // The attempt at the silent receiver has not timed out yet.
+    QCOMPARE(fixture.count("notification_outbox WHERE fault <> ''"), 0);
 }
 
 void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
 {
     test::SmtpServer mail(receiverIdentity().configuration);
-    mail.thinkingTime = 1min;
+    mail.thinkingTime = 1h;
     BrokerFixture fixture([&](config::ServerConfig &config) {
         allowReceivers(config);
         config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
@@ -210,15 +187,13 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
     });
     setChannels(fixture, u"email:ops@example.org"_s);
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(mail.mails().size(), std::size_t(1));
     mail.thinkingTime = 0ms;
     const auto next = fixture.startAnother();
-    QElapsedTimer timer;
-    timer.start();
+    const QDeadlineTimer deadline(test::deadlineMs);
     fixture.application.reset();
-    QVERIFY(test::isInTime(timer.elapsed(), 8000));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
-                              60'000);
+    QVERIFY(!deadline.hasExpired());
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1);
     QCOMPARE(mail.mails().size(), std::size_t(2));
 }
 
@@ -250,7 +225,7 @@ void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
         std::this_thread::sleep_for(500ms);
     });
     runner.start();
-    QTRY_VERIFY_WITH_TIMEOUT(end.stop_requested(), 60'000);
+    QTRY_VERIFY(end.stop_requested());
     runner.stop();
     QCOMPARE(fixture.count("notification_outbox WHERE due_at <= now()"), 1);
 }

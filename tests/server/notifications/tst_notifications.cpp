@@ -75,7 +75,7 @@ void TestNotifications::aLifeIsToldByWebhook()
             .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s, R"({"status":"succeeded"})")
             .status,
         204);
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(3), 60'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(3));
     // Messages arrive one after the other, in the order of the events.
     QCOMPARE(typesOf(receiver.requests()),
              (QStringList{u"request.submitted"_s, u"request.approved"_s, u"request.executed"_s}));
@@ -124,7 +124,7 @@ void TestNotifications::everyEndIsTold()
                           R"({"status":"failed","error":"broken"})")
                  .status,
              204);
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(5), 60'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(5));
     QStringList types = typesOf(receiver.requests());
     types.sort();
     QCOMPARE(types, (QStringList{u"request.approved"_s, u"request.failed"_s, u"request.rejected"_s,
@@ -152,16 +152,14 @@ void TestNotifications::aFailureIsTriedAgain()
     setChannels(fixture, hookAt(receiver));
     (void)fixture.submitPatch();
     for (int attempt = 1; attempt <= 3; ++attempt) {
-        QTRY_COMPARE_WITH_TIMEOUT(
-            fixture.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
-                          QByteArray::number(attempt)),
-            1, 60'000);
+        QTRY_COMPARE(fixture.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
+                                   QByteArray::number(attempt)),
+                     1);
         // Without hurry(), the next attempt is at least 5 s after the last one.
         QVERIFY(fixture.count("notification_outbox WHERE due_at > now() + interval '2 s'"));
         hurry(fixture);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
-                              60'000);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1);
     QCOMPARE(calls.load(), 4);
     const auto requests = receiver.requests();
     for (const ScriptedRequest &request : requests) {
@@ -189,10 +187,10 @@ void TestNotifications::whoAsksForAPauseIsLeftAlone()
     setChannels(fixture, hookAt(receiver));
     for (int i = 0; i < 5; ++i)
         (void)fixture.submitRead(R"(["K"])");
-    QTRY_VERIFY_WITH_TIMEOUT(calls > 0, 60'000);
-    QTRY_VERIFY_WITH_TIMEOUT(calls > 1, 60'000);
+    QTRY_VERIFY(calls > 0);
+    QTRY_VERIFY(calls > 1);
     QVERIFY2(since.elapsed() > 1500, QByteArray::number(since.elapsed()).constData());
-    QTRY_COMPARE_WITH_TIMEOUT(calls.load(), 6, 60'000);
+    QTRY_COMPARE(calls.load(), 6);
     QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
 }
 
@@ -206,7 +204,7 @@ void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
     });
     setChannels(fixture, hookAt(receiver));
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(1));
     const ScriptedRequest request = receiver.requests()[0];
     const auto signatureBy = [&](std::string_view secret) {
         return notify::webhookSignature(notify::receiverSecret(core::SecretBytes::copyOf(secret),
@@ -228,8 +226,7 @@ void TestNotifications::eachIsToldOnceBySeveralServers()
     constexpr std::size_t requests = 40;
     for (std::size_t i = 0; i < requests; ++i)
         (void)fixture.submitRead(R"(["K"])");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0,
-                              30'000);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     QCOMPARE(receiver.requests().size(), requests);
     QSet<QByteArray> ids;
     for (const ScriptedRequest &request : receiver.requests())
@@ -245,13 +242,14 @@ void TestNotifications::whoDiedIsFollowedUp()
     // State of a message whose server was killed during the delivery.
     fixture.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
                 "NEW.attempt_id := gen_random_uuid(); NEW.attempts := 1; "
-                "NEW.due_at := now() + interval '3 s'; RETURN NEW; END $$;"
+                "NEW.due_at := now() + interval '1 hour'; RETURN NEW; END $$;"
                 "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
                 "EXECUTE FUNCTION claim_at_once()");
     (void)fixture.submitPatch();
     QTest::qWait(1000);
     QVERIFY(receiver.requests().empty());
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
+    fixture.sql("UPDATE notification_outbox SET due_at = now()");
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(1));
     QTRY_COMPARE(
         fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 2"), 1);
 }
@@ -266,16 +264,15 @@ void TestNotifications::theOldAndTheGoneAreGivenUp()
     });
     setChannels(fixture, {hookAt(failing), hookAt(gone)});
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.count(
-            "notification_outbox WHERE finished_at IS NOT NULL AND attempts = 1 AND fault "
-            "LIKE '%410'"),
-        1, 60'000);
+    QTRY_COMPARE(fixture.count(
+                     "notification_outbox WHERE finished_at IS NOT NULL AND attempts = 1 AND fault "
+                     "LIKE '%410'"),
+                 1);
     fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '1 minute'");
     hurry(fixture);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault LIKE '%500'"), 1,
-        60'000);
+    QTRY_COMPARE(
+        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault LIKE '%500'"),
+        1);
     const std::size_t attempts = failing.requests().size();
     hurry(fixture);
     QTest::qWait(1000);
@@ -292,7 +289,7 @@ void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
     BrokerFixture fixture(allowReceivers);
     setChannels(fixture, hookAt(receiver));
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("gone_channels"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("gone_channels"), 1);
     (void)fixture.submitPatch();
     QCOMPARE(fixture.count("notification_outbox"), 1);
     status = 200;
@@ -304,7 +301,7 @@ void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
                  saved.body.contains("received no notifications since it answered 410"),
              saved.body.constData());
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(2), 60'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(2));
 }
 
 void TestNotifications::privateAddressesAreNotCalled()
@@ -316,8 +313,7 @@ void TestNotifications::privateAddressesAreNotCalled()
     });
     setChannels(fixture, hookAt(receiver));
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.count("notification_outbox WHERE fault LIKE '%SB_OUTBOUND_ALLOW%'"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE fault LIKE '%SB_OUTBOUND_ALLOW%'"), 1);
     QVERIFY(receiver.requests().empty());
 }
 
@@ -335,10 +331,10 @@ void TestNotifications::chatsAndMailAreServed()
     setChannels(fixture,
                 {hookAt(slack, u"slack"_s), hookAt(teams, u"teams"_s), u"email:ops@example.org"_s});
     const QString id = fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(slack.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(slack.requests().size(), std::size_t(1));
     const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
     QVERIFY(body.value("text"_L1).toString().contains(u"waits for approval"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(mail.mails().size(), std::size_t(1));
     const test::ReceivedMail letter = mail.mails()[0];
     QVERIFY(letter.wasEncrypted);
     QCOMPARE(letter.to, "<ops@example.org>"_ba);
@@ -347,16 +343,16 @@ void TestNotifications::chatsAndMailAreServed()
     QVERIFY(letter.part("text/plain").contains(link));
     QVERIFY(letter.part("text/plain").contains("Keys: K\r\n"));
     QVERIFY(letter.part("text/html").contains(link));
-    QTRY_COMPARE_WITH_TIMEOUT(teams.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(teams.requests().size(), std::size_t(1));
     QVERIFY(teams.requests()[0].body.contains("application/vnd.microsoft.card.adaptive"));
     QVERIFY(teams.requests()[0].body.contains(link));
     QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     // The server does not retry an address that the mail server reports as unknown.
     mail.recipientReply = "550 5.1.1 nobody";
     (void)fixture.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault IS NOT NULL"), 1,
-        60'000);
+    QTRY_COMPARE(
+        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault IS NOT NULL"),
+        1);
 }
 
 void TestNotifications::nothingIsToldOfWhatDidNotHappen()
@@ -432,9 +428,9 @@ void TestNotifications::aWatchTellsEachChannelOnce()
     QCOMPARE(fixture.call("PUT", watch, u"admin"_s, rule.toUtf8()).status / 100, 2);
     const QByteArray delivered =
         "notification_outbox WHERE finished_at IS NOT NULL AND fault IS NULL";
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count(delivered), 4, 60'000);
+    QTRY_COMPARE(fixture.count(delivered), 4);
     discover("2");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count(delivered), 8, 60'000);
+    QTRY_COMPARE(fixture.count(delivered), 8);
 
     QCOMPARE(fixture.count("notification_outbox"), 8);
     QCOMPARE(typesOf(hook.requests()),

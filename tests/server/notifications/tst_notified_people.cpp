@@ -65,7 +65,7 @@ private Q_SLOTS:
         (void)fixture.submitPatch();
         const QStringList expected{letter(u"approver"_s, u"needs approval"_s),
                                    letter(u"sam"_s, u"needs approval"_s)};
-        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        QTRY_COMPARE(lettersOf(mail), expected);
         const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
         QVERIFY2(text.contains(u"Approvals: 1 from “security”: open. Can approve: sam"_s),
                  qPrintable(text));
@@ -95,20 +95,20 @@ private Q_SLOTS:
         const QString awaits = u"needs approval"_s;
         QStringList expected{letter(u"admin"_s, awaits), letter(u"approver"_s, awaits),
                              letter(u"developer"_s, awaits)};
-        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        QTRY_COMPARE(lettersOf(mail), expected);
 
         fixture.sql("UPDATE access_requests SET notification_channels = '[\"email:requester\", "
                     "\"email:approvers\"]'");
         fixture.approve(decided);
         expected.append(letter(u"developer"_s, u"was approved"_s));
         expected.sort();
-        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        QTRY_COMPARE(lettersOf(mail), expected);
 
         // The approved patch expires before an agent executes it.
         fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
         expected.append(letter(u"developer"_s, u"expired"_s));
         expected.sort();
-        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        QTRY_COMPARE(lettersOf(mail), expected);
         QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     }
 
@@ -123,8 +123,7 @@ private Q_SLOTS:
         test::setChannels(fixture, {u"email:requester"_s});
         const QString path = u"/api/v1/requests/%1/reject"_s.arg(fixture.submitPatch());
         QCOMPARE(fixture.post(path, u"approver"_s, R"({"reason":"No"})").status, 200);
-        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail),
-                                  QStringList{letter(u"developer"_s, u"was rejected"_s)}, 60'000);
+        QTRY_COMPARE(lettersOf(mail), QStringList{letter(u"developer"_s, u"was rejected"_s)});
         const test::ReceivedMail told = mail.mails().front();
         QVERIFY(told.part("text/plain").contains("Rejected by: approver (approver@example.org)"));
         QVERIFY(told.content.contains("From: Secret Broker <sb@example.org>"));

@@ -29,7 +29,7 @@ QJsonObject publishedPaths()
 {
     QProcess program;
     program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-server"_s, {u"openapi"_s});
-    if (!program.waitForFinished(60'000) || program.exitCode() != 0)
+    if (!program.waitForFinished(test::deadlineMs) || program.exitCode() != 0)
         return {};
     return QJsonDocument::fromJson(program.readAllStandardOutput())
         .object()

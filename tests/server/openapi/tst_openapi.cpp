@@ -415,7 +415,7 @@ void TestOpenApi::pageIsMadeOfIt()
     const auto said = [](const QStringList &arguments) {
         QProcess program;
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-server"_s, arguments);
-        if (!program.waitForFinished(60'000) || program.exitCode() != 0)
+        if (!program.waitForFinished(test::deadlineMs) || program.exitCode() != 0)
             return QByteArray();
         return program.readAllStandardOutput().trimmed();
     };

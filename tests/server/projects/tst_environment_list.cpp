@@ -44,7 +44,7 @@ private Q_SLOTS:
                                       "SELECT count(*) FROM pg_stat_activity WHERE datname = "
                                       "current_database() AND wait_event_type = 'Lock'") == "1"_L1;
             };
-            const bool hasWaited = QTest::qWaitFor(isWaiting, 10'000);
+            const bool hasWaited = test::waitUntil(isWaiting);
             deletion.commit();
             reader.join();
             QVERIFY(hasWaited);

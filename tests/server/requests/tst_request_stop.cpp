@@ -311,7 +311,7 @@ void TestRequestStop::disableBehind(JobFixture &fixture, storage::Transaction &f
         });
     };
     std::thread disabling = aside([&] { disable(fixture, fixture.dora, stopped); });
-    const bool hasWaited = QTest::qWaitFor([&] { return countWaiting(first) > 0; }, 60'000);
+    const bool hasWaited = test::waitUntil([&] { return countWaiting(first) > 0; });
     aside(meanwhile).join();
     first.commit();
     disabling.join();
@@ -378,7 +378,7 @@ void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
             fixture.db.database.closeThreadConnection();
         });
         const bool isSettled =
-            QTest::qWaitFor([&] { return isSubmitted || countWaiting(disabling) > 0; }, 60'000);
+            test::waitUntil([&] { return isSubmitted || countWaiting(disabling) > 0; });
         disabling.commit();
         submitting.join();
         QVERIFY(isSettled);
@@ -437,13 +437,13 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
         storage::Transaction agent(fixture.db.database.connection());
         QVERIFY(storage::jobs::findLiveByRequestForUpdate(agent, patch));
         disabling = runOnce(fixture, disableDora);
-        QVERIFY(QTest::qWaitFor([&] { return countWaiting(agent) == 1; }, 60'000));
+        QVERIFY(test::waitUntil([&] { return countWaiting(agent) == 1; }));
         fixture.sql("UPDATE secret_wraps SET consumed_at = now(), consumed_by_user = " +
                     quoted(fixture.dora) +
                     ", encrypted_value = NULL, shredded_at = now() WHERE id = " +
                     quoted(fixture.wrapOf(request)));
         ending = runOnce(fixture, endAccess);
-        QVERIFY(QTest::qWaitFor([&] { return countWaiting(agent) == 2; }, 60'000));
+        QVERIFY(test::waitUntil([&] { return countWaiting(agent) == 2; }));
     }
     QCOMPARE(disabling.get(), QString());
     QCOMPARE(ending.get(), QString());
@@ -466,7 +466,7 @@ void TestRequestStop::aCompletionWaitsForTheRequestBeforeItLocksTheJob()
         completing = runOnce(fixture, [&](storage::Transaction &tx) {
             seen = storage::jobs::lockWithRequest(tx, job);
         });
-        QVERIFY(QTest::qWaitFor([&] { return countWaiting(stop) == 1; }, 60'000));
+        QVERIFY(test::waitUntil([&] { return countWaiting(stop) == 1; }));
         QVERIFY(services::RequestStop().end(stop, locked, RequestStatus::Cancelled));
         stop.commit();
     }

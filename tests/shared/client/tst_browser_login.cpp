@@ -46,7 +46,7 @@ private Q_SLOTS:
             browser.connectToHost(QHostAddress::LocalHost,
                                   query.queryItemValue(u"port"_s).toUShort());
             browser.write(sent);
-            return closed.wait(30'000) ? browser.readLine() : QByteArray();
+            return closed.wait(sb::test::deadlineMs) ? browser.readLine() : QByteArray();
         };
         QCOMPARE(answerTo(start.leftJustified(16 * 1024, 'x')), "HTTP/1.1 404 Not Found\r\n");
         QCOMPARE(answerTo(start + "right HTTP/1.1\r\n\r\n"), "HTTP/1.1 303 See Other\r\n");

@@ -3,11 +3,10 @@
 #include "shared/client/http_client.h"
 #include "shared/client/proxy_lookup.h"
 #include "tests/support/fakes/scripted_http_server.h"
-#include "tests/support/time_limit.h"
 
 #include <thread>
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QProcess>
 #include <QSslKey>
@@ -42,7 +41,8 @@ ApiResult<HttpResponse> exchange(HttpClient &client, const HttpRequest &request,
 
 HttpRequest requestTo(const ScriptedHttpServer &server)
 {
-    return {.url = QUrl(server.url().toString() + u"/path?query=1"_s), .timeout = 5s};
+    return {.url = QUrl(server.url().toString() + u"/path?query=1"_s),
+            .timeout = test::deadlineTime};
 }
 
 /// Creates a key and a self-signed certificate for `server.test`.
@@ -146,12 +146,11 @@ private Q_SLOTS:
         HttpClient client({});
         HttpRequest request = requestTo(server);
         request.timeout = 200ms;
-        QElapsedTimer clock;
-        clock.start();
+        const QDeadlineTimer deadline(test::deadlineMs);
         const auto answer = exchange(client, request);
         QVERIFY(!answer.has_value());
         QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
-        QVERIFY(test::isInTime(clock.elapsed(), 5000));
+        QVERIFY(!deadline.hasExpired());
     }
 
     void aCutConnectionIsNoAnswer()
@@ -205,7 +204,7 @@ private Q_SLOTS:
             client.giveUpAll();
             QVERIFY(!told);
         }
-        QVERIFY(QTest::qWaitFor([&] { return told.has_value(); }));
+        QVERIFY(test::waitUntil([&] { return told.has_value(); }));
         QCOMPARE(told->kind, ApiError::Kind::Cancelled);
     }
 
@@ -219,11 +218,11 @@ private Q_SLOTS:
         bool isKnown = false;
         client::lookUpProxies(server, &context, [&] { isKnown = true; });
         QVERIFY2(!isKnown, "nobody waited for it");
-        QVERIFY(QTest::qWaitFor([&] { return isKnown; }));
+        QVERIFY(test::waitUntil([&] { return isKnown; }));
         // The proxy is cached, so later changes of the system have no effect.
         qunsetenv("http_proxy");
         HttpClient client({});
-        QVERIFY(exchange(client, {.url = server, .timeout = 5s}).has_value());
+        QVERIFY(exchange(client, {.url = server, .timeout = test::deadlineTime}).has_value());
         QCOMPARE(proxy.requests().at(0).target, "http://broker.test/"_ba);
     }
 
@@ -249,7 +248,7 @@ private Q_SLOTS:
         HttpClient client({});
         std::stop_source source;
         std::jthread stopper([&] {
-            std::this_thread::sleep_for(100ms);
+            (void)test::waitUntil([&] { return !server.requests().empty(); });
             source.request_stop();
         });
         const auto answer = exchange(client, requestTo(server), source.get_token());
@@ -267,7 +266,8 @@ private Q_SLOTS:
             QObject context;
             client.send(requestTo(server), &context, [&](auto) { isCalled = true; });
         }
-        QTest::qWait(300);
+        // The answer to a later call comes after that one.
+        QVERIFY(exchange(client, requestTo(server)).has_value());
         QVERIFY(!isCalled);
     }
 
@@ -352,7 +352,8 @@ private Q_SLOTS:
         for (const QByteArray &method : {"GET"_ba, "POST"_ba}) {
             const auto told = [&](const QString &url) {
                 HttpClient client({});
-                return exchange(client, {.method = method, .url = QUrl(url), .timeout = 5s})
+                return exchange(client,
+                                {.method = method, .url = QUrl(url), .timeout = test::deadlineTime})
                     .error()
                     .error.message;
             };
@@ -372,7 +373,8 @@ private Q_SLOTS:
             [&calls](const ScriptedRequest &) { return ScriptedResponse{.cut = ++calls > 1}; });
         HttpClient client({});
         const auto call = [&] {
-            return exchange(client, {.method = "POST", .url = server.url(), .timeout = 5s});
+            return exchange(client,
+                            {.method = "POST", .url = server.url(), .timeout = test::deadlineTime});
         };
         QVERIFY(call());
         const QString told = call().error().error.message;
@@ -393,7 +395,7 @@ private Q_SLOTS:
         HttpClient client({});
         const auto answer =
             exchange(client, {.url = QUrl(u"http://127.0.0.1:%1"_s.arg(server.serverPort())),
-                              .timeout = 5s});
+                              .timeout = test::deadlineTime});
         QVERIFY(!answer.has_value());
         const QString message = answer.error().error.message;
         QVERIFY2(message.contains("closed"_L1) && !message.contains("TLS"_L1), qPrintable(message));

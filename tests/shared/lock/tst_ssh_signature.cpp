@@ -44,7 +44,7 @@ class TestSshSignature : public QObject
         program.start(u"ssh-keygen"_s, arguments);
         program.write(input);
         program.closeWriteChannel();
-        program.waitForFinished();
+        program.waitForFinished(test::deadlineMs);
         return program.exitCode() == 0 ? QString::fromUtf8(program.readAllStandardOutput())
                                        : QString();
     }

@@ -3,11 +3,10 @@
 #include "shared/outbound/https_client.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/tls_identity.h"
-#include "tests/support/time_limit.h"
 
 #include <thread>
 
-#include <QElapsedTimer>
+#include <QDeadlineTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -36,7 +35,7 @@ HttpsRequest requestTo(const ScriptedHttpServer &server, const QString &path = u
 {
     return {.url = QUrl(u"https://localhost:%1%2"_s.arg(server.url().port()).arg(path)),
             .caPem = identity().certificatePem,
-            .timeout = 5s};
+            .timeout = test::deadlineTime};
 }
 
 ScriptedHttpServer::Handler always(const ScriptedResponse &answer)
@@ -169,27 +168,25 @@ private Q_SLOTS:
         ScriptedHttpServer server(always({.silent = true}), identity().configuration);
         HttpsRequest request = requestTo(server);
         request.timeout = 300ms;
-        QElapsedTimer timer;
-        timer.start();
+        const QDeadlineTimer deadline(test::deadlineMs);
         QCOMPARE(clientForThisMachine().get(request).error().code, ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(timer.elapsed(), 4000));
+        QVERIFY(!deadline.hasExpired());
     }
 
     void aStopEndsTheCall()
     {
         ScriptedHttpServer server(always({.silent = true}), identity().configuration);
         HttpsRequest request = requestTo(server);
-        request.timeout = 60s;
+        request.timeout = 1h;
         std::stop_source stop;
         request.stop = stop.get_token();
-        std::jthread stopper([&stop] {
-            std::this_thread::sleep_for(200ms);
+        std::jthread stopper([&] {
+            (void)test::waitUntil([&] { return !server.requests().empty(); });
             stop.request_stop();
         });
-        QElapsedTimer timer;
-        timer.start();
+        const QDeadlineTimer deadline(test::deadlineMs);
         QCOMPARE(clientForThisMachine().get(request).error().code, ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(timer.elapsed(), 20'000));
+        QVERIFY(!deadline.hasExpired());
     }
 
     void onlyHttpsWithoutCredentials_data()

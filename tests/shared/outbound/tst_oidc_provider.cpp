@@ -1,12 +1,10 @@
 // Metadata, keys and codes of an identity provider, also while it is away, slow or wrong.
 #include "shared/outbound/oidc/provider.h"
 #include "tests/support/fakes/scripted_provider.h"
-#include "tests/support/time_limit.h"
 
 #include <atomic>
 #include <thread>
 
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QTest>
 
@@ -18,12 +16,13 @@ using test::ScriptedProvider;
 
 namespace {
 
-oidc::ClientSettings settingsFor(const ScriptedProvider &provider)
+oidc::ClientSettings settingsFor(const ScriptedProvider &provider,
+                                 std::chrono::milliseconds timeout = test::deadlineTime)
 {
     return {.issuer = provider.issuer(),
             .clientId = ScriptedProvider::clientId,
             .clientSecret = core::SecretBytes::copyOf(ScriptedProvider::clientSecret.toStdString()),
-            .timeout = 500ms};
+            .timeout = timeout};
 }
 
 qsizetype callsOf(const ScriptedProvider &provider, const QByteArray &target)
@@ -139,13 +138,12 @@ private Q_SLOTS:
         QVERIFY(away.error().message.startsWith(scripted.issuer() + u"/.well-known/"_s));
 
         scripted.comeBack();
-        scripted.behave({.delay = 5s});
-        QElapsedTimer timer;
-        timer.start();
-        const auto slow = provider.metadata();
+        // With the usual timeout of 5 s, this answer would be in time.
+        scripted.behave({.delay = 4s});
+        const oidc::Provider hasty(settingsFor(scripted, 500ms));
+        const auto slow = hasty.metadata();
         QVERIFY(!slow);
         QCOMPARE(slow.error().code, ErrorCode::Unavailable);
-        QVERIFY(test::isInTime(timer.elapsed(), 4'000));
 
         scripted.behave({.metadata = {{u"issuer"_s, u"https://elsewhere.example"_s}}});
         const auto wrong = provider.metadata();
@@ -154,6 +152,7 @@ private Q_SLOTS:
 
         scripted.behave({});
         QVERIFY(provider.metadata());
+        QTRY_VERIFY(hasty.metadata());
     }
 
     void refusedPeopleAreToldApart_data()

@@ -89,7 +89,7 @@ private Q_SLOTS:
 
         // After reading resumes, the queued lines arrive and new lines are accepted.
         QByteArray got;
-        QVERIFY(QTest::qWaitFor([&] {
+        QVERIFY(test::waitUntil([&] {
             got += pipe.readAll();
             return log.flush(1ms);
         }));

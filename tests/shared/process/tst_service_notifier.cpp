@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -106,6 +107,7 @@ private Q_SLOTS:
 
     void withoutAManagerNothingIsSaid()
     {
+        QTest::failOnWarning(QRegularExpression(u"."_s));
         ServiceNotifier notifier;
         notifier.ready();
         notifier.stopping();

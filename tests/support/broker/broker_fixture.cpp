@@ -3,6 +3,7 @@
 #include "shared/contract/routes.h"
 #include "shared/process/json_log.h"
 #include "tests/support/broker/response_check.h"
+#include "tests/support/deadline.h"
 #include "tests/support/programs/cheap_password_hash.h"
 
 #include <QCoreApplication>
@@ -34,7 +35,9 @@ config::ServerConfig BrokerFixture::configuration() const
     config::ServerConfig config;
     config.environment = config::Environment::Development;
     config.listen = {.host = QHostAddress(QHostAddress::LocalHost), .port = 0};
-    config.databaseUrl = db.url;
+    // On a busy machine, a statement can take longer than the server allows.
+    config.databaseUrl =
+        db.url + u"&options=-cstatement_timeout%3D"_s + QString::number(deadlineMs);
     config.jwtSecret = keyFilledWith('j');
     config.wrapMasterKey = keyFilledWith('m');
     config.loginsPerMinute = 100'000;

@@ -18,8 +18,7 @@ inline void withPeriodicWork(config::ServerConfig &config)
     config.hasPeriodicWork = true;
 }
 
-/// For calls that wait for locks or do much work. Beside other tests, their statements can take
-/// longer than the server allows.
+/// For calls that queue behind many others, or behind a lock that the test holds during its waits.
 inline void withoutStatementTimeout(config::ServerConfig &config)
 {
     config.databaseUrl += QStringLiteral("&options=-c%20statement_timeout%3D0");

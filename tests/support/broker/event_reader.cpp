@@ -3,6 +3,7 @@
 #include "shared/contract/routes.h"
 #include "tests/support/await_events.h"
 #include "tests/support/broker/seen_responses.h"
+#include "tests/support/deadline.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -99,7 +100,7 @@ int EventReader::status(int milliseconds)
 
 bool EventReader::isOpen()
 {
-    return status() == 200 && waitFor([this] { return !m_lastId.isEmpty(); }, 10'000);
+    return status() == 200 && waitFor([this] { return !m_lastId.isEmpty(); }, deadlineMs);
 }
 
 std::optional<StreamedEvent> EventReader::next(int milliseconds)

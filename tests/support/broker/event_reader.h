@@ -1,6 +1,8 @@
 // Reads GET /events from a raw socket, including the chunk headers.
 #pragma once
 
+#include "tests/support/deadline.h"
+
 #include <memory>
 #include <optional>
 #include <vector>
@@ -26,13 +28,13 @@ public:
     EventReader(const QString &server, const QByteArray &token, const QByteArray &lastEventId = {});
 
     /// Waits for the response head. Returns 0 after a timeout.
-    [[nodiscard]] int status(int milliseconds = 10'000);
+    [[nodiscard]] int status(int milliseconds = deadlineMs);
     /// Waits until the stream is open, which is when it has sent its first position.
     [[nodiscard]] bool isOpen();
     /// Returns the next event, or nullopt after a timeout.
-    [[nodiscard]] std::optional<StreamedEvent> next(int milliseconds = 8'000);
+    [[nodiscard]] std::optional<StreamedEvent> next(int milliseconds = deadlineMs);
     /// Waits for the last chunk of the stream.
-    [[nodiscard]] bool hasEnded(int milliseconds);
+    [[nodiscard]] bool hasEnded(int milliseconds = deadlineMs);
 
     /// In lower case, because the case of header names differs between versions of Qt.
     [[nodiscard]] QByteArray head() const { return m_head.toLower(); }

@@ -1,5 +1,7 @@
 #include "tests/support/broker/gitops_fixture.h"
 
+#include "tests/support/deadline.h"
+
 #include <QDeadlineTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -10,8 +12,6 @@ using namespace Qt::StringLiterals;
 namespace sb::test {
 
 namespace {
-
-constexpr int timeoutMillis = 60'000;
 
 QString idFrom(const Reply &reply, const char *what)
 {
@@ -86,7 +86,7 @@ QJsonObject GitopsFixture::observation(const QString &request)
 QJsonObject GitopsFixture::polled(const QString &request, int polls)
 {
     const int before = observation(request).value("polls_count"_L1).toInt();
-    const QDeadlineTimer deadline(timeoutMillis);
+    const QDeadlineTimer deadline(deadlineMs);
     while (!deadline.hasExpired()) {
         QJsonObject seen = observation(request);
         if (seen.value("polls_count"_L1).toInt() >= before + polls)
@@ -98,7 +98,7 @@ QJsonObject GitopsFixture::polled(const QString &request, int polls)
 
 QJsonObject GitopsFixture::inState(const QString &request, const QString &state)
 {
-    const QDeadlineTimer deadline(timeoutMillis);
+    const QDeadlineTimer deadline(deadlineMs);
     QJsonObject seen = observation(request);
     while (seen.value("polling_state"_L1).toString() != state && !deadline.hasExpired()) {
         QTest::qWait(30);

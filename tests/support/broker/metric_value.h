@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/deadline.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -26,9 +27,8 @@ namespace sb::test {
 /// Waits until exactly so many claims and streams wait. Those that run do not count.
 [[nodiscard]] inline bool awaitWaitingCalls(BrokerFixture &fixture, int count)
 {
-    return QTest::qWaitFor(
-        [&] { return metricValue(fixture, QStringLiteral("sb_http_waiting_calls")) == count; },
-        20'000);
+    return waitUntil(
+        [&] { return metricValue(fixture, QStringLiteral("sb_http_waiting_calls")) == count; });
 }
 
 } // namespace sb::test

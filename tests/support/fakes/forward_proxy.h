@@ -1,6 +1,7 @@
 // Debian's tinyproxy on 127.0.0.1, as a company's proxy that needs a password.
 #pragma once
 
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/serve_process.h"
 
@@ -26,7 +27,7 @@ public:
         m_process.start(QStringLiteral("tinyproxy"),
                         {QStringLiteral("-d"), QStringLiteral("-c"),
                          writeFile(m_dir.path(), QStringLiteral("tinyproxy.conf"), settings)});
-        if (!QTest::qWaitFor([this] { return log().contains(u"Accepting connections"); }, 30'000))
+        if (!waitUntil([this] { return log().contains(u"Accepting connections"); }))
             qFatal("tinyproxy does not start: %s", m_process.readAllStandardError().constData());
     }
 
@@ -36,7 +37,7 @@ public:
     ~ForwardProxy()
     {
         m_process.kill();
-        m_process.waitForFinished();
+        m_process.waitForFinished(deadlineMs);
     }
 
     /// Returns a value for SB_OUTBOUND_PROXY.

@@ -1,6 +1,8 @@
 // Receives the messages that a service sends to systemd through NOTIFY_SOCKET.
 #pragma once
 
+#include "tests/support/deadline.h"
+
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QString>
@@ -23,7 +25,7 @@ public:
     /// Returns all messages so far, oldest first.
     [[nodiscard]] QByteArrayList all();
     /// Waits until `text` has arrived `times` times. The event loop runs during the wait.
-    [[nodiscard]] bool has(const QByteArray &text, int times = 1, int milliseconds = 20'000);
+    [[nodiscard]] bool has(const QByteArray &text, int times = 1, int milliseconds = deadlineMs);
 
 private:
     QTemporaryDir m_dir;

@@ -1,5 +1,7 @@
 #include "tests/support/fakes/tls_identity.h"
 
+#include "tests/support/deadline.h"
+
 #include <QFile>
 #include <QHostAddress>
 #include <QProcess>
@@ -49,7 +51,7 @@ TlsIdentity makeTlsIdentity(const QString &host)
                                 certificate};
     QProcess openssl;
     openssl.start(u"openssl"_s, arguments);
-    if (!openssl.waitForFinished() || openssl.exitCode() != 0)
+    if (!openssl.waitForFinished(deadlineMs) || openssl.exitCode() != 0)
         qFatal("openssl made no certificate");
     TlsIdentity made{.configuration = QSslConfiguration::defaultConfiguration(),
                      .certificatePem = opensslFile(certificate)};

@@ -2,6 +2,7 @@
 
 #include "shared/client/await.h"
 #include "shared/client/http_client.h"
+#include "tests/support/deadline.h"
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
@@ -25,7 +26,7 @@ AgentProcess::AgentProcess(const std::map<QString, QString> &variables,
     m_process.setProcessEnvironment(environment);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
     m_process.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-agent"_s, arguments);
-    if (!m_process.waitForStarted())
+    if (!m_process.waitForStarted(deadlineMs))
         qFatal("sb-agent cannot be started: %s; is SB_BINARY_DIR set?",
                qPrintable(m_process.errorString()));
 }
@@ -33,13 +34,13 @@ AgentProcess::AgentProcess(const std::map<QString, QString> &variables,
 AgentProcess::~AgentProcess()
 {
     m_process.kill();
-    m_process.waitForFinished();
+    m_process.waitForFinished(deadlineMs);
 }
 
 QUrl AgentProcess::probes()
 {
     static const QRegularExpression said(u"probes are on (http://\\S+)"_s);
-    const QDeadlineTimer deadline(20'000);
+    const QDeadlineTimer deadline(deadlineMs);
     for (;;) {
         const auto match = said.match(QString::fromUtf8(output()));
         if (match.hasMatch())
@@ -62,9 +63,9 @@ std::pair<int, QByteArray> AgentProcess::probe(const QString &path)
                   : std::pair(0, QByteArray());
 }
 
-int AgentProcess::exitCode(int seconds)
+int AgentProcess::exitCode()
 {
-    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(seconds * 1000))
+    if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(deadlineMs))
         return -1;
     return m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
 }

@@ -30,7 +30,7 @@ public:
     void terminate() { m_process.terminate(); }
 
     /// Returns the exit code, or -1 after a crash, a kill or `seconds` without an end.
-    [[nodiscard]] int exitCode(int seconds = 30);
+    [[nodiscard]] int exitCode();
 
     [[nodiscard]] qint64 pid() const { return m_process.processId(); }
 

@@ -1,5 +1,6 @@
 #include "tests/support/programs/chromium.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/serve_process.h"
 
 #include <QJsonArray>
@@ -13,10 +14,10 @@ using namespace Qt::StringLiterals;
 Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.arg(m_port)))
 {
     m_driver.start(u"chromedriver"_s, {u"--port=%1"_s.arg(m_port)});
-    if (!m_driver.waitForStarted())
+    if (!m_driver.waitForStarted(deadlineMs))
         qFatal("chromedriver does not start. Install the package chromium-driver.");
     const bool isReady =
-        QTest::qWaitFor([&] { return m_http.send({.path = u"/status"_s}).status == 200; }, 30'000);
+        waitUntil([&] { return m_http.send({.path = u"/status"_s}).status == 200; });
     if (!isReady)
         qFatal("chromedriver does not answer");
     // CI runs as root, which Chromium's sandbox refuses.
@@ -42,7 +43,7 @@ Chromium::~Chromium()
 {
     (void)m_http.send({.method = "DELETE", .path = u"/session/"_s + m_session});
     m_driver.terminate();
-    m_driver.waitForFinished();
+    m_driver.waitForFinished(deadlineMs);
 }
 
 Reply Chromium::attempt(const QString &path, const QJsonObject &body, const QByteArray &method)

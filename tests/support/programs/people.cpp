@@ -1,5 +1,6 @@
 #include "tests/support/programs/people.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/program_fixture.h"
 
 #include <QDeadlineTimer>
@@ -40,7 +41,7 @@ void addPeople(const QString &ownerUrl)
                        u"--password-stdin"_s});
         process.write(commonPassword + '\n');
         process.closeWriteChannel();
-        if (!process.waitForFinished() || process.exitCode() != 0)
+        if (!process.waitForFinished(deadlineMs) || process.exitCode() != 0)
             qFatal("%s cannot be added: %s", qPrintable(role),
                    process.readAllStandardError().constData());
     }

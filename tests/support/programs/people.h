@@ -1,6 +1,7 @@
 // Users of a server that runs as a separate process, and their HTTP calls.
 #pragma once
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/http_caller.h"
 
 #include <map>
@@ -25,7 +26,7 @@ public:
                const QByteArray &body = {}, client::HttpHeaders headers = {});
     /// Waits until the request has one of these states. Returns the last state seen.
     QString waitForStatus(const QString &requestId, const QStringList &wanted,
-                          int milliseconds = 60'000);
+                          int milliseconds = deadlineMs);
     /// Logs in at the first call.
     QByteArray tokenOf(const QString &role);
 

@@ -1,5 +1,6 @@
 #include "tests/support/programs/program_fixture.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/cheap_password_hash.h"
 #include "tests/support/programs/serve_process.h"
 
@@ -22,9 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int readyMilliseconds = 60'000;
-constexpr int stopMilliseconds = 30'000;
-
 QByteArray contentOf(const QString &path)
 {
     QFile file(path);
@@ -33,7 +31,7 @@ QByteArray contentOf(const QString &path)
 
 void waitForEnd(QProcess &process)
 {
-    if (process.state() != QProcess::NotRunning && !process.waitForFinished(stopMilliseconds))
+    if (process.state() != QProcess::NotRunning && !process.waitForFinished(deadlineMs))
         qFatal("%s does not end", qPrintable(process.program()));
 }
 
@@ -63,7 +61,7 @@ void startFirst(const QString &directory)
     QElapsedTimer timer;
     timer.start();
     while (!QFile::exists(ready)) {
-        if (timer.elapsed() > readyMilliseconds || server.waitForFinished(20))
+        if (timer.elapsed() > deadlineMs || server.waitForFinished(20))
             qFatal("sb-server is not ready: %s",
                    contentOf(directory + u"/server.log"_s).constData());
     }
@@ -82,7 +80,7 @@ QString keptInstance()
         u"%1-%2"_s.arg(program.lastModified().toMSecsSinceEpoch()).arg(program.size()));
     QLockFile lock(directory.path() + u".lock"_s);
     lock.setStaleLockTime(0);
-    if (!lock.tryLock(2 * readyMilliseconds))
+    if (!lock.tryLock(2 * deadlineMs))
         qFatal("cannot lock %s", qPrintable(directory.path()));
     if (QFile::exists(path))
         return path;
@@ -104,7 +102,7 @@ void copyInstance(const QString &directory)
     QProcess copy;
     copy.start(u"cp"_s, {u"-a"_s, u"--reflink=auto"_s, kept + u"/server"_s, kept + u"/server.out"_s,
                          kept + u"/server.log"_s, directory});
-    if (!copy.waitForFinished(readyMilliseconds) || copy.exitCode() != 0)
+    if (!copy.waitForFinished(deadlineMs) || copy.exitCode() != 0)
         qFatal("cannot copy %s", qPrintable(kept));
 }
 
@@ -134,6 +132,7 @@ QProcessEnvironment ProgramFixture::environment() const
     QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
     made.insert(u"SB_LOGIN_RATE"_s, u"100000"_s);
     made.insert(u"SB_RATE_LIMIT"_s, u"0"_s);
+    made.insert(u"PGOPTIONS"_s, u"-c statement_timeout=%1"_s.arg(deadlineMs));
     for (const auto &[name, value] : m_environment)
         made.insert(name, value);
     return made;
@@ -156,7 +155,7 @@ void ProgramFixture::startServer()
     QElapsedTimer timer;
     timer.start();
     while (!QFile::exists(readyFile)) {
-        if (timer.elapsed() > readyMilliseconds || m_server.waitForFinished(20))
+        if (timer.elapsed() > deadlineMs || m_server.waitForFinished(20))
             qFatal("sb-server is not ready: %s %s",
                    contentOf(m_dir.filePath(u"server.out"_s)).constData(),
                    contentOf(m_dir.filePath(u"server.log"_s)).right(2000).constData());
@@ -213,7 +212,7 @@ void ProgramFixture::startAgent()
     m_agent.setStandardOutputFile(m_dir.filePath(u"agent.out"_s), QIODevice::Append);
     m_agent.setStandardErrorFile(m_dir.filePath(u"agent.log"_s), QIODevice::Append);
     m_agent.start(programPath(u"sb-agent"_s), QStringList());
-    if (!m_agent.waitForStarted())
+    if (!m_agent.waitForStarted(deadlineMs))
         qFatal("sb-agent does not start");
 }
 

@@ -2,6 +2,7 @@
 // stop, kill and restart them.
 #pragma once
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/http_caller.h"
 
 #include <map>
@@ -46,7 +47,7 @@ public:
                              const QByteArray &body = {}, client::HttpHeaders headers = {});
     /// Waits until the request has one of these states. Returns the last state seen.
     QString waitForStatus(const QString &requestId, const QStringList &wanted,
-                          int milliseconds = 30'000);
+                          int milliseconds = deadlineMs);
     [[nodiscard]] QString filePath(const QString &ref) const;
 
     [[nodiscard]] QString directory() const { return m_dir.path(); }

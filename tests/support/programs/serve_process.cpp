@@ -1,5 +1,6 @@
 #include "tests/support/programs/serve_process.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/program_fixture.h"
 
 #include <netinet/in.h>
@@ -12,12 +13,6 @@
 namespace sb::test {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int startMilliseconds = 60'000;
-
-} // namespace
 
 quint16 freePort()
 {
@@ -49,6 +44,7 @@ ServeProcess::ServeProcess(const QString &databaseUrl, quint16 port, const Envir
     const Environment settings{
         {u"SB_ENV"_s, u"dev"_s},
         {u"DATABASE_URL"_s, databaseUrl},
+        {u"PGOPTIONS"_s, u"-c statement_timeout=%1"_s.arg(deadlineMs)},
         {u"API_ADDR"_s, u"127.0.0.1:%1"_s.arg(port)},
         {u"SB_JWT_SECRET"_s, u"0123456789abcdef0123456789abcdef"_s},
         {u"SB_WRAP_MASTER_KEY"_s, u"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="_s},
@@ -77,7 +73,7 @@ void ServeProcess::start()
     QElapsedTimer timer;
     timer.start();
     while (!output().sliced(before).contains("sb-server listens on")) {
-        if (timer.elapsed() > startMilliseconds || m_process.waitForFinished(20))
+        if (timer.elapsed() > deadlineMs || m_process.waitForFinished(20))
             qFatal("sb-server does not listen: %s", output().right(2000).constData());
     }
 }
@@ -85,7 +81,7 @@ void ServeProcess::start()
 void ServeProcess::kill()
 {
     m_process.kill();
-    m_process.waitForFinished();
+    m_process.waitForFinished(deadlineMs);
 }
 
 int ServeProcess::exitCode(int milliseconds)

@@ -1,6 +1,8 @@
 // Runs `sb-server serve` as a separate process that is configured only by its environment.
 #pragma once
 
+#include "tests/support/deadline.h"
+
 #include <map>
 
 #include <QProcess>
@@ -34,7 +36,7 @@ public:
     [[nodiscard]] bool runs() const { return m_process.state() == QProcess::Running; }
 
     /// Returns the exit code, or -1 after a crash, a kill or a timeout.
-    [[nodiscard]] int exitCode(int milliseconds = 30'000);
+    [[nodiscard]] int exitCode(int milliseconds = deadlineMs);
 
     [[nodiscard]] QUrl url() const;
 

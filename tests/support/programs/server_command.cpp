@@ -1,5 +1,6 @@
 #include "tests/support/programs/server_command.h"
 
+#include "tests/support/deadline.h"
 #include "tests/support/programs/program_fixture.h"
 
 #include <QFile>
@@ -26,7 +27,7 @@ Ended runServer(const QStringList &arguments, const Settings &settings)
     process.setProcessEnvironment(environmentOf(settings));
     process.start(programPath(u"sb-server"_s), arguments);
     process.closeWriteChannel();
-    if (!process.waitForFinished(60'000))
+    if (!process.waitForFinished(deadlineMs))
         process.kill();
     return {.exitCode = process.exitCode(),
             .out = process.readAllStandardOutput(),

@@ -1,6 +1,8 @@
 // Runs a program in a pseudo-terminal, with typed input and visible output.
 #pragma once
 
+#include "tests/support/deadline.h"
+
 #include <sys/types.h>
 
 #include <QByteArray>
@@ -24,11 +26,11 @@ public:
     /// Returns true if the terminal shows typed characters.
     [[nodiscard]] bool hasEcho() const;
     /// Waits until the output contains `text`.
-    [[nodiscard]] bool has(const QByteArray &text, int milliseconds = 30'000);
+    [[nodiscard]] bool has(const QByteArray &text, int milliseconds = deadlineMs);
     /// Waits until the output contains `text` after the text that the last call has found.
-    [[nodiscard]] bool hasNext(const QByteArray &text, int milliseconds = 30'000);
+    [[nodiscard]] bool hasNext(const QByteArray &text, int milliseconds = deadlineMs);
     /// Waits for the end. Returns -1 after a timeout or a crash.
-    [[nodiscard]] int exitCode(int milliseconds = 60'000);
+    [[nodiscard]] int exitCode(int milliseconds = deadlineMs);
 
     /// Returns the whole output so far. Here and in the searches, a message that sbctl has wrapped
     /// is one line.

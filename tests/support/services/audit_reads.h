@@ -1,6 +1,7 @@
 // Shows the cost of reading the audit trail without a clock.
 #pragma once
 
+#include "tests/support/deadline.h"
 #include "tests/support/services/postgres_fixture.h"
 
 #include <QTest>
@@ -17,7 +18,7 @@ inline qint64 auditRowsReadSoFar(const TestDatabase &db)
                                "datname = current_database()")
             .isEmpty();
     };
-    if (!QTest::qWaitFor(isUnused, 60'000))
+    if (!waitUntil(isUnused))
         qFatal("a connection to the database is still open");
     return sqlValue(owner, "SELECT seq_tup_read + (SELECT sum(idx_tup_read) FROM "
                            "pg_stat_user_indexes i WHERE i.relid = t.relid) "

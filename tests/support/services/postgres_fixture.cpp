@@ -1,6 +1,7 @@
 #include "tests/support/services/postgres_fixture.h"
 
 #include "server/platform/database/embedded_migrations.h"
+#include "tests/support/deadline.h"
 #include "tests/support/services/own_cluster.h"
 
 #include <atomic>
@@ -165,7 +166,8 @@ const QByteArray &templateName()
 QString urlIn(const QString &directory, const QString &role, const QString &database)
 {
     // Beside other tests, PostgreSQL can take seconds to start a process for each of 64 racers.
-    return u"postgresql://%1@/%2?connect_timeout=60&host=%3"_s.arg(role, database, directory);
+    return u"postgresql://%1@/%2?connect_timeout=%3&host=%4"_s.arg(
+        role, database, QString::number(deadlineMs / 1000), directory);
 }
 
 void runToEnd(QProcess &process, const QString &program, const QStringList &arguments)
@@ -330,7 +332,7 @@ PostgresFixture::~PostgresFixture()
     // restarts.
     if (m_server.state() != QProcess::NotRunning)
         ::kill(static_cast<pid_t>(m_server.processId()), SIGQUIT);
-    m_server.waitForFinished(5000);
+    m_server.waitForFinished(deadlineMs);
 }
 
 void PostgresFixture::start()
@@ -378,7 +380,7 @@ void PostgresFixture::stop()
 void PostgresFixture::crash()
 {
     m_server.kill();
-    m_server.waitForFinished(5000);
+    m_server.waitForFinished(deadlineMs);
     start();
 }
 

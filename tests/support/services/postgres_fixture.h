@@ -4,6 +4,7 @@
 #pragma once
 
 #include "server/platform/database/database.h"
+#include "tests/support/deadline.h"
 
 #include <memory>
 
@@ -81,9 +82,8 @@ struct TestDatabase
     QString url = borrowed.url();
     /// The last of 64 racers waits for all others. Beside other tests, that takes longer than the
     /// server would allow.
-    storage::Database database{{.url = url,
-                                .statementTimeout = std::chrono::minutes(2),
-                                .applicationName = QStringLiteral("test")}};
+    storage::Database database{
+        {.url = url, .statementTimeout = deadlineTime, .applicationName = QStringLiteral("test")}};
 };
 
 /// Runs SQL as the owner of the tables. Several statements are allowed. An error aborts the test.

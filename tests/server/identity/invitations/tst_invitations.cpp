@@ -395,8 +395,7 @@ void TestInvitations::theMailHasTheLinkAndTheDatabaseHasNot()
     // Another server sends what waits: neither the replaced mail, nor the ended or diverted one.
     delivers = true;
     const auto sender = fixture.startAnother();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0,
-                              60'000);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     QCOMPARE(mail.mails().size(), std::size_t{1});
     const test::ReceivedMail letter = mail.mails().front();
     QCOMPARE(letter.to, "<ben@example.org>"_ba);
@@ -420,8 +419,7 @@ void TestInvitations::aFailedMailNamesItsCause()
         useMailServer(config, mail);
     });
     const Reply made = invite(fixture, u"ben@example.org"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(
-        memberOf(shownNow(fixture, made), "mail_error").contains(u"we dislike"), 60'000);
+    QTRY_VERIFY(memberOf(shownNow(fixture, made), "mail_error").contains(u"we dislike"));
     const Reply waiting = shownNow(fixture, made);
     QCOMPARE(memberOf(waiting, "status"), u"queued"_s);
     QVERIFY(memberOf(waiting, "status_text").contains(u"tries again"));
@@ -430,7 +428,7 @@ void TestInvitations::aFailedMailNamesItsCause()
 
     mail.recipientReply = "550 5.1.1 no such mailbox";
     fixture.sql("UPDATE notification_outbox SET due_at = now()");
-    QTRY_COMPARE_WITH_TIMEOUT(statusNow(fixture, made), u"failed"_s, 60'000);
+    QTRY_COMPARE(statusNow(fixture, made), u"failed"_s);
     QVERIFY(memberOf(shownNow(fixture, made), "status_text").contains(u"no such mailbox"));
     QCOMPARE(fixture.count("invitations WHERE sealed_link IS NOT NULL"), 0);
 }
@@ -452,7 +450,7 @@ void TestInvitations::withAProviderThereIsNoAccount()
     company.restart();
     const Reply made = invite(fixture, ben);
     QVERIFY2(made.status == 201 && !made.object().contains(u"user_id"), made.body.constData());
-    QTRY_COMPARE_WITH_TIMEOUT(statusNow(fixture, made), u"sent"_s, 60'000);
+    QTRY_COMPARE(statusNow(fixture, made), u"sent"_s);
     const QByteArray text = mail.mails().at(0).part("text/plain");
     QVERIFY2(text.contains("Sign in: " + start.toLatin1()) && !text.contains('#'),
              text.constData());

@@ -309,13 +309,13 @@ void TestReauthentication::oneCallerCannotTakeAQueue()
         const auto isRefused = [](const auto &socket) {
             return socket->peek(12) == "HTTP/1.1 503";
         };
-        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(sockets, isRefused), 30'000);
+        QTRY_VERIFY(std::ranges::any_of(sockets, isRefused));
         other = begun(fixture, ofOther);
-        QTRY_COMPARE_WITH_TIMEOUT(other->bytesToWrite(), 0, 60'000);
+        QTRY_COMPARE(other->bytesToWrite(), 0);
         // The server has then read the call before this one.
         QCOMPARE(fixture.get(u"/healthz"_s, {}).status, 200);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(other->bytesAvailable() >= 12, 30'000);
+    QTRY_VERIFY(other->bytesAvailable() >= 12);
     QCOMPARE(other->peek(12), "HTTP/1.1 200"_ba);
 }
 

@@ -143,7 +143,7 @@ private Q_SLOTS:
                                             .givesRefreshTokens = true};
         const Reply session = logIn(manners);
         // Each token works once, so the server must keep the new ones.
-        QTRY_VERIFY_WITH_TIMEOUT(checks() >= 3, 20'000);
+        QTRY_VERIFY(checks() >= 3);
         QCOMPARE(statusOf(session), 200);
         QCOMPARE(broker().count("refresh_tokens WHERE position('refresh'::bytea in sealed) > 0"),
                  0);
@@ -155,15 +155,15 @@ private Q_SLOTS:
         // A wrong setup is no reason to log people out.
         behaveFor(u"invalid_client"_s);
         const qsizetype before = checks();
-        QTRY_VERIFY_WITH_TIMEOUT(checks() >= before + 2, 20'000);
+        QTRY_VERIFY(checks() >= before + 2);
         QCOMPARE(statusOf(session), 200);
         behaveFor(u"invalid_grant"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(statusOf(session), 401, 20'000);
+        QTRY_COMPARE(statusOf(session), 401);
         QCOMPARE(statusOf(untold), 200);
         QCOMPARE(broker().count("audit_events WHERE action = 'auth.logout' AND metadata ->> "
                                 "'reason' LIKE '%invalid_grant%'"),
                  1);
-        QTRY_COMPARE_WITH_TIMEOUT(broker().count("refresh_tokens"), 0, 20'000);
+        QTRY_COMPARE(broker().count("refresh_tokens"), 0);
         m_fixture->adjust = [](config::ServerConfig &) {};
     }
 

@@ -25,7 +25,7 @@ QByteArray locksWhere(const QByteArray &condition)
 
 bool waitForLock(const BrokerFixture &fixture, const QByteArray &condition)
 {
-    return QTest::qWaitFor([&] { return fixture.count(locksWhere(condition)) == 1; }, 30'000);
+    return test::waitUntil([&] { return fixture.count(locksWhere(condition)) == 1; });
 }
 
 } // namespace

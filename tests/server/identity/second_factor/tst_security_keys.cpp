@@ -309,14 +309,13 @@ void TestSecurityKeys::inABrowser()
     // The address also works in a tab that has the page already.
     browser.open(here + u"/security-key"_s);
     browser.open(addressFor(fixture, codes.at(0)));
-    QTRY_COMPARE_WITH_TIMEOUT(browser.textOf(u"h1"_s), u"Add a security key"_s, 30'000);
+    QTRY_COMPARE(browser.textOf(u"h1"_s), u"Add a security key"_s);
     browser.click(u"button"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(browser.textOf(u"p"_s),
-                              u"Your security key is ready. You can close this page."_s, 30'000);
+    QTRY_COMPARE(browser.textOf(u"p"_s), u"Your security key is ready. You can close this page."_s);
     browser.open(here + u"/security-key"_s);
     QCOMPARE(browser.textOf(u"h1"_s), u"Log in with a security key"_s);
     browser.click(u"button"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!browser.textOf(u"code"_s).isEmpty(), 30'000);
+    QTRY_VERIFY(!browser.textOf(u"code"_s).isEmpty());
     QCOMPARE(logIn(fixture, browser.textOf(u"code"_s)).status, 200);
 }
 

@@ -20,7 +20,7 @@ private Q_SLOTS:
         const auto openssl = [](const QStringList &arguments) {
             QProcess process;
             process.start(u"openssl"_s, arguments);
-            QVERIFY(process.waitForFinished() && process.exitCode() == 0);
+            QVERIFY(process.waitForFinished(test::deadlineMs) && process.exitCode() == 0);
         };
         openssl({u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
                  u"ec_paramgen_curve:prime256v1"_s, u"-nodes"_s, u"-days"_s, u"2"_s, u"-subj"_s,

@@ -29,11 +29,7 @@ private:
 
 void TestDatabaseAway::waitUntilReady(BrokerFixture &fixture)
 {
-    QElapsedTimer since;
-    since.start();
-    while (fixture.get(u"/readyz"_s, {}).status != 200 && since.elapsed() < 15'000)
-        QTest::qWait(50);
-    QVERIFY2(since.elapsed() < 15'000, "ready again");
+    QVERIFY(test::waitUntil([&] { return fixture.get(u"/readyz"_s, {}).status == 200; }));
 }
 
 void TestDatabaseAway::stoppedAndStarted()
@@ -63,12 +59,10 @@ void TestDatabaseAway::stoppedAndStarted()
             QVERIFY2(!reply.body.contains(inside), reply.body.constData());
     }
     Reply ready;
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            ready = fixture.get(u"/readyz"_s, {});
-            return ready.status == 503;
-        },
-        5'000));
+    QVERIFY(test::waitUntil([&] {
+        ready = fixture.get(u"/readyz"_s, {});
+        return ready.status == 503;
+    }));
     QCOMPARE(ready.object().value("status"_L1).toString(), u"not_ready"_s);
     const QJsonObject failures = ready.object().value("failures"_L1).toObject();
     QVERIFY(failures.contains(u"postgres"_s));
@@ -104,14 +98,15 @@ void TestDatabaseAway::connectionsCutOff()
     BrokerFixture fixture(test::withPeriodicWork);
     const QString request = fixture.submitPatch();
     QCOMPARE(fixture.statusOf(request), u"pending"_s);
-    fixture.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
-                "current_database() AND pid <> pg_backend_pid()");
-    QTest::qWait(100);
+    // With a timeout, the function waits for the end of the process.
+    fixture.sql(
+        "SELECT pg_terminate_backend(pid, " + QByteArray::number(test::deadlineMs) +
+        ") FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()");
     QElapsedTimer since;
     since.start();
     int refused = 0;
     int served = 0;
-    while (served < 30 && since.elapsed() < 15'000) {
+    while (served < 30 && since.elapsed() < test::deadlineMs) {
         const Reply reply = fixture.get(u"/api/v1/requests/"_s + request, u"developer"_s);
         QVERIFY2(reply.status == 200 || reply.status == 503, reply.body.constData());
         ++(reply.status == 200 ? served : refused);

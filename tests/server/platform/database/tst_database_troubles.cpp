@@ -3,7 +3,6 @@
 #include "server/platform/database/connection.h"
 #include "tests/support/broker/broker_fixture.h"
 
-#include <QElapsedTimer>
 #include <QTcpSocket>
 #include <QTest>
 
@@ -25,13 +24,12 @@ QJsonObject failuresOf(BrokerFixture &fixture)
 /// Waits until /readyz reports `reason` for the check. The server caches each result for 1 s.
 bool says(BrokerFixture &fixture, const QString &check, const QString &reason)
 {
-    return QTest::qWaitFor([&] { return failuresOf(fixture).value(check).toString() == reason; },
-                           10'000);
+    return test::waitUntil([&] { return failuresOf(fixture).value(check).toString() == reason; });
 }
 
 bool becomesReady(BrokerFixture &fixture)
 {
-    return QTest::qWaitFor([&] { return fixture.get(u"/readyz"_s, {}).status == 200; }, 15'000);
+    return test::waitUntil([&] { return fixture.get(u"/readyz"_s, {}).status == 200; });
 }
 
 } // namespace
@@ -62,12 +60,10 @@ void TestDatabaseTroubles::readOnly()
     fixture.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
                 "current_database() AND usename = 'sb_app'");
     Reply refused;
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            refused = fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
-            return refused.status != 201;
-        },
-        5'000));
+    QVERIFY(test::waitUntil([&] {
+        refused = fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
+        return refused.status != 201;
+    }));
     QCOMPARE(refused.status, 503);
     QCOMPARE(refused.error(), u"unavailable"_s);
     QVERIFY(refused.header("retry-after").toInt() >= 1);
@@ -138,7 +134,7 @@ void TestDatabaseTroubles::hanging()
                 return socket->peek(12) == "HTTP/1.1 200";
             });
         };
-        QVERIFY(QTest::qWaitFor([&] { return answered() == 39; }, 4'000));
+        QVERIFY(test::waitUntil([&] { return answered() == 39; }));
         QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
         // A check that times out counts as failed.
         QVERIFY(says(fixture, u"postgres"_s, u"does not answer"_s));

@@ -65,8 +65,8 @@ private Q_SLOTS:
             QCOMPARE(::kill(static_cast<pid_t>(numberOf(victim, backendPid)), SIGKILL), 0);
         }
         // PostgreSQL still answers for a moment until it notices the killed process.
-        QVERIFY(QTest::qWaitFor([&] { return ::kill(kept, 0) != 0; }, 15'000));
-        QVERIFY(QTest::qWaitFor([&] { return answers(db.url); }, 15'000));
+        QVERIFY(test::waitUntil([&] { return ::kill(kept, 0) != 0; }));
+        QVERIFY(test::waitUntil([&] { return answers(db.url); }));
         QCOMPARE(numberOf(db.database, u"SELECT 2 AS n"_s,
                           isReadOnly ? Access::ReadOnly : Access::ReadWrite),
                  2);

@@ -214,12 +214,10 @@ void TestMigrator::callsGoOnMeanwhile()
             qWarning("%s", error.what());
         }
     });
-    const bool isWaiting = QTest::qWaitFor(
-        [&] {
-            return db.value("SELECT count(*) > 0 FROM pg_locks JOIN pg_stat_activity USING (pid) "
-                            "WHERE NOT granted AND datname = current_database()") == u"t";
-        },
-        30'000);
+    const bool isWaiting = test::waitUntil([&] {
+        return db.value("SELECT count(*) > 0 FROM pg_locks JOIN pg_stat_activity USING (pid) "
+                        "WHERE NOT granted AND datname = current_database()") == u"t";
+    });
     call.execute(uR"(
         INSERT INTO audit_events (actor, action, resource, status, correlation_id)
         VALUES ('system', 'job.claim', 'job:1', 'success', gen_random_uuid()))"_s,
@@ -245,9 +243,8 @@ void TestMigrator::callsPassAWaitingMigration()
             Migrator(own, {first, {2, u"0002_b.sql"_s, "ALTER TABLE a ADD COLUMN y int"}}).apply();
         own.closeThreadConnection();
     });
-    const bool isWaiting = QTest::qWaitFor(
-        [&] { return db.value("SELECT count(*) > 0 FROM pg_locks WHERE NOT granted") == u"t"; },
-        30'000);
+    const bool isWaiting = test::waitUntil(
+        [&] { return db.value("SELECT count(*) > 0 FROM pg_locks WHERE NOT granted") == u"t"; });
     // Returns although the report still holds the table.
     const QString seen = db.value("SELECT count(*) FROM a");
     const int appliedMeanwhile = applied;

@@ -6,6 +6,7 @@
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/http/server.h"
 #include "tests/support/await_events.h"
+#include "tests/support/deadline.h"
 #include "tests/support/fakes/test_authority.h"
 
 #include <algorithm>
@@ -31,6 +32,20 @@ using http::WorkerPool;
 
 /// For a time limit that must not be the reason for what a test sees.
 constexpr Milliseconds never = std::chrono::hours(1);
+
+/// Lifts the timeouts that a test has not set. They would end a slow connection on a busy machine,
+/// and also one that the server has failed to close.
+inline http::Limits withoutUsualTimeouts(http::Limits limits)
+{
+    using http::Limits;
+    const Limits usual;
+    for (const auto timeout : {&Limits::handshake, &Limits::bodyRoom, &Limits::head,
+                               &Limits::bodyGrace, &Limits::writeStall, &Limits::idle}) {
+        if (limits.*timeout == usual.*timeout)
+            limits.*timeout = never;
+    }
+    return limits;
+}
 
 /// Counters of the running streams. `ticks` controls the streams that wait.
 struct StreamCounts
@@ -70,8 +85,7 @@ private:
         if (m_pieces == -2) {
             const int ticks = m_counts.ticks;
             if (m_seen == ticks)
-                return {.bytes = m_made == 1 ? "open\n"_ba : QByteArray(),
-                        .timeout = Milliseconds(30'000)};
+                return {.bytes = m_made == 1 ? "open\n"_ba : QByteArray(), .timeout = never};
             m_seen = ticks;
             return {.bytes = "tick " + QByteArray::number(ticks) + '\n'};
         }
@@ -133,11 +147,12 @@ struct HttpFixture
             ++asked;
             return Response::noContent();
         });
-        add(Method::Get, "/pause", WorkerPool::Asking, [](const http::Request &) {
-            Response idle = Response::noContent();
-            idle.pause = Milliseconds(300);
-            return idle;
-        });
+        add(Method::Get, "/pause/{milliseconds}", WorkerPool::Asking,
+            [](const http::Request &request) {
+                Response idle = Response::noContent();
+                idle.pause = Milliseconds(request.pathText(u"milliseconds").toInt());
+                return idle;
+            });
         add(Method::Post, "/reserved", WorkerPool::Reserved, [](const http::Request &request) {
             return Response::json(QByteArray::number(request.body.size()) + " reserved");
         });
@@ -180,7 +195,7 @@ struct HttpFixture
             });
         http::ServerOptions options;
         options.accessLog = [this](const http::AccessRecord &record) { log.push_back(record); };
-        options.limits = limits;
+        options.limits = withoutUsualTimeouts(limits);
         options.tls = tls;
         options.isBehindProxy = isBehindProxy;
         options.workers = workers;
@@ -251,7 +266,7 @@ inline QSslConfiguration clientTls()
 
 /// Returns a socket after its TLS handshake, or null after an error or timeout.
 inline std::unique_ptr<QSslSocket> handshaken(quint16 port, const QSslConfiguration &tls,
-                                              int milliseconds = 5000)
+                                              int milliseconds = deadlineMs)
 {
     auto socket = std::make_unique<QSslSocket>();
     socket->setSslConfiguration(tls);
@@ -273,7 +288,7 @@ inline std::unique_ptr<QTcpSocket> mutelyConnected(const HttpFixture &fixture)
 {
     auto socket = std::make_unique<QTcpSocket>();
     socket->connectToHost(QHostAddress::LocalHost, fixture.port());
-    if (!socket->waitForConnected(5000))
+    if (!socket->waitForConnected(deadlineMs))
         qFatal("cannot connect");
     return socket;
 }
@@ -283,14 +298,15 @@ inline std::unique_ptr<QTcpSocket> connected(const HttpFixture &fixture)
     if (!fixture.isTls())
         return mutelyConnected(fixture);
     // The server may have to accept hundreds of other connections first.
-    auto socket = handshaken(fixture.port(), clientTls(), 60'000);
+    auto socket = handshaken(fixture.port(), clientTls());
     if (!socket)
         qFatal("no TLS");
     return socket;
 }
 
 /// Returns all received bytes up to a timeout, the end of the connection or the text `until`.
-inline QByteArray receive(QTcpSocket &socket, const QByteArray &until, int milliseconds = 5000)
+inline QByteArray receive(QTcpSocket &socket, const QByteArray &until,
+                          int milliseconds = deadlineMs)
 {
     QByteArray received;
     QElapsedTimer timer;

@@ -54,7 +54,7 @@ public:
         std::unique_lock lock(m_mutex);
         for (int sent = 1; sent <= m_events; ++sent) {
             QCoreApplication::postEvent(this, new QEvent(QEvent::User));
-            if (!m_arrival.wait_for(lock, 20s, [&] { return m_arrived == sent; }))
+            if (!m_arrival.wait_for(lock, test::deadlineTime, [&] { return m_arrived == sent; }))
                 return;
         }
     }

@@ -2,7 +2,6 @@
 #include "tests/support/long_run.h"
 #include "tests/support/programs/process_memory.h"
 #include "tests/support/server_loop.h"
-#include "tests/support/time_limit.h"
 
 #include <random>
 
@@ -32,13 +31,11 @@ std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpFixture &fixture)
 /// Sends on until the server has answered and closed the connection.
 bool isDroppedWhileSending(const HttpFixture &fixture, QTcpSocket &socket, int pieceSize)
 {
-    return QTest::qWaitFor(
-        [&] {
-            if (socket.state() == QAbstractSocket::ConnectedState)
-                socket.write(QByteArray(pieceSize, 'x'));
-            return !fixture.log.empty() && fixture.server->figures().connections == 0;
-        },
-        20'000);
+    return waitUntil([&] {
+        if (socket.state() == QAbstractSocket::ConnectedState)
+            socket.write(QByteArray(pieceSize, 'x'));
+        return !fixture.log.empty() && fixture.server->figures().connections == 0;
+    });
 }
 
 } // namespace
@@ -181,9 +178,9 @@ void TestHttpAbuse::abruptDisconnects()
         socket->abort();
         // Keeps the queue short. This test is about object lifetimes, not about load.
         if (i % 50 == 0)
-            QTRY_COMPARE_WITH_TIMEOUT(fixture.slowRunning.load(), 0, 20'000);
+            QTRY_COMPARE(fixture.slowRunning.load(), 0);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
@@ -213,7 +210,7 @@ void TestHttpAbuse::cutAnywhere()
         else
             socket->disconnectFromHost();
     }
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
     QCOMPARE(fixture.server->figures().bodyBytesInFlight, 0);
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
@@ -238,7 +235,7 @@ void TestHttpAbuse::halfHeadIsDropped()
     const HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const auto socket = connected(fixture);
     socket->write("GET /static HTTP/1.1\r\nHo");
-    QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QAbstractSocket::UnconnectedState, 3000);
+    QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
 void TestHttpAbuse::emptyLinesGainNoTime()
@@ -264,10 +261,10 @@ void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyAnswer()
     const auto socket = connected(fixture);
     socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: wrong, hang\r\n"
                   "Transfer-Encoding: chunked\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
+    QTRY_COMPARE(fixture.hanging.load(), 1);
     // Without a client that reads and closes, the connection stays until the check has ended.
     socket->write("no size\r\n");
-    QVERIFY(socket->waitForBytesWritten());
+    QVERIFY(socket->waitForBytesWritten(deadlineMs));
     while (fixture.log.empty())
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
     fixture.released = true;
@@ -288,20 +285,19 @@ void TestHttpAbuse::slowBodyIsDropped()
     HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const QByteArray head =
         "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nContent-Length: 60000\r\n\r\n";
+    QElapsedTimer timer;
+    timer.start();
     const auto slow = connected(fixture);
     const auto quick = connected(fixture);
     slow->write(head);
     // One client is 59 s ahead of the required rate. The other sends at a tenth of that rate.
     quick->write(head + QByteArray(59'000, 'q'));
-    QElapsedTimer timer;
-    timer.start();
-    while (slow->state() == QAbstractSocket::ConnectedState && timer.elapsed() < 50'000) {
+    while (slow->state() == QAbstractSocket::ConnectedState && timer.elapsed() < deadlineMs) {
         slow->write("x");
         QTest::qWait(10);
     }
     QCOMPARE(slow->state(), QAbstractSocket::UnconnectedState);
     QVERIFY(timer.elapsed() >= 300);
-    QVERIFY(isInTime(timer.elapsed(), 10'000));
     QVERIFY(slow->readAll().isEmpty());
     QCOMPARE(fixture.handled.load(), 0);
     QCOMPARE(quick->state(), QAbstractSocket::ConnectedState);
@@ -320,7 +316,7 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
         QCOMPARE(socket->state(), QAbstractSocket::ConnectedState);
         socket->write(QByteArray(890'000, 'x'));
     }
-    QTRY_COMPARE_WITH_TIMEOUT(socket->bytesToWrite(), 0, 60'000);
+    QTRY_COMPARE(socket->bytesToWrite(), 0);
     QCOMPARE(fixture.server->figures().connections, 1);
     socket->setReadBufferSize(0);
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 413"));
@@ -336,7 +332,7 @@ void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
     socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad hang\r\n"
                   "Content-Length: 4000000\r\n\r\n" +
                   QByteArray(4'000'000, 'x'));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
+    QTRY_COMPARE(fixture.hanging.load(), 1);
     QTest::qWait(100);
     fixture.released = true;
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
@@ -398,7 +394,7 @@ void TestHttpAbuse::nobodyElseIsWaitedFor()
     const auto socket = connected(fixture);
     socket->setReadBufferSize(1);
     socket->write(request + QByteArray(100'000, 'x'));
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.log.empty(), 60'000);
+    QTRY_VERIFY(!fixture.log.empty());
     if (isDraining)
         fixture.server->beginDrain(never);
     QVERIFY(isDroppedWhileSending(fixture, *socket, 100));
@@ -413,13 +409,13 @@ void TestHttpAbuse::idleConnectionIsClosed()
     limits.sweep = Milliseconds(50);
     const HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const auto socket = connected(fixture);
+    QElapsedTimer timer;
     for (int call = 0; call < 2; ++call) {
+        timer.start();
         socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
         QVERIFY(receive(*socket, "\"static\"").contains("\"static\""));
     }
-    QElapsedTimer timer;
-    timer.start();
-    QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QAbstractSocket::UnconnectedState, 10'000);
+    QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
     QVERIFY(timer.elapsed() >= 200);
 }
 
@@ -436,7 +432,7 @@ void TestHttpAbuse::idleConnectionOfAProxyStaysLonger()
     timer.start();
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
     QVERIFY(receive(*socket, "\"static\"").contains("\"static\""));
-    QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QAbstractSocket::UnconnectedState, 10'000);
+    QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
     QVERIFY(timer.elapsed() >= 600);
 }
 
@@ -449,7 +445,7 @@ void TestHttpAbuse::connectionCap()
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 80; ++i)
         sockets.push_back(mutelyConnected(fixture));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().refusedConnections, quint64(30), 60'000);
+    QTRY_COMPARE(fixture.server->figures().refusedConnections, quint64(30));
     sockets.clear();
     QTRY_COMPARE(fixture.server->figures().connections, 0);
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
@@ -460,8 +456,6 @@ void TestHttpAbuse::manyLargeBodies()
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
     limits.bodyRoom = Milliseconds(2'000);
-    // Long enough for a slow machine to reject the other uploads first.
-    limits.bodyGrace = Milliseconds(60'000);
     HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const qint64 before = residentKib();
     const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
@@ -477,7 +471,7 @@ void TestHttpAbuse::manyLargeBodies()
     int busy = 0;
     QElapsedTimer timer;
     timer.start();
-    while (busy < 196 && timer.elapsed() < 20'000) {
+    while (busy < 196 && timer.elapsed() < deadlineMs) {
         awaitEvents();
         busy = 0;
         for (const auto &socket : sockets)
@@ -493,7 +487,7 @@ void TestHttpAbuse::manyLargeBodies()
     const qint64 grown = residentKib() - before;
     QVERIFY2(grown < 256 * 1024, QByteArray::number(grown).constData());
     sockets.clear();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 0, 10'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 0);
 }
 
 QTEST_GUILESS_MAIN(TestHttpAbuse)

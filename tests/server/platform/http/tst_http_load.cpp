@@ -1,7 +1,6 @@
 // Behaviour when workers, the queue or the memory for bodies are exhausted.
 #include "tests/server/platform/http/http_fixture.h"
 #include "tests/support/server_loop.h"
-#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
@@ -44,7 +43,7 @@ std::unique_ptr<QTcpSocket> occupyWorker(const HttpFixture &fixture)
 {
     auto socket = connected(fixture);
     socket->write("GET /hang/0 HTTP/1.1\r\nHost: a\r\n\r\n");
-    if (!QTest::qWaitFor([&] { return fixture.hanging.load() == 1; }, 60'000))
+    if (!waitUntil([&] { return fixture.hanging.load() == 1; }))
         qFatal("the worker is not occupied");
     return socket;
 }
@@ -101,7 +100,7 @@ void TestHttpLoad::usersLeaveRoomForAgents()
         users.back()->write(
             head("POST /api/v1/echo/1", 4 * mebibyte, goodAs(QByteArray::number(i))));
     }
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 16 * mebibyte, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 16 * mebibyte);
     const QByteArray body(mebibyte, 'b');
     QVERIFY(ask(fixture, head("POST /reserved", body.size(), good) + body, "reserved")
                 .startsWith("HTTP/1.1 200"));
@@ -128,9 +127,9 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
     // The first upload must have its memory before the others start, because the order of sockets
     // is random.
     const auto first = sending(fixture, 1, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, size, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, size);
     const auto greedy = sending(fixture, 59, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
     const QByteArray answer = ask(fixture, head(line, body.size(), goodAs("other")) + body, "\r\n");
     QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
@@ -146,7 +145,7 @@ void TestHttpLoad::largeReportsKeepOutNoOthers()
 {
     HttpFixture fixture;
     const auto large = sending(fixture, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
     const QByteArray answer =
         ask(fixture, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
@@ -160,7 +159,7 @@ void TestHttpLoad::whoFindsNoRoomWaits()
     HttpFixture fixture(limits);
     const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(mebibyte, 'b');
     const auto others = sending(fixture, 5, head("POST /reserved", body.size(), good) + body);
     QTest::qWait(300);
@@ -182,7 +181,7 @@ void TestHttpLoad::waitingForRoomEnds()
     HttpFixture fixture(limits);
     const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte, 60'000);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const auto gone = connected(fixture);
     gone->write(head("POST /reserved", mebibyte, good));
     const auto second = connected(fixture);
@@ -226,7 +225,7 @@ void TestHttpLoad::agentsAlwaysFindAPlace()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto agents = sending(fixture, 400, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedReserved, 400, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedReserved, 400);
     fixture.released = true;
     for (const auto &socket : agents)
         QVERIFY(receive(*socket, "\"reserved\"").startsWith("HTTP/1.1 200"));
@@ -240,15 +239,15 @@ void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto agents = sending(fixture, 400, "GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedAsking, 400, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedAsking, 400);
     const auto person = connected(fixture);
     person->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 1, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 1);
     fixture.released = true;
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.slowRunning.load(), 1, 60'000);
+    QTRY_COMPARE(fixture.slowRunning.load(), 1);
     QCOMPARE(fixture.asked.load(), 0);
     QVERIFY(receive(*person, "slow\"").startsWith("HTTP/1.1 200"));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.asked.load(), 400, 60'000);
+    QTRY_COMPARE(fixture.asked.load(), 400);
 }
 
 /// Approved changes are carried out even if people keep all workers busy.
@@ -259,12 +258,12 @@ void TestHttpLoad::agentsThatAskGetTheirTurn()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto people = sending(fixture, 12, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 12, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 12);
     const auto agent = connected(fixture);
     agent->write("GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedAsking, 1, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedAsking, 1);
     fixture.released = true;
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.asked.load(), 1, 60'000);
+    QTRY_COMPARE(fixture.asked.load(), 1);
     QVERIFY(fixture.server->figures().queuedNormal > 0);
 }
 
@@ -273,13 +272,13 @@ void TestHttpLoad::aPauseTakesNoWorker()
     http::WorkerSettings workers;
     workers.workers = 1;
     HttpFixture fixture({}, workers);
+    const auto paused = sending(fixture, 20, "GET /pause/3600000 HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.handled.load(), 20);
     QElapsedTimer timer;
     timer.start();
-    const auto paused = sending(fixture, 20, "GET /pause HTTP/1.1\r\nHost: a\r\n\r\n");
-    for (const auto &socket : paused)
-        QVERIFY(receive(*socket, "\r\n\r\n").startsWith("HTTP/1.1 204"));
+    QVERIFY(ask(fixture, "GET /pause/300 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n")
+                .startsWith("HTTP/1.1 204"));
     QVERIFY(timer.elapsed() >= 300);
-    QVERIFY(isInTime(timer.elapsed(), 20 * 300));
 }
 
 /// Each worker that serves a call opens a connection to the database.
@@ -306,13 +305,13 @@ void TestHttpLoad::theGoneAreNotServed()
     workers.workers = 1;
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
-    const int before = fixture.handled;
     auto leaving = sending(fixture, 5, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 5, 60'000);
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 5);
     for (const auto &socket : leaving)
         socket->abort();
-    // The server must notice the closed connections before the worker returns.
-    QTest::qWait(200);
+    // When the server answers a later call, it has noticed the closed connections.
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    const int before = fixture.handled;
     fixture.released = true;
     QTRY_COMPARE(fixture.server->figures().connections, 1);
     QCOMPARE(fixture.handled.load(), before);
@@ -323,11 +322,11 @@ void TestHttpLoad::drainParksNothing()
     HttpFixture fixture;
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);
     const auto claiming = connected(fixture);
-    claiming->write("GET /hang/30 HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
-    fixture.server->beginDrain(Milliseconds(60'000));
+    claiming->write("GET /hang/3600 HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.hanging.load(), 1);
+    fixture.server->beginDrain(never);
     fixture.released = true;
-    QVERIFY(receive(*claiming, "\r\n\r\n", 15'000).startsWith("HTTP/1.1 204"));
+    QVERIFY(receive(*claiming, "\r\n\r\n").startsWith("HTTP/1.1 204"));
     claiming->abort();
     QTRY_COMPARE(drained.count(), 1);
 }

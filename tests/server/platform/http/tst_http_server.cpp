@@ -221,7 +221,7 @@ void TestHttpServer::tooManyChunksAreRefusedWithAReason()
     socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n"
                   "Transfer-Encoding: chunked\r\n\r\n" +
                   chunk.repeated(33) + "0\r\n\r\n");
-    const QByteArray answer = receive(*socket, "}", 60'000);
+    const QByteArray answer = receive(*socket, "}");
     QVERIFY2(answer.startsWith("HTTP/1.1 413"), answer.constData());
     QVERIFY2(answer.contains("accepts up to 32768 KiB"), answer.constData());
 }
@@ -251,7 +251,7 @@ void TestHttpServer::responsesTellTheTruthAboutTheConnection()
     const QByteArray request = "GET /static HTTP/1.1\r\nHost: a\r\n\r\n";
     const QByteArray kept = ask(fixture, request).toLower();
     QVERIFY2(!kept.contains("close"), kept.constData());
-    QCOMPARE(kept.count("timeout="), kept.count("timeout=75\r\n"));
+    QCOMPARE(kept.count("timeout="), kept.count("timeout=3600\r\n"));
     // The server closes after a pipeline, although the client has not asked for that.
     const QByteArray closed = ask(fixture, request + request).toLower();
     QVERIFY2(closed.contains("\r\nconnection: close\r\n"), closed.constData());
@@ -298,7 +298,7 @@ void TestHttpServer::waitsAndWakes()
     HttpFixture fixture({}, {.parkedRetry = never});
     const auto socket = connected(fixture);
     socket->write("GET /wait/600000 HTTP/1.1\r\nHost: a\r\n\r\n");
-    QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked == 1; }));
+    QVERIFY(waitUntil([&] { return fixture.server->figures().parked == 1; }));
     fixture.workArrived = true;
     fixture.server->wake();
     QVERIFY(receive(*socket, "work").contains("\"work\""));
@@ -358,7 +358,7 @@ void TestHttpServer::drains()
     const auto busy = connected(fixture);
     busy->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
     QTRY_COMPARE(fixture.slowRunning.load(), 1);
-    fixture.server->beginDrain(Milliseconds(5000));
+    fixture.server->beginDrain(never);
     const QByteArray answer = receive(*busy, "slow\"");
     QVERIFY(answer.contains("\"slow\""));
     QVERIFY(hasHeader(answer, "Connection: close"));

@@ -101,7 +101,7 @@ void TestHttpStream::anOldClientReadsToTheEnd()
     const HttpFixture fixture;
     const auto socket = connected(fixture);
     socket->write(requestFor(50, "1.0"));
-    const QByteArray answer = receive(*socket, "never", 10'000);
+    const QByteArray answer = receive(*socket, "never");
     QVERIFY(!answer.contains("chunked"));
     QVERIFY(hasHeader(answer, "Connection: close"));
     QVERIFY(answer.mid(answer.indexOf("\r\n\r\n") + 4) == expectedBody(50));
@@ -143,7 +143,7 @@ void TestHttpStream::aFaultCutsTheAnswer()
     const HttpFixture fixture;
     const auto socket = connected(fixture);
     socket->write(requestFor(-3));
-    const QByteArray answer = receive(*socket, "never", 5000);
+    const QByteArray answer = receive(*socket, "never");
     QVERIFY(answer.startsWith("HTTP/1.1 200 OK\r\n"));
     QVERIFY(dechunked(answer).isNull());
     QVERIFY(!answer.contains("inside"));
@@ -158,7 +158,7 @@ void TestHttpStream::aWaitingStreamIsWoken()
         const auto socket = connected(fixture);
         socket->write(requestFor(-2));
         QVERIFY(receive(*socket, "open\n").contains("open\n"));
-        QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked == 1; }));
+        QVERIFY(waitUntil([&] { return fixture.server->figures().parked == 1; }));
         fixture.streams.ticks = 1;
         if (isWoken)
             fixture.server->wake();
@@ -180,14 +180,14 @@ void TestHttpStream::aSlowReaderHoldsLittle()
         QTest::qWait(1000);
         return fixture.streams.bytes == before;
     };
-    QVERIFY(QTest::qWaitFor(hasPaused, 20'000));
+    QVERIFY(waitUntil(hasPaused));
     QTest::qWait(500);
     // The kernel buffers some MiB on loopback. The source produces nothing beyond that.
     constexpr qint64 maxBuffered = qint64{16} * 1024 * 1024;
     QCOMPARE_LT(fixture.streams.bytes.load(), maxBuffered);
     // The stream continues when the client reads again.
     socket->setReadBufferSize(0);
-    QTRY_VERIFY_WITH_TIMEOUT((socket->readAll(), fixture.streams.bytes > maxBuffered), 30'000);
+    QTRY_VERIFY((socket->readAll(), fixture.streams.bytes > maxBuffered));
 }
 
 void TestHttpStream::aStalledReaderIsDropped()
@@ -199,8 +199,8 @@ void TestHttpStream::aStalledReaderIsDropped()
     const auto socket = connected(fixture);
     socket->setReadBufferSize(1024);
     socket->write(requestFor(-1));
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 1, 5000);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 10'000);
+    QTRY_VERIFY(fixture.streams.bytes > 0);
+    QTRY_COMPARE(fixture.streams.sources.load(), 0);
     QTRY_COMPARE(fixture.server->figures().connections, 0);
     // A stream without data to send is not stalled.
     const auto quiet = connected(fixture);
@@ -212,13 +212,15 @@ void TestHttpStream::aStalledReaderIsDropped()
 
 void TestHttpStream::whoIsGoneIsForgotten()
 {
-    HttpFixture fixture;
+    // The connection ends without a poll of its stream.
+    HttpFixture fixture({}, {.parkedRetry = never});
     auto socket = connected(fixture);
     socket->write(requestFor(-2));
     QVERIFY(receive(*socket, "open\n").contains("open\n"));
     socket->abort();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 1000);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 5000);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
+    fixture.server->wake();
+    QTRY_COMPARE(fixture.streams.sources.load(), 0);
 }
 
 void TestHttpStream::abruptDisconnects()
@@ -238,8 +240,8 @@ void TestHttpStream::abruptDisconnects()
             fixture.server->wake();
         socket->abort();
     }
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 20'000);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
+    QTRY_COMPARE(fixture.streams.sources.load(), 0);
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
@@ -256,7 +258,7 @@ void TestHttpStream::drainEndsTheEndless()
     fixture.server->beginDrain(never);
     for (const auto &socket : sockets)
         QVERIFY(receive(*socket, "0\r\n\r\n").endsWith("0\r\n\r\n"));
-    QTRY_COMPARE_WITH_TIMEOUT(drained.count(), 1, 10'000);
+    QTRY_COMPARE(drained.count(), 1);
 }
 
 void TestHttpStream::drainFinishesTheFinite()
@@ -268,11 +270,11 @@ void TestHttpStream::drainFinishesTheFinite()
     socket->setReadBufferSize(1024);
     socket->write(requestFor(2000));
     QTRY_VERIFY(fixture.streams.bytes > 0);
-    fixture.server->beginDrain(Milliseconds(60'000));
+    fixture.server->beginDrain(never);
     socket->setReadBufferSize(0);
-    const QByteArray answer = receive(*socket, "\r\n0\r\n\r\n", 60'000);
+    const QByteArray answer = receive(*socket, "\r\n0\r\n\r\n");
     QVERIFY(dechunked(answer) == expectedBody(2000));
-    QTRY_COMPARE_WITH_TIMEOUT(drained.count(), 1, 10'000);
+    QTRY_COMPARE(drained.count(), 1);
 }
 
 void TestHttpStream::manyWaitWithoutThreads()
@@ -286,7 +288,7 @@ void TestHttpStream::manyWaitWithoutThreads()
         sockets.back()->write(requestFor(-2));
     }
     // Some streams are being polled at this moment and do not count as parked.
-    QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked >= 270; }, 20'000));
+    QVERIFY(waitUntil([&] { return fixture.server->figures().parked >= 270; }));
     QCOMPARE(threadCount(), threads);
     // Other requests are still served.
     QVERIFY(ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));

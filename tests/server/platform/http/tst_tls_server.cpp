@@ -31,7 +31,7 @@ QByteArray openssl(const HttpFixture &fixture, const QStringList &arguments)
     process.closeWriteChannel();
     QElapsedTimer timer;
     timer.start();
-    while (process.state() != QProcess::NotRunning && timer.elapsed() < 20'000)
+    while (process.state() != QProcess::NotRunning && timer.elapsed() < deadlineMs)
         awaitEvents();
     return process.readAll();
 }
@@ -124,11 +124,11 @@ void TestTlsServer::doesNotRenegotiate()
         said += process.readAll();
         return said.contains(text);
     };
-    QTRY_VERIFY_WITH_TIMEOUT(hears("Verify return code"), 10'000);
+    QTRY_VERIFY(hears("Verify return code"));
     process.write("R\n");
-    QTRY_VERIFY_WITH_TIMEOUT(hears("no renegotiation"), 10'000);
+    QTRY_VERIFY(hears("no renegotiation"));
     process.kill();
-    process.waitForFinished();
+    process.waitForFinished(deadlineMs);
 }
 
 void TestTlsServer::answersLikeThePlainServer()
@@ -190,7 +190,7 @@ void TestTlsServer::endsWithAFarewell()
                   {u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(fixture.port()),
                    u"-ign_eof"_s, u"-quiet"_s});
     process.write("GET /static HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, 10'000);
+    QTRY_COMPARE(process.state(), QProcess::NotRunning);
     const QByteArray said = process.readAll();
     QVERIFY2(said.contains("{\"static\":1}"), said.constData());
     QVERIFY2(!said.contains("unexpected eof"), said.constData());
@@ -217,10 +217,9 @@ void TestTlsServer::muteHandshakesAreDropped()
     const auto mute = mutelyConnected(fixture);
     const auto half = mutelyConnected(fixture);
     half->write(QByteArray::fromHex("160301"));
-    QTRY_COMPARE(fixture.server->figures().handshakes, 2);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 3000);
+    QTRY_COMPARE(fixture.server->figures().failedHandshakes, quint64(2));
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
     QCOMPARE(fixture.server->figures().handshakes, 0);
-    QCOMPARE(fixture.server->figures().failedHandshakes, quint64(2));
 }
 
 void TestTlsServer::floodGivesUpTheOldest()
@@ -292,10 +291,11 @@ void TestTlsServer::drainsDuringHandshakes()
     const auto mute = mutelyConnected(fixture);
     const auto idle = connected(fixture);
     QTRY_COMPARE(fixture.server->figures().connections, 2);
+    QTRY_COMPARE(fixture.server->figures().handshakes, 1);
     bool isDrained = false;
     QObject::connect(fixture.server.get(), &http::Server::drained, [&] { isDrained = true; });
-    fixture.server->beginDrain(Milliseconds(20'000));
-    QTRY_VERIFY_WITH_TIMEOUT(isDrained, 5000);
+    fixture.server->beginDrain(never);
+    QTRY_VERIFY(isDrained);
 }
 
 QTEST_GUILESS_MAIN(TestTlsServer)

@@ -182,12 +182,10 @@ void TestMetricsRoutes::figuresOfTheDatabase()
                 "now() + interval '1 hour' FROM access_requests; ANALYZE audit_events");
     QByteArray text;
     const auto shows = [&](const QByteArray &series, double value) {
-        return QTest::qWaitFor(
-            [&] {
-                text = scraped(fixture);
-                return valueOf(text, series) == value;
-            },
-            10'000);
+        return test::waitUntil([&] {
+            text = scraped(fixture);
+            return valueOf(text, series) == value;
+        });
     };
     QVERIFY2(shows(R"(sb_discovered_secrets{status="missing"})", 1), text.constData());
     QCOMPARE(valueOf(text, R"(sb_requests{status="pending"})"), 1.0);
@@ -221,12 +219,12 @@ void TestMetricsRoutes::overdueSecretsAreCounted()
         INSERT INTO secrets (cluster_name, provider_type, secret_ref, status, own_due_at)
         SELECT 'eu', 'file', status || days, status, now() + days * interval '1 day'
         FROM unnest('{present,missing,unknown}'::text[]) AS status, unnest('{-2,-1,1}'::integer[]) AS days)");
-    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), "sb_secrets_overdue"), 2.0, 60'000);
+    QTRY_COMPARE(valueOf(scraped(fixture), "sb_secrets_overdue"), 2.0);
     const QByteArray text = scraped(fixture);
     QCOMPARE(valueOf(text, R"(sb_discovered_secrets{status="present"})"), 3.0);
     QVERIFY(!text.contains(R"(status="unknown")"));
     fixture.sql("UPDATE secrets SET own_due_at = NULL");
-    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), "sb_secrets_overdue"), 0.0, 60'000);
+    QTRY_COMPARE(valueOf(scraped(fixture), "sb_secrets_overdue"), 0.0);
 }
 
 void TestMetricsRoutes::totalsAreNotCountedAtEachRefresh()
@@ -239,13 +237,13 @@ void TestMetricsRoutes::totalsAreNotCountedAtEachRefresh()
     const QByteArray queued = R"(sb_jobs{status="queued",type="patch"})";
     (void)fixture.submitPatch();
     fixture.approve(fixture.submitPatch());
-    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), queued), 1.0, 60'000);
+    QTRY_COMPARE(valueOf(scraped(fixture), queued), 1.0);
     QCOMPARE(valueOf(scraped(fixture), pending), 1.0);
 
     fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, own_due_at) "
                 "VALUES ('eu', 'file', 'a', now() - interval '1 day');"
                 "UPDATE sync_jobs SET status = 'failed'");
-    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), queued), 0.0, 60'000);
+    QTRY_COMPARE(valueOf(scraped(fixture), queued), 0.0);
     const QByteArray text = scraped(fixture);
     QCOMPARE(valueOf(text, "sb_secrets_overdue"), 0.0);
     QVERIFY(!text.contains(R"(sb_jobs{status="failed",type="patch"} 1)"));
@@ -273,7 +271,7 @@ void TestMetricsRoutes::automaticJobsAreNotCounted()
              204);
     const QString lapsed = claim();
     fixture.sql("UPDATE sync_jobs SET claim_expires_at = now() WHERE status = 'claimed'");
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("sync_jobs WHERE status = 'queued'"), 1, 60'000);
+    QTRY_COMPARE(fixture.count("sync_jobs WHERE status = 'queued'"), 1);
     QCOMPARE(
         fixture
             .asAgent(agent, "POST", lapsed + u"/renew"_s, "{}",
@@ -283,8 +281,7 @@ void TestMetricsRoutes::automaticJobsAreNotCounted()
     QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.lapse'"), 2);
 
     fixture.approve(fixture.submitPatch());
-    QTRY_COMPARE_WITH_TIMEOUT(valueOf(scraped(fixture), R"(sb_jobs{status="queued",type="patch"})"),
-                              1.0, 60'000);
+    QTRY_COMPARE(valueOf(scraped(fixture), R"(sb_jobs{status="queued",type="patch"})"), 1.0);
     const QByteArray text = scraped(fixture);
     QCOMPARE(text.count("\nsb_jobs{"), 1);
     QCOMPARE(valueOf(text, R"(sb_job_oldest_queued_age_seconds{type="discover"})"), 0.0);
@@ -327,9 +324,9 @@ void TestMetricsRoutes::readinessIsToldThoughNobodyAsks()
 {
     BrokerFixture fixture(quickStats);
     const auto becomes = [&](const QByteArray &check, double value) {
-        return QTest::qWaitFor(
-            [&] { return valueOf(scraped(fixture), "sb_ready{check=\"" + check + "\"}") == value; },
-            10'000);
+        return test::waitUntil([&] {
+            return valueOf(scraped(fixture), "sb_ready{check=\"" + check + "\"}") == value;
+        });
     };
     for (const char *check : {"postgres", "schema", "audit", "kms"})
         QVERIFY2(becomes(check, 1), check);
@@ -346,25 +343,20 @@ void TestMetricsRoutes::withoutTheDatabase()
     test::useOwnCluster();
     BrokerFixture fixture(quickStats);
     (void)fixture.submitPatch();
-    QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="pending"})") == 1.0; },
-        10'000));
+    QVERIFY(test::waitUntil(
+        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="pending"})") == 1.0; }));
     PostgresFixture::instance().stop();
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            QElapsedTimer took;
-            took.start();
-            const QByteArray text = scraped(fixture);
-            return took.elapsed() < 500 &&
-                   valueOf(text, "sb_database_figures_failures_total") >= 2.0 &&
-                   valueOf(text, "sb_database_figures_age_seconds") > 1.0 &&
-                   valueOf(text, R"(sb_requests{status="pending"})") == 1.0;
-        },
-        20'000));
+    QVERIFY(test::waitUntil([&] {
+        QElapsedTimer took;
+        took.start();
+        const QByteArray text = scraped(fixture);
+        return took.elapsed() < 500 && valueOf(text, "sb_database_figures_failures_total") >= 2.0 &&
+               valueOf(text, "sb_database_figures_age_seconds") > 1.0 &&
+               valueOf(text, R"(sb_requests{status="pending"})") == 1.0;
+    }));
     PostgresFixture::instance().start();
-    QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(fixture), "sb_database_figures_age_seconds") < 1.0; },
-        20'000));
+    QVERIFY(test::waitUntil(
+        [&] { return valueOf(scraped(fixture), "sb_database_figures_age_seconds") < 1.0; }));
 }
 
 void TestMetricsRoutes::promtoolIsContent()
@@ -373,18 +365,17 @@ void TestMetricsRoutes::promtoolIsContent()
     QVERIFY2(!promtool.isEmpty(), "the package prometheus is needed (scripts/test-packages.txt)");
     BrokerFixture fixture(quickStats);
     fixture.approve(fixture.submitPatch());
-    QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="approved"})") == 1.0; },
-        10'000));
+    QVERIFY(test::waitUntil(
+        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="approved"})") == 1.0; }));
     const Reply reply = fixture.get(u"/metrics"_s, {});
     QVERIFY(reply.header("content-type").startsWith("text/plain"));
     QProcess check;
     check.setProcessChannelMode(QProcess::MergedChannels);
     check.start(promtool, {u"check"_s, u"metrics"_s});
-    QVERIFY(check.waitForStarted());
+    QVERIFY(check.waitForStarted(test::deadlineMs));
     check.write(reply.body);
     check.closeWriteChannel();
-    QVERIFY(check.waitForFinished());
+    QVERIFY(check.waitForFinished(test::deadlineMs));
     const QByteArray words = check.readAll();
     QVERIFY2(check.exitCode() == 0 && words.trimmed().isEmpty(), words.constData());
 }

@@ -103,7 +103,7 @@ private Q_SLOTS:
             return m_served.contains(u"sb_requests"_s) && m_served.contains(u"sb_jobs"_s) &&
                    m_served.contains(u"sb_sweeper_changes_total"_s);
         };
-        QVERIFY(QTest::qWaitFor(everything, 20'000));
+        QVERIFY(test::waitUntil(everything));
         agent::AgentMetrics agent;
         agent.countJob(u"patch"_s, u"succeeded"_s);
         agent.countClaim(u"job"_s);

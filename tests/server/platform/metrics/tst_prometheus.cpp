@@ -45,7 +45,7 @@ public:
     ~Prometheus()
     {
         m_process.kill();
-        m_process.waitForFinished();
+        m_process.waitForFinished(test::deadlineMs);
     }
 
     QByteArray output() { return m_process.readAll(); }
@@ -96,12 +96,10 @@ private Q_SLOTS:
             return result.size() == 1 ? result.first()[u"value"][1].toString() : QString();
         };
         const auto becomes = [&](const QString &expression, const QString &wanted) {
-            return QTest::qWaitFor(
-                [&] {
-                    QTest::qWait(100);
-                    return value(expression) == wanted;
-                },
-                30'000);
+            return test::waitUntil([&] {
+                QTest::qWait(100);
+                return value(expression) == wanted;
+            });
         };
         QVERIFY2(becomes(uR"(up{job="secret-broker"})"_s, u"1"_s), prometheus.output().constData());
         QVERIFY(becomes(uR"(sb_requests{status="approved"})"_s, u"1"_s));
@@ -118,18 +116,15 @@ private Q_SLOTS:
         QCOMPARE(groups.size(), 1);
         const QJsonArray rules = groups.first()[u"rules"].toArray();
         QVERIFY(rules.size() >= 10);
-        QVERIFY(QTest::qWaitFor(
-            [&] {
-                QTest::qWait(100);
-                const QJsonArray now =
-                    prometheus.ask(u"/api/v1/rules"_s).value(u"groups"_s).toArray();
-                for (const QJsonValue &rule : now.first()[u"rules"].toArray()) {
-                    if (rule[u"health"].toString() != u"ok"_s)
-                        return false;
-                }
-                return true;
-            },
-            20'000));
+        QVERIFY(test::waitUntil([&] {
+            QTest::qWait(100);
+            const QJsonArray now = prometheus.ask(u"/api/v1/rules"_s).value(u"groups"_s).toArray();
+            for (const QJsonValue &rule : now.first()[u"rules"].toArray()) {
+                if (rule[u"health"].toString() != u"ok"_s)
+                    return false;
+            }
+            return true;
+        }));
     }
 };
 

@@ -232,10 +232,10 @@ private Q_SLOTS:
         m_fixture->submitPatch();
         const QString id = patch();
         const auto nextIs = [&](const QByteArray &type) {
-            auto event = reader.next(30'000);
+            auto event = reader.next();
             // The stream may begin with Olli's own login.
             while (event && event->data[u"request_id"].toString(id) == id && event->type != type)
-                event = reader.next(30'000);
+                event = reader.next();
             return event && event->data[u"request_id"] == id;
         };
         QVERIFY(nextIs("request.submit"));

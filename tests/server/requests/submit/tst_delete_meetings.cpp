@@ -361,13 +361,13 @@ private Q_SLOTS:
                                        [&](const auto &call) { return call.body.contains(text); });
         };
         const QString id = idIn(broker.trySubmit(deleteOf()));
-        QTRY_VERIFY_WITH_TIMEOUT(hasGot(chat, "asks to delete `shop/old`"), 60'000);
+        QTRY_VERIFY(hasGot(chat, "asks to delete `shop/old`"));
         QVERIFY(hasGot(chat, "A delete revokes no value. Earlier versions stay readable"));
-        QTRY_VERIFY_WITH_TIMEOUT(hasGot(hook, R"("deletes_secret":true)"), 60'000);
+        QTRY_VERIFY(hasGot(hook, R"("deletes_secret":true)"));
         QCOMPARE(broker.vote(id).status, 200);
         broker.runDelete();
         idIn(broker.undo(id));
-        QTRY_VERIFY_WITH_TIMEOUT(hasGot(hook, R"("restores_secret":true)"), 60'000);
+        QTRY_VERIFY(hasGot(hook, R"("restores_secret":true)"));
     }
 };
 

@@ -141,7 +141,7 @@ private Q_SLOTS:
                 }
                 m_fixture->db.database.closeThreadConnection();
             });
-            const bool hadLink = QTest::qWaitFor([&] { return hasLink.load(); }, 60'000);
+            const bool hadLink = test::waitUntil([&] { return hasLink.load(); });
             disableDora();
             requester.join();
             m_fixture->sql("UPDATE users SET enabled = true");
@@ -170,7 +170,7 @@ private Q_SLOTS:
             });
             const QString waiting =
                 u"SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))"_s;
-            QVERIFY(QTest::qWaitFor([&] { return isDone || disabling.queryRow(waiting); }, 60'000));
+            QVERIFY(test::waitUntil([&] { return isDone || disabling.queryRow(waiting); }));
             disabling.commit();
         }
         m_fixture->sql("UPDATE users SET enabled = true");
