@@ -10,6 +10,7 @@ turns, so a busy machine affects both. A round has a fixed number of calls, so b
     list, summaries         list 50 pending changes, without and with summaries
     claim                   an agent claims a job and completes it, without fetching the values
     crowd                   `read`, while another secret has 8,000 open changes. Its baseline is the same server without them
+    bulk                    the time of an agent's report of 50,000 secrets in one call
     herd                    the p99 of `read`, while 1,000 agents ask for work without a pause, against that without the agents
     memory                  resident memory after the start
     large-…                 calls in the large company with a tenth of its requests. Their floors hold only for size 1
@@ -35,7 +36,7 @@ from typing import Any
 
 from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running
 from large_company import add_options
-from load import CONNECTIONS, Caller, drive, encode
+from load import CONNECTIONS, Caller, drive, encode, send
 from processes import Server, resident_mib
 
 MAX_MEMORY_MIB = 48
@@ -43,6 +44,8 @@ IDLE_AGENTS = 1000
 # The users keep both cores busy. So a read may wait for a claim, which costs about two reads, and for the call of the other user.
 MAX_SLOWDOWN = 5
 MAX_LARGE_SUBMIT_MS = 50
+BULK_SECRETS = 50_000
+MAX_BULK_SECONDS = 120
 
 
 @dataclass
@@ -171,7 +174,25 @@ def large_submit(options: argparse.Namespace) -> bool:
     return took < MAX_LARGE_SUBMIT_MS
 
 
-CHECKS = {"large-submit": large_submit, "herd": herd, "memory": memory}
+def bulk(options: argparse.Namespace) -> bool:
+    """Measures an agent's report of a whole store in one call, first with new secrets and then with known ones."""
+    items = [{"secret_ref": f"team/{number:06}/db", "labels": {"team": f"t{number % 50}", "tier": "gold"}, "version": "7",
+              "created_at_source": "2026-01-02T03:04:05Z"} for number in range(BULK_SECRETS)]
+    report = {"cluster_name": "eu", "provider_type": "vault", "items": items}
+    times = []
+    with running(options.programs) as server:
+        company = Company(server)
+        call = encode("POST", company.agent_path + "/secrets/bulk", company.agent, report)
+        for _ in range(2):
+            began = time.perf_counter()
+            send(server.port, call)
+            times.append(time.perf_counter() - began)
+    print(f"\nA report of {BULK_SECRETS:,} secrets: **{times[0]:.1f} s**, and **{times[1]:.1f} s** when they are known "
+          f"(limit: {MAX_BULK_SECONDS}).", flush=True)
+    return max(times) < MAX_BULK_SECONDS
+
+
+CHECKS = {"large-submit": large_submit, "bulk": bulk, "herd": herd, "memory": memory}
 
 
 def read_options() -> argparse.Namespace:

@@ -29,7 +29,7 @@ public:
 
     void terminate() { m_process.terminate(); }
 
-    /// Returns the exit code, or -1 after a crash, a kill or `seconds` without an end.
+    /// Returns the exit code, or -1 after a crash, a kill or a timeout.
     [[nodiscard]] int exitCode();
 
     [[nodiscard]] qint64 pid() const { return m_process.processId(); }
