@@ -41,9 +41,10 @@ struct Seen
     QByteArray session = {};
 };
 
-/// Decrypts once with these settings and returns the credentials of the call.
+/// Decrypts once with these settings and returns the credentials of the call. Without credentials,
+/// the call is repeated until its time is up.
 Seen seenWith(const std::function<void(aws::CredentialSettings &)> &adjust,
-              const QByteArray &session)
+              const QByteArray &session, const kms::CallTimes &times = unhurried)
 {
     Seen seen;
     ScriptedHttpServer aws([&](const ScriptedRequest &request) {
@@ -53,7 +54,7 @@ Seen seenWith(const std::function<void(aws::CredentialSettings &)> &adjust,
     });
     config::AwsKmsSettings settings = settingsFor(aws);
     adjust(settings.credentials);
-    kms::AwsKms kms(std::move(settings), unhurried, clock_);
+    kms::AwsKms kms(std::move(settings), times, clock_);
     if (!kms.decryptDataKey(wrapped, u"aws-kms:eu-central-1:k"_s))
         return {};
     // The second call uses the cached credentials.
@@ -96,7 +97,7 @@ void TestAwsCredentials::ofTheSharedFile()
         from.profile = u"broker"_s;
     };
     file.setPermissions(QFile::ReadOwner | QFile::ReadOther);
-    QVERIFY(!seenWith(use, {}).isSigned);
+    QVERIFY(!seenWith(use, {}, quick).isSigned);
     file.setPermissions(QFile::ReadOwner);
     QVERIFY(seenWith(use, {}).isSigned);
 }
@@ -124,7 +125,7 @@ void TestAwsCredentials::aFileWithoutTheProfileEndsNoSearch()
         from.profile = u"broker"_s;
         from.isProfileNamed = true;
     };
-    QVERIFY(!seenWith(insist, "session").isSigned);
+    QVERIFY(!seenWith(insist, "session", quick).isSigned);
 }
 
 void TestAwsCredentials::ofAWebIdentity()
@@ -259,7 +260,7 @@ void TestAwsCredentials::none()
     ScriptedHttpServer aws([](const ScriptedRequest &) { return json("{}"); });
     config::AwsKmsSettings settings = settingsFor(aws);
     forgetKeys(settings.credentials);
-    kms::AwsKms kms(std::move(settings), unhurried, clock_);
+    kms::AwsKms kms(std::move(settings), quick, clock_);
     QCOMPARE(kms.generateDataKey().error().code, ErrorCode::Unavailable);
     QVERIFY(aws.requests().empty());
 }

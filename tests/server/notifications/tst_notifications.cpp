@@ -150,13 +150,16 @@ void TestNotifications::aFailureIsTriedAgain()
         receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
     setChannels(fixture, hookAt(receiver));
+    QByteArray before = fixture.value("SELECT now()").toLatin1();
     (void)fixture.submitPatch();
     for (int attempt = 1; attempt <= 3; ++attempt) {
         QTRY_COMPARE(fixture.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
                                    QByteArray::number(attempt)),
                      1);
         // Without hurry(), the next attempt is at least 5 s after the last one.
-        QVERIFY(fixture.count("notification_outbox WHERE due_at > now() + interval '2 s'"));
+        QVERIFY(
+            fixture.count("notification_outbox WHERE due_at - interval '4 s' > '" + before + "'"));
+        before = fixture.value("SELECT now()").toLatin1();
         hurry(fixture);
     }
     QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1);
