@@ -36,7 +36,7 @@ from typing import Any
 
 from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running
 from large_company import add_options
-from load import CONNECTIONS, Caller, drive, encode, send
+from load import CONNECTIONS, Caller, drive, encode, senders
 from processes import Server, resident_mib
 
 MAX_MEMORY_MIB = 48
@@ -45,7 +45,7 @@ IDLE_AGENTS = 1000
 MAX_SLOWDOWN = 5
 MAX_LARGE_SUBMIT_MS = 50
 BULK_SECRETS = 50_000
-MAX_BULK_SECONDS = 120
+MAX_BULK_SECONDS = 60
 
 
 @dataclass
@@ -179,14 +179,11 @@ def bulk(options: argparse.Namespace) -> bool:
     items = [{"secret_ref": f"team/{number:06}/db", "labels": {"team": f"t{number % 50}", "tier": "gold"}, "version": "7",
               "created_at_source": "2026-01-02T03:04:05Z"} for number in range(BULK_SECRETS)]
     report = {"cluster_name": "eu", "provider_type": "vault", "items": items}
-    times = []
     with running(options.programs) as server:
         company = Company(server)
         call = encode("POST", company.agent_path + "/secrets/bulk", company.agent, report)
-        for _ in range(2):
-            began = time.perf_counter()
-            send(server.port, call)
-            times.append(time.perf_counter() - began)
+        # One connection, because the server would close idle ones meanwhile.
+        times = [drive(server.port, senders([call])[:1]) for _ in range(2)]
     print(f"\nA report of {BULK_SECRETS:,} secrets: **{times[0]:.1f} s**, and **{times[1]:.1f} s** when they are known "
           f"(limit: {MAX_BULK_SECONDS}).", flush=True)
     return max(times) < MAX_BULK_SECONDS
