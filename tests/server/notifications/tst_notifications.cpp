@@ -150,12 +150,15 @@ void TestNotifications::aFailureIsTriedAgain()
         receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
     setChannels(fixture, hookAt(receiver));
+    QString fault;
     QByteArray before = fixture.value("SELECT now()").toLatin1();
     (void)fixture.submitPatch();
     for (int attempt = 1; attempt <= 3; ++attempt) {
-        QTRY_COMPARE(fixture.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
-                                   QByteArray::number(attempt)),
-                     1);
+        // A running attempt still shows the fault of the one before.
+        const QByteArray lastFault = "SELECT fault FROM notification_outbox";
+        QTRY_VERIFY(fixture.value(lastFault) != fault);
+        fault = fixture.value(lastFault);
+        QCOMPARE(fixture.value("SELECT attempts FROM notification_outbox").toInt(), attempt);
         // Without hurry(), the next attempt is at least 5 s after the last one.
         QVERIFY(
             fixture.count("notification_outbox WHERE due_at - interval '4 s' > '" + before + "'"));
