@@ -228,11 +228,14 @@ void TestServerTraces::bodiesAreWiped()
         for (char &each : masked)
             each = static_cast<char>(each ^ test::memoryMask);
         int copies = -1;
+        // Well before the server closes idle connections, which would wipe their buffers too.
         QVERIFY2(
-            test::waitUntil([&] {
-                copies = test::copiesInMemory(masked, m_fixture->serverPid());
-                return copies == 0;
-            }),
+            QTest::qWaitFor(
+                [&] {
+                    copies = test::copiesInMemory(masked, m_fixture->serverPid());
+                    return copies == 0;
+                },
+                20'000),
             qPrintable(u"%1 copies of %2"_s.arg(copies).arg(QString::fromLatin1(value.first(12)))));
     }
 }

@@ -32,6 +32,8 @@ constexpr kms::CallTimes quick{
     .oneTry = 300ms, .deadline = 700ms, .firstPause = 10ms, .rest = 300ms};
 constexpr kms::CallTimes unhurried{
     .oneTry = deadlineTime, .deadline = deadlineTime, .firstPause = 10ms, .rest = 300ms};
+/// The token file is also read every 15 s, which would be too late for these tokens.
+constexpr int beforeThePollMs = 12'000;
 
 } // namespace
 
@@ -233,7 +235,7 @@ void TestVaultTransitKms::newTokenIsRenewedInItsTime()
     vault.setToken("s.second");
     writeFile(dir.path(), u"token"_s, "s.second\n");
     QVERIFY(kms.generateDataKey());
-    QTRY_VERIFY(vault.calls("/v1/auth/token/renew-self") >= 3);
+    QTRY_VERIFY_WITH_TIMEOUT(vault.calls("/v1/auth/token/renew-self") >= 3, beforeThePollMs);
 }
 
 void TestVaultTransitKms::tokenThatCannotBeRenewedIsFollowedByAnother()
@@ -251,7 +253,7 @@ void TestVaultTransitKms::tokenThatCannotBeRenewedIsFollowedByAnother()
     vault.setToken("s.second");
     // The file is read again before the old token expires, without any call to the KMS. The new
     // token is renewed.
-    QTRY_VERIFY(vault.calls("/v1/auth/token/renew-self") >= 2);
+    QTRY_VERIFY_WITH_TIMEOUT(vault.calls("/v1/auth/token/renew-self") >= 2, beforeThePollMs);
     QVERIFY(kms.generateDataKey());
     QCOMPARE(vault.calls("/v1/transit/datakey/plaintext/broker"), 1);
 }

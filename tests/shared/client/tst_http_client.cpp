@@ -141,16 +141,15 @@ private Q_SLOTS:
 
     void aSilentServerIsLeftInTime()
     {
+        // With its default timeout, the client would get this response.
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.delay = 20s}; });
         HttpClient client({});
         HttpRequest request = requestTo(server);
         request.timeout = 200ms;
-        const QDeadlineTimer deadline(test::deadlineMs);
         const auto answer = exchange(client, request);
         QVERIFY(!answer.has_value());
         QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
-        QVERIFY(!deadline.hasExpired());
     }
 
     void aCutConnectionIsNoAnswer()
