@@ -1944,6 +1944,92 @@ CREATE VIEW held_roles AS
    FROM user_roles
   WHERE ((user_roles.ends_at IS NULL) OR (user_roles.ends_at > statement_timestamp()));
 
+CREATE TABLE scim_groups (
+    id uuid NOT NULL,
+    display_name text NOT NULL,
+    external_id text,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT scim_groups_display_name_check CHECK ((display_name <> ''::text)),
+    CONSTRAINT scim_groups_external_id_check CHECK ((external_id <> ''::text))
+);
+
+CREATE TABLE scim_members (
+    group_id uuid NOT NULL,
+    scim_user_id uuid NOT NULL,
+    is_suspended boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE scim_users (
+    id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    external_id text,
+    user_name text NOT NULL,
+    display_name text DEFAULT ''::text NOT NULL,
+    given_name text DEFAULT ''::text NOT NULL,
+    family_name text DEFAULT ''::text NOT NULL,
+    formatted_name text DEFAULT ''::text NOT NULL,
+    email text DEFAULT ''::text NOT NULL,
+    active boolean NOT NULL,
+    has_disabled boolean DEFAULT false NOT NULL,
+    is_deleted boolean DEFAULT false NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT scim_users_external_id_check CHECK ((external_id <> ''::text)),
+    CONSTRAINT scim_users_user_name_check CHECK ((user_name <> ''::text))
+);
+
+CREATE TABLE user_identities (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    user_id uuid NOT NULL,
+    issuer text NOT NULL,
+    subject text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    groups jsonb,
+    external_id text,
+    CONSTRAINT user_identities_external_id_check CHECK ((external_id <> ''::text)),
+    CONSTRAINT user_identities_groups_check CHECK (((groups IS NULL) OR (jsonb_typeof(groups) = 'array'::text))),
+    CONSTRAINT user_identities_issuer_check CHECK ((issuer <> ''::text)),
+    CONSTRAINT user_identities_subject_check CHECK ((subject <> ''::text))
+);
+
+-- The identity provider's groups of each user, from the last login and from SCIM. A SCIM group counts by its external ID, because
+-- its owners could give the group the name of another group. Only a group without that ID counts by its name. A suspended
+-- membership does not count.
+-- Last changed in 0125_sources_of_roles.sql.
+CREATE VIEW user_groups AS
+ SELECT i.user_id,
+    named.group_name
+   FROM (user_identities i
+     CROSS JOIN LATERAL jsonb_array_elements_text(i.groups) named(group_name))
+UNION
+ SELECT u.user_id,
+    COALESCE(g.external_id, g.display_name) AS group_name
+   FROM ((scim_members m
+     JOIN scim_users u ON ((u.id = m.scim_user_id)))
+     JOIN scim_groups g ON ((g.id = m.group_id)))
+  WHERE (NOT m.is_suspended);
+
+-- Who holds which role, where, until when, and from which source. `from_groups` has the user's groups that give the role in this
+-- scope. `from_group` only says that nobody has granted it directly. A direct grant can have groups, too, and the last administrator
+-- keeps a grant without any. A grant with an end has no groups, because theirs is a row of its own.
+-- Last changed in 0125_sources_of_roles.sql.
+CREATE VIEW grant_sources AS
+ SELECT g.id,
+    g.user_id,
+    g.role_id,
+    g.scope,
+    g.granted_by,
+    g.granted_at,
+    g.from_group,
+    g.ends_at,
+    to_jsonb(ARRAY( SELECT given.group_name
+           FROM (group_roles given
+             JOIN user_groups i USING (group_name))
+          WHERE ((g.ends_at IS NULL) AND (i.user_id = g.user_id) AND (given.role_id = g.role_id) AND (given.scope = g.scope))
+          ORDER BY given.group_name)) AS from_groups
+   FROM held_roles g;
+
 CREATE TABLE invitations (
     id uuid NOT NULL,
     email text NOT NULL,
@@ -1978,7 +2064,8 @@ CREATE UNLOGGED TABLE login_codes (
     proven_at timestamp with time zone,
     provider_session text,
     external_id text,
-    refresh_token bytea
+    refresh_token bytea,
+    has_groups_claim boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE login_counters (
@@ -2182,21 +2269,6 @@ CREATE TABLE schema_migrations (
     applied_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
-CREATE TABLE scim_groups (
-    id uuid NOT NULL,
-    display_name text NOT NULL,
-    external_id text,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    CONSTRAINT scim_groups_display_name_check CHECK ((display_name <> ''::text)),
-    CONSTRAINT scim_groups_external_id_check CHECK ((external_id <> ''::text))
-);
-
-CREATE TABLE scim_members (
-    group_id uuid NOT NULL,
-    scim_user_id uuid NOT NULL
-);
-
 CREATE TABLE scim_tokens (
     id uuid NOT NULL,
     name text NOT NULL,
@@ -2205,25 +2277,6 @@ CREATE TABLE scim_tokens (
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     last_used_at timestamp with time zone,
     revoked_at timestamp with time zone
-);
-
-CREATE TABLE scim_users (
-    id uuid NOT NULL,
-    user_id uuid NOT NULL,
-    external_id text,
-    user_name text NOT NULL,
-    display_name text DEFAULT ''::text NOT NULL,
-    given_name text DEFAULT ''::text NOT NULL,
-    family_name text DEFAULT ''::text NOT NULL,
-    formatted_name text DEFAULT ''::text NOT NULL,
-    email text DEFAULT ''::text NOT NULL,
-    active boolean NOT NULL,
-    has_disabled boolean DEFAULT false NOT NULL,
-    is_deleted boolean DEFAULT false NOT NULL,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    updated_at timestamp with time zone DEFAULT now() NOT NULL,
-    CONSTRAINT scim_users_external_id_check CHECK ((external_id <> ''::text)),
-    CONSTRAINT scim_users_user_name_check CHECK ((user_name <> ''::text))
 );
 
 CREATE TABLE secret_wraps (
@@ -2412,35 +2465,6 @@ CREATE TABLE unchanged_keys (
     key_names jsonb NOT NULL,
     CONSTRAINT unchanged_keys_key_names_check CHECK ((jsonb_typeof(key_names) = 'array'::text))
 );
-
-CREATE TABLE user_identities (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    user_id uuid NOT NULL,
-    issuer text NOT NULL,
-    subject text NOT NULL,
-    created_at timestamp with time zone DEFAULT now() NOT NULL,
-    groups jsonb,
-    external_id text,
-    CONSTRAINT user_identities_external_id_check CHECK ((external_id <> ''::text)),
-    CONSTRAINT user_identities_groups_check CHECK (((groups IS NULL) OR (jsonb_typeof(groups) = 'array'::text))),
-    CONSTRAINT user_identities_issuer_check CHECK ((issuer <> ''::text)),
-    CONSTRAINT user_identities_subject_check CHECK ((subject <> ''::text))
-);
-
--- The identity provider's groups of each user, from the last login and from SCIM. A SCIM group counts by its external ID, because
--- its owners could give the group the name of another group. Only a group without that ID counts by its name.
--- Last changed in 0047_scim_group_ids.sql.
-CREATE VIEW user_groups AS
- SELECT i.user_id,
-    named.group_name
-   FROM (user_identities i
-     CROSS JOIN LATERAL jsonb_array_elements_text(i.groups) named(group_name))
-UNION
- SELECT u.user_id,
-    COALESCE(g.external_id, g.display_name) AS group_name
-   FROM ((scim_members m
-     JOIN scim_users u ON ((u.id = m.scim_user_id)))
-     JOIN scim_groups g ON ((g.id = m.group_id)));
 
 CREATE TABLE user_trusts (
     id uuid NOT NULL,

@@ -5,6 +5,7 @@
 #include "cli/inventory/stores.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/coverage.h"
+#include "shared/api/reports.h"
 #include "shared/api/store_names.h"
 #include "shared/api/trust.h"
 #include "shared/client/await.h"
@@ -254,6 +255,26 @@ void checkTrusts(Report &report, Session &session)
     }
 }
 
+/// Warns of accounts that can get around the identity provider.
+void checkAccounts(Report &report, Session &session)
+{
+    const QString what = u"accounts"_s;
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (me && !mayList(routes::accessReport, [&] { return me->value; })) {
+        report.pass(what, u"Not checked, because you may not read the access report"_s);
+        return;
+    }
+    const auto answer = session.tryGet(contract::pathOf(routes::accessReport),
+                                       {{QString(api::onlyWarningsQuery), u"true"_s}});
+    if (!answer) {
+        if (!client::isMissingFeature(answer.error()))
+            report.warn(what, answer.error().toText());
+        return;
+    }
+    for (const QJsonValue &warning : answer->value[u"warnings"].toArray())
+        report.warn(what, warning.toString());
+}
+
 void checkStores(Report &report, Session &session)
 {
     const auto stores = fetchToCheck<api::Store>(report, session, u"stores"_s, routes::stores);
@@ -382,6 +403,7 @@ int doctor(Session &session, const Invocation &)
     checkMetrics(report, ask(session, http, routes::metrics));
     if (session.hasLogin()) {
         checkAgents(report, session);
+        checkAccounts(report, session);
         checkTrusts(report, session);
         checkCoverage(report, session);
     } else {

@@ -1,3 +1,4 @@
+#include "cli/core/access_notice.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
@@ -6,6 +7,7 @@
 #include "shared/api/typed_input.h"
 #include "shared/client/user_api.h"
 #include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -14,6 +16,7 @@
 
 #include <QDeadlineTimer>
 #include <QJsonArray>
+#include <QJsonDocument>
 
 namespace sb::cli {
 
@@ -112,13 +115,64 @@ int exitCodeOfMails(const std::vector<NewInvitation> &made)
     return exit_codes::unavailable;
 }
 
+struct InviteesRole
+{
+    std::optional<QUuid> id = {};
+    /// Set if the user has taken the scope that the server proposed.
+    QJsonObject scope = {};
+    QStringList shownWarnings = {};
+};
+
+InviteesRole confirmInviteesRole(Session &session, const Invocation &given)
+{
+    if (!given.has(inviteesRoleOption))
+        return {};
+    const QString id = lookUpId(session, roleRoutes, given.value(inviteesRoleOption));
+    // The accounts do not exist yet. A group without roles stands in for them in the dry run.
+    QJsonObject grant{{u"group_name"_s, core::toText(QUuid::createUuid())}, {u"role_id"_s, id}};
+    const QStringList shown =
+        confirmGrant(session, given, contract::pathOf(contract::routes::groupRoles), grant);
+    return {.id = QUuid(id), .scope = grant.value(u"scope").toObject(), .shownWarnings = shown};
+}
+
+/// An invitation cannot have a scope, so a role with one is granted afterwards. Returns false after
+/// printing an error. The command then still shows the link.
+bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitation &invitation)
+{
+    if (role.scope.isEmpty()) {
+        tellOfAccess(session, invitation.source, role.shownWarnings);
+        return true;
+    }
+    if (invitation.userId.isNull()) {
+        printError(harmless(
+            u"“%1” has not got the role, because roles come from the groups of your identity provider."_s
+                .arg(invitation.email)));
+        return false;
+    }
+    const QJsonObject grant{{u"user_id"_s, core::toText(invitation.userId)},
+                            {u"role_id"_s, core::toText(role.id.value())},
+                            {u"scope"_s, role.scope}};
+    const auto made = session.tryPost(contract::pathOf(contract::routes::userRoles),
+                                      QJsonDocument(grant).toJson(), client::makeIdempotencyKey());
+    if (!made) {
+        (void)session.complain(made.error());
+        return false;
+    }
+    printNote(harmless(tellOfAccess(session, made->value.toObject(), role.shownWarnings)));
+    auto now = session.tryCall(client::UserApi(session.api()).invitation, invitation.id);
+    if (now)
+        invitation = std::move(*now);
+    else
+        (void)session.complain(now.error());
+    return now.has_value();
+}
+
 int inviteUsers(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const client::UserApi users(session.api());
-    std::optional<QUuid> roleId;
-    if (given.has(inviteesRoleOption))
-        roleId = QUuid(lookUpId(session, roleRoutes, given.value(inviteesRoleOption)));
+    const InviteesRole role = confirmInviteesRole(session, given);
+    const auto roleId = role.scope.isEmpty() ? role.id : std::nullopt;
     std::vector<NewInvitation> made;
     QStringList refused;
     int exitCode = exit_codes::done;
@@ -140,11 +194,15 @@ int inviteUsers(Session &session, const Invocation &given)
         }
         refused.append(core::quoted(address));
     }
+    for (NewInvitation &each : made) {
+        if (!settleInviteesRole(session, role, each.invitation))
+            exitCode = exit_codes::refused;
+    }
     awaitMails(session, users, made);
     showInvitations(session, made);
     const int ofMails = exitCodeOfMails(made);
     if (refused.isEmpty())
-        return ofMails;
+        return exitCode == exit_codes::done ? ofMails : exitCode;
     printError(harmless(u"Not invited: %1."_s.arg(refused.join(u", "_s))));
     return exitCode;
 }
@@ -163,7 +221,8 @@ std::vector<Command> invitationCommands()
          .positionals = {inviteeArgument},
          .repeatsLast = true,
          .options = {{inviteesRoleOption, u"ROLE"_s,
-                      u"Role that the people get, without a scope (default: none)"_s}},
+                      u"Role that the people get, without a scope (default: none)"_s},
+                     {u"--yes"_s, {}, u"Ask no question if the role is meant for one folder"_s}},
          .help = u"Invite people by mail\n\nEach person gets an account and a link, at "
                  u"which they set a password. It works once, for 3 days. Without a mail server, "
                  u"this command shows the links. Inviting somebody again replaces an unused "

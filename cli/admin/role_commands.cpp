@@ -1,3 +1,4 @@
+#include "cli/core/access_notice.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/effect_notice.h"
 #include "cli/core/member_options.h"
@@ -94,10 +95,13 @@ int setPermissions(Session &session, const Invocation &given)
     const auto role = findRole(session, given);
     JsonWriter json;
     json.beginObject().field(u"permissions", permissions).endObject();
-    session.send("PUT"_ba, contract::pathOf(routes::rolePermissions, {role}), json.take());
-    return reportChange(session,
-                        u"Set the permissions of role “%1”."_s.arg(given.argument(roleName)), role,
-                        u"set"_s);
+    const QString said =
+        sendChange(session,
+                   {.method = "PUT",
+                    .path = contract::pathOf(routes::rolePermissions, {role}),
+                    .body = json.take()},
+                   u"Set the permissions of role “%1”."_s.arg(given.argument(roleName)));
+    return reportChange(session, said, role, u"set"_s);
 }
 
 void writeGrantEnd(JsonWriter &json, const Session &session, const QString &until)
@@ -127,11 +131,14 @@ int addGrant(Session &session, const Invocation &given)
                                   ? fetchAll(session, contract::pathOf(routes::userRolesOf, {user}))
                                   : QJsonArray();
     const QString path = contract::pathOf(routes::userRoles);
-    const QByteArray body = json.take();
-    const QStringList shown =
-        confirmEffect(session, given, "POST"_ba, path, QJsonDocument::fromJson(body).object());
-    const auto made = session.post(path, body, client::makeIdempotencyKey());
+    QJsonObject body = QJsonDocument::fromJson(json.take()).object();
+    QStringList shown = confirmGrant(session, given, path, body);
+    const auto made = session.post(path, QJsonDocument(body).toJson(QJsonDocument::Compact),
+                                   client::makeIdempotencyKey());
     warnOfChange(made.value.toObject(), shown);
+    for (const QJsonValue &warning : made.value[u"warnings"].toArray())
+        shown.append(warning[u"detail"].toString());
+    const QString result = tellOfAccess(session, made.value.toObject(), shown);
     const auto end = core::timestampFromText(made.value["ends_at"_L1].toString());
     if (end && !given.has(u"--until"_s))
         printNote(u"The grant keeps its end. To remove it, add --until never."_s);
@@ -143,12 +150,7 @@ int addGrant(Session &session, const Invocation &given)
     if (end && std::any_of(before.begin(), before.end(), wasEndless))
         printError(
             u"Warning: This grant had no end before. To restore that, give it again with --until never."_s);
-    return reportCreation(session,
-                          u"“%1” now holds the role “%2”%3%4."_s.arg(
-                              given.argument(holderName), given.argument(roleName),
-                              pairs.isEmpty() ? QString() : u" in this scope"_s,
-                              end ? u" until "_s + api::grantEndText(*end) : QString()),
-                          made.value,
+    return reportCreation(session, result.isEmpty() ? u"Saved the grant."_s : result, made.value,
                           {{u"id"_s, u"id"_s},
                            {u"user"_s, u"user_id"_s},
                            {u"role"_s, u"role_id"_s},
@@ -179,7 +181,7 @@ QString findGrant(Session &session, const Invocation &given)
     if (found.isEmpty())
         stop(u"“%1” does not hold the role “%2”."_s.arg(harmless(first), roleText),
              exit_codes::notFound);
-    stop(u"“%1” holds the role “%2” with %3 scopes. Use one of these IDs: %4"_s.arg(
+    stop(u"“%1” has %3 grants of the role “%2”. Use one of these IDs: %4"_s.arg(
         harmless(first), roleText, QString::number(found.size()), found.join(u", "_s)));
 }
 
@@ -187,13 +189,10 @@ int removeGrant(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const auto grant = findGrant(session, given);
-    session.send("DELETE"_ba, contract::pathOf(routes::userRole, {grant}));
-    const QString role = given.argument(roleName);
-    return reportChange(session,
-                        role.isEmpty() ? u"Removed the grant."_s
-                                       : u"“%1” no longer holds the role “%2”."_s.arg(
-                                             given.argument(holderName), role),
-                        grant, u"removed"_s);
+    const QString said = sendChange(
+        session, {.method = "DELETE", .path = contract::pathOf(routes::userRole, {grant})},
+        u"Removed the grant."_s);
+    return reportChange(session, said, grant, u"removed"_s);
 }
 
 Command grantListCommand(const Subject &role)
@@ -201,6 +200,8 @@ Command grantListCommand(const Subject &role)
     std::vector<Column> grantColumns = listColumnsOf<api::UserRole>(
         {u"id", u"user_id", u"role_id", u"granted_at", u"granted_by", u"scope"});
     grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
+    grantColumns.push_back({u"GROUPS"_s, u"from_groups"_s, Shown::AtTerminal});
+    grantColumns.push_back({u"ENABLED"_s, u"user_enabled"_s, Shown::AtTerminal});
     return listing(
         {.word = u"grant"_s, .routes = grantRoutes}, u"List who holds which role, oldest first"_s,
         grantColumns,
@@ -260,18 +261,19 @@ std::vector<Command> roleCommands()
         grantListCommand(role),
         {.words = {u"grant"_s, u"add"_s},
          .positionals = {holderName, roleName},
-         .options = withEffectOption(
+         .options =
              {{.name = u"--scope"_s,
                .valueName = u"KEY=VALUE"_s,
                .help = u"Limit the role to requests with this value (default: everywhere)"_s,
                .isRepeatable = true,
                .keys = scopeKeys()},
               {u"--until"_s, u"TIME"_s,
-               u"Last day by your clock, such as 2027-01-10, or a time, a duration such as 14d, or never"_s}}),
+               u"Last day by your clock, such as 2027-01-10, or a time, a duration such as 14d, or never"_s},
+              {u"--yes"_s, {}, u"Ask no question if the scope looks wrong"_s}},
          .help =
              u"Give a role to a user\n\nKeys of --scope: %1. Without kv_mount, a scope covers "
              "the default mount, and other mounts only if it names the project or environment "
-             "whose targets they are in.\n\nTo move the end of a grant, give it again with another --until. Without --until, a new grant has no end, and an existing one keeps its end."_s
+             "whose targets they are in.\n\nTo move the end of a grant, give it again with the same --scope and another --until. A grant with another scope is a second grant, and the two add up. Without --until, a new grant has no end, and an existing one keeps its end."_s
                  .arg(scopeKeys().join(u", "_s)),
          .examples = {u"sbctl grant add ada@example.org approver"_s,
                       u"sbctl grant add ada@example.org approver --until 14d"_s,
@@ -281,8 +283,9 @@ std::vector<Command> roleCommands()
         {.words = {u"grant"_s, u"remove"_s},
          .positionals = {holderName},
          .optionalPositionals = {roleName},
-         .help = u"Take a role away from a user\n\nIf the user holds the role with several scopes, "
-                 u"give the ID from “sbctl grant list” instead of the user and the role."_s,
+         .help =
+             u"Take a role away from a user\n\nIf the user holds the role with several scopes, "
+             u"give the ID from “sbctl grant list” instead of the user and the role. The user keeps a role that a group gives, too, and the command warns of that."_s,
          .examples = {u"sbctl grant remove ada@example.org approver"_s,
                       u"sbctl grant remove 9b2f6a31"_s},
          .run = removeGrant},

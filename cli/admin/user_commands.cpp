@@ -1,3 +1,4 @@
+#include "cli/core/access_notice.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
 #include "cli/core/object_columns.h"
@@ -120,8 +121,12 @@ int disableUser(Session &session, const Invocation &given)
     const QString id = lookUpUser(session, name);
     // Now, because callers who disable themselves lose their login.
     const QJsonValue me = session.get(contract::pathOf(routes::me)).value;
-    session.send("PUT"_ba, contract::pathOf(routes::userEnabled, {id}), R"({"enabled":false})"_ba);
-    reportChange(session, u"Disabled user “%1”."_s.arg(name), id, u"disabled"_s);
+    const QString said = sendChange(session,
+                                    {.method = "PUT",
+                                     .path = contract::pathOf(routes::userEnabled, {id}),
+                                     .body = R"({"enabled":false})"_ba},
+                                    u"Disabled user “%1”."_s.arg(name));
+    reportChange(session, said, id, u"disabled"_s);
     const QString advice = knownValuesAdvice(session, id, name, me[u"permissions"].toArray());
     if (!advice.isEmpty())
         printNote(harmless(advice));
@@ -209,13 +214,16 @@ std::vector<Command> userCommands()
                   .said = u"Linked “%1” to the identity “%2”."_s,
                   .member = u"subject"_s,
                   .sample = u"248289761001"_s}),
-        changing(user, {.word = u"unlink"_s,
-                        .help = u"Remove the link to the identity provider\n\nThis ends all logins "
-                                u"of the user."_s,
-                        .method = "DELETE",
-                        .route = routes::userIdentity,
-                        .result = u"unlinked"_s,
-                        .said = u"Unlinked “%1” from the identity provider."_s}),
+        changing(
+            user,
+            {.word = u"unlink"_s,
+             .help =
+                 u"Remove the link to the identity provider\n\nThis ends all logins "
+                 u"of the user. It does not keep out a user whom SCIM has reported: that user keeps the roles of SCIM's groups, and the next login links the account again. For that, use “sbctl user disable”."_s,
+             .method = "DELETE",
+             .route = routes::userIdentity,
+             .result = u"unlinked"_s,
+             .said = u"Unlinked “%1” from the identity provider."_s}),
     };
 }
 

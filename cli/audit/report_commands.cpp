@@ -75,9 +75,11 @@ template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool 
 {
     const bool isTerminal = terminalWidth().has_value();
     QStringList members = reportMembers<Row>();
-    // Scripts know the columns of version 0.4.0, which end before the name of the secret.
+    // Scripts know the columns of version 0.4.0, which end before these members.
     if constexpr (std::is_same_v<Row, api::RequestReportRow>)
         members.resize(members.indexOf("secret_name"_L1));
+    if constexpr (std::is_same_v<Row, api::AccessReportRow>)
+        members.resize(members.indexOf("password_keeps_role"_L1));
     QByteArray text = isFirst ? codec::csvHeading(members) : QByteArray();
     for (const Row &row : rows) {
         QStringList cells = reportCells(row).first(members.size());
@@ -257,6 +259,7 @@ void printReportPages(Session &session, const Invocation &given, const char *rou
 {
     ReportSpool spool;
     QString archiveNote;
+    QStringList notes;
     bool isFirst = true;
     client::DocumentResponse answer = fetchReportPage(session, route, query, {});
     const auto keep = [&] {
@@ -273,12 +276,17 @@ void printReportPages(Session &session, const Invocation &given, const char *rou
         if (look)
             look(page);
         archiveNote = page.archiveNote;
+        notes += page.groups;
+        for (const QString &warning : page.warnings)
+            notes.append(u"Warning: "_s + warning);
         isFirst = false;
     };
     while (!answer.nextCursor.isEmpty())
         answer = fetchReportPage(session, route, query, answer.nextCursor, keep);
     keep();
     spool.print();
+    for (const QString &note : std::as_const(notes))
+        printNote(harmless(note));
     if (!archiveNote.isEmpty())
         printNote(harmless(archiveNote));
 }

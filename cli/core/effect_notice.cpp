@@ -15,10 +15,11 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-std::optional<api::Effect> effectOfCall(Session &session, const QJsonObject &call)
+api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
+                      const QJsonObject &body)
 {
+    const QJsonObject call{
+        {u"method"_s, QString::fromLatin1(method)}, {u"path"_s, path}, {u"body"_s, body}};
     const client::ApiCall trial{
         .method = "POST"_ba,
         .path = contract::pathOf(contract::routes::dryRun),
@@ -30,14 +31,12 @@ std::optional<api::Effect> effectOfCall(Session &session, const QJsonObject &cal
         });
     // An older server has no dry run, or none of this call.
     if (!answer && (answer.error().status == 404 || answer.error().status == 422))
-        return std::nullopt;
+        return {};
     const auto tried = session.orStop(std::move(answer));
     if (!tried.document)
-        return std::nullopt;
-    return orStop(api::objectFrom<api::DryRun>(tried.document->root()), exit_codes::refused).effect;
+        return {};
+    return orStop(api::objectFrom<api::DryRun>(tried.document->root()), exit_codes::refused);
 }
-
-} // namespace
 
 std::vector<Option> withEffectOption(std::vector<Option> options)
 {
@@ -51,19 +50,20 @@ QStringList confirmEffect(Session &session, const Invocation &given, const QByte
 {
     if (!canAsk() || given.has(u"--yes"_s))
         return {};
-    const auto effect = effectOfCall(
-        session,
-        {{u"method"_s, QString::fromLatin1(method)}, {u"path"_s, path}, {u"body"_s, body}});
-    if (!effect)
-        return {};
+    return confirmTrial(tryChange(session, method, path, body), false);
+}
+
+QStringList confirmTrial(const api::DryRun &trial, bool hasWarned)
+{
+    const api::Effect effect = trial.effect.value_or(api::Effect());
     QStringList shown;
-    for (const api::PathCheck &check : effect->paths)
+    for (const api::PathCheck &check : effect.paths)
         shown.append(check.text);
-    shown += effect->lines;
+    shown += effect.lines;
     for (const QString &line : std::as_const(shown))
         printError(harmless(line));
-    const bool isDoubtful =
-        effect->isWeaker || std::ranges::any_of(effect->paths, &api::PathCheck::isMistake);
+    const bool isDoubtful = hasWarned || effect.isWeaker ||
+                            std::ranges::any_of(effect.paths, &api::PathCheck::isMistake);
     if (isDoubtful && !askYesNo(u"Make this change?"_s, Usual::No))
         stop(u"Nothing was changed."_s, exit_codes::refused);
     return shown;

@@ -3,6 +3,7 @@
 
 #include "cli/core/command_table.h"
 #include "cli/core/session.h"
+#include "shared/api/dry_run.h"
 #include "shared/api/effect.h"
 
 #include <QJsonObject>
@@ -17,6 +18,11 @@ namespace sb::cli {
 /// sentences that it has shown.
 QStringList confirmEffect(Session &session, const Invocation &given, const QByteArray &method,
                           const QString &path, const QJsonObject &body = {});
+/// The two halves of confirmEffect. The dry run is empty if the server cannot try the call. With
+/// `hasWarned`, the user is asked in any case.
+[[nodiscard]] api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
+                                    const QJsonObject &body);
+QStringList confirmTrial(const api::DryRun &trial, bool hasWarned);
 
 /// Prints on standard error what gets weaker, the grants that gain secrets, and the paths that
 /// cover nothing, except for the sentences in `shown`. The server tells of dead paths in its

@@ -1,5 +1,6 @@
 #include "cli/core/object_commands.h"
 
+#include "cli/core/access_notice.h"
 #include "cli/core/effect_notice.h"
 #include "cli/core/listing.h"
 #include "cli/core/report.h"
@@ -225,13 +226,15 @@ Command changing(const Subject &subject, const Change &change)
                 const QString id = idIn(session, subject, given);
                 if (!change.member.isEmpty())
                     body.insert(change.member, given.argument(change.member));
-                session.send(change.method, contract::pathOf(change.route, {id}), bodyOf(body));
                 const QString name = given.argument(subject.argument);
-                return reportChange(session,
-                                    change.member.isEmpty()
-                                        ? said.arg(name)
-                                        : said.arg(name, given.argument(change.member)),
-                                    id, change.result);
+                const QString sentence = sendChange(
+                    session,
+                    {.method = change.method,
+                     .path = contract::pathOf(change.route, {id}),
+                     .body = bodyOf(body)},
+                    said.contains("%2"_L1) ? said.arg(name, given.argument(change.member))
+                                           : said.arg(name));
+                return reportChange(session, sentence, id, change.result);
             }};
 }
 

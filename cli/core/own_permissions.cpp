@@ -25,6 +25,7 @@ QString permissionFor(QLatin1StringView route)
         {QLatin1StringView(routes::agents), permissions::agentList},
         {QLatin1StringView(routes::stores), permissions::agentList},
         {QLatin1StringView(routes::jobs), permissions::agentList},
+        {QLatin1StringView(routes::accessReport), permissions::auditRead},
         {QLatin1StringView(routes::auditActors), permissions::auditRead},
         {QLatin1StringView(routes::secrets), permissions::secretList}};
     const auto found = needed.find(route);

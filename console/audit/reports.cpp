@@ -39,8 +39,27 @@ QString reportedFactor(const AccessReportRow &row)
 
 QString grantOriginText(const AccessReportRow &row)
 {
-    return row.fromGroups.isEmpty() ? row.grantedBy
-                                    : tr("Group %1").arg(row.fromGroups.join(u", "_s));
+    if (row.fromGroups.isEmpty())
+        return row.grantedBy;
+    const QString groups = row.fromGroups.join(u", "_s);
+    return row.grantedBy.isEmpty() || row.grantedBy == "system"_L1
+               ? tr("Group %1").arg(groups)
+               : tr("%1 and group %2").arg(row.grantedBy, groups);
+}
+
+/// The table must keep its room, so only the first groups are named.
+template <typename Row> QString notesOfReport(const api::Report<Row> &report)
+{
+    constexpr qsizetype most = 3;
+    QStringList lines;
+    for (const QString &sentence : report.warnings + report.groups.mid(0, most))
+        lines.append(oneLine(sentence));
+    if (report.groups.size() > most)
+        lines.append(
+            tr("“sbctl report access” names all %1 roles of groups.").arg(report.groups.size()));
+    if (!report.archiveNote.isEmpty())
+        lines.append(report.archiveNote);
+    return lines.join(u'\n');
 }
 
 Story reportStory(const QString &title, const QString &line, const std::vector<Fact> &facts)
@@ -152,10 +171,12 @@ protected:
                                      const client::PeopleCallback<client::Page<Row>> &done) {
             const client::ReportApi reports(this->session().apis().people);
             (reports.*method)(query(), page, caller,
-                              [this, done](client::ApiResult<api::Report<Row>> report) {
+                              [this, done, isFirst = page.cursor.isEmpty()](
+                                  client::ApiResult<api::Report<Row>> report) {
                                   if (!report)
                                       return done(client::apiFailure(report));
-                                  m_archiveNote = report->archiveNote;
+                                  if (isFirst)
+                                      m_notes = notesOfReport(*report);
                                   showNote();
                                   done(client::Page<Row>{.items = std::move(report->items),
                                                          .nextCursor = report->nextCursor});
@@ -211,8 +232,8 @@ private:
     {
         if (!problem().isEmpty())
             m_note->show(Tone::Bad, tr("%1 This filter is not used.").arg(problem()));
-        else if (!m_archiveNote.isEmpty())
-            m_note->show(Tone::Info, m_archiveNote);
+        else if (!m_notes.isEmpty())
+            m_note->show(Tone::Info, m_notes);
         else
             m_note->hide();
     }
@@ -221,7 +242,7 @@ private:
     QHBoxLayout *m_filters = new QHBoxLayout;
     Banner *m_note;
     ChoiceField *m_project;
-    QString m_archiveNote;
+    QString m_notes;
     bool m_isLoaded = false;
 };
 

@@ -43,6 +43,21 @@ Outlook unknownOutlook(const QString &why)
             .isUnknown = true};
 }
 
+void addAccessWarnings(Outlook &outlook, const QJsonValue &access)
+{
+    for (const QJsonValue &warning : access[u"warnings"].toArray()) {
+        outlook.lines.append(oneLine(warning.toString()));
+        if (outlook.tone == Tone::Info)
+            outlook.tone = Tone::Warning;
+    }
+    const QJsonObject meant = access[u"probable_scope"].toObject();
+    if (meant.isEmpty())
+        return;
+    api::Scope &correction = outlook.mistake.emplace().correction;
+    for (auto limit = meant.begin(); limit != meant.end(); ++limit)
+        correction[limit.key()] = limit.value().toString();
+}
+
 Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t calls)
 {
     // Older servers have no dry run.
@@ -60,7 +75,10 @@ Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t call
         if (answer.status >= 400)
             return unknownOutlook(oneLine(answer.body.value(u"detail").toString()));
     }
-    return run->effect ? outlookOf(*run->effect) : Outlook();
+    Outlook outlook = run->effect ? outlookOf(*run->effect) : Outlook();
+    for (const api::DryRunResponse &answer : run->answers)
+        addAccessWarnings(outlook, answer.body.value(u"access"));
+    return outlook;
 }
 
 /// The server makes one dry run at a time for a user, and may still work on that of a closed form.

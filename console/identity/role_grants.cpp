@@ -3,6 +3,7 @@
 #include "console/forms/name_field.h"
 #include "console/forms/record_form.h"
 #include "console/identity/people.h"
+#include "console/pages/access_notice.h"
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"
 #include "shared/api/grant_end.h"
@@ -32,6 +33,12 @@ QString granterText(const QString &granter, const NameOf &nameOf)
     return id ? nameOf(*id) : text;
 }
 
+/// Empty if no group gives the role, or if the reader may not see the groups.
+QString givingGroups(const UserRole &grant)
+{
+    return grant.source.value(u"from_groups").toVariant().toStringList().join(u", "_s);
+}
+
 std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
 {
     return {
@@ -50,8 +57,11 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
          .title = tr("Granted by"),
          .text =
              [&names](const UserRole &row) {
-                 return row.fromGroup ? tr("a group")
-                                      : granterText(row.grantedBy, std::cref(names));
+                 const QString groups = givingGroups(row);
+                 if (row.fromGroup)
+                     return groups.isEmpty() ? tr("a group") : tr("group %1").arg(groups);
+                 const QString granter = granterText(row.grantedBy, std::cref(names));
+                 return groups.isEmpty() ? granter : tr("%1 and group %2").arg(granter, groups);
              },
          .width = 200},
         timeColumn(u"granted"_s, tr("Granted"), 136, &UserRole::grantedAt)};
@@ -60,7 +70,10 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
 Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
-            .what = tr("%1 loses the role “%2” (%3) at once.")
+            .what = (givingGroups(grant).isEmpty()
+                         ? tr("%1 loses this grant of the role “%2” (%3) at once.")
+                         : tr("%1 keeps the role “%2” (%3), because a group gives it, too. Only "
+                              "the direct grant ends."))
                         .arg(oneLine(holderAddress(grant, names)),
                              oneLine(names.nameOf(grant.roleId)), grantPlace(grant.scope, names)),
             .action = tr("&Revoke role")};
@@ -136,15 +149,19 @@ QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirec
                         .placeholder = tr("2027-01-10, 14d or never"),
                         .whenEmpty = tr("Enter the last day, or “never”.")});
     form->tellEffect([](const UserRole &typed) { return RuleEffect{grantEndEffect(typed)}; });
-    return form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
+    return tellingAccess(
+        form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)}));
 }
 
 std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDirectory &names)
 {
     if (!session.may(model::permissions::userRoleEdit))
         return {};
-    // The next sign-in would restore what a group gives.
-    const auto isByHand = [](const UserRole &grant) { return !grant.fromGroup; };
+    // The next sign-in would restore what a group gives. The former last administrator has a grant
+    // from a group that no group gives.
+    const auto isRevocable = [](const UserRole &grant) {
+        return !grant.fromGroup || givingGroups(grant).isEmpty();
+    };
     return {
         {.name = u"setGrantEnd"_s,
          .text = tr("Set &end…"),
@@ -152,15 +169,16 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
          .dialog = [&](const UserRole &grant,
                        QWidget *parent) { return changeGrantEnd(session, grant, names, parent); },
          .notice = always(tr("The end was set.")),
-         .isPossible = isByHand},
-        {.name = u"revokeGrant"_s,
-         .text = tr("&Revoke…"),
-         .what = tr("The user loses the permissions at once"),
-         .question = [&](const UserRole &grant) { return revocation(grant, names); },
-         .call = callById(session, &BrokerApis::roles, &client::RoleApi::revoke),
-         .notice = always(tr("The role was revoked.")),
-         .isPossible = isByHand,
-         .isDangerous = true}};
+         .isPossible = isRevocable},
+        tellingAccess<UserRole>(
+            {.name = u"revokeGrant"_s,
+             .text = tr("&Revoke…"),
+             .what = tr("The user loses the permissions at once"),
+             .question = [&](const UserRole &grant) { return revocation(grant, names); },
+             .call = callById(session, &BrokerApis::roles, &client::RoleApi::revoke),
+             .notice = always(tr("The grant was removed.")),
+             .isPossible = isRevocable,
+             .isDangerous = true})};
 }
 
 } // namespace
@@ -193,6 +211,9 @@ QString grantPlace(const api::Scope &scope, const NameDirectory &names)
 
 QString grantTerm(const UserRole &grant)
 {
+    if (const QString groups = oneLine(givingGroups(grant)); !groups.isEmpty())
+        return (grant.fromGroup ? tr("from group %1") : tr("no end, also from group %1"))
+            .arg(groups);
     return grant.endsAt      ? tr("until %1").arg(api::grantEndText(*grant.endsAt))
            : grant.fromGroup ? tr("from a group")
                              : tr("no end");
@@ -219,12 +240,13 @@ std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const Gro
         return {};
     return {page.actionFor<GroupRole>(
         grant,
-        {.name = u"revokeGroupRole"_s,
-         .text = tr("Revoke…"),
-         .what = tr("The members of the group lose the permissions at once"),
-         .question = [&page](const GroupRole &role) { return revocation(role, page.names()); },
-         .call = callById(session, &BrokerApis::groupRoles, &client::GroupRoleApi::remove),
-         .notice = always(tr("The role was revoked."))})};
+        tellingAccess<GroupRole>(
+            {.name = u"revokeGroupRole"_s,
+             .text = tr("Revoke…"),
+             .what = tr("The members of the group lose the permissions at once"),
+             .question = [&page](const GroupRole &role) { return revocation(role, page.names()); },
+             .call = callById(session, &BrokerApis::groupRoles, &client::GroupRoleApi::remove),
+             .notice = always(tr("The grant was removed."))}))};
 }
 
 void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
@@ -395,7 +417,8 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
     whom->choose(user);
     if (!user.first.isNull())
         what->setFocus();
-    return form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
+    return tellingAccess(
+        form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)}));
 }
 
 QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
@@ -449,8 +472,8 @@ QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &rol
         [](GroupRole &typed, const api::PathCheck &mistake) {
             correctPlace(typed.scope, mistake);
         });
-    return form->start(
-        {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)});
+    return tellingAccess(form->start(
+        {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)}));
 }
 
 } // namespace sb::console

@@ -81,7 +81,8 @@ Section holderSection(Session &session, const Role &role, const Loaded<HolderPag
 Section groupSection(Session &session, const Role &role, RecordPageBase &page)
 {
     Section section{.name = u"groups"_s, .title = tr("Groups that have it")};
-    if (!holdsEverywhere(session, model::permissions::userEdit)) {
+    if (!holdsEverywhere(session, model::permissions::userEdit) &&
+        !holdsEverywhere(session, model::permissions::auditRead)) {
         section.text = tr("You may not see which groups have this role.");
         return section;
     }

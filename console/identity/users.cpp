@@ -4,6 +4,7 @@
 #include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
+#include "console/pages/access_notice.h"
 #include "console/pages/name_order.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
@@ -360,7 +361,7 @@ QDialog *userDisabling(const PageContext &context, const User &user, QWidget *pa
         callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
     auto *dialog = new ConfirmDialog(question, std::bind_front(disable, user), parent);
     dialog->addNote(*knownValuesNote(context, user, dialog));
-    return dialog;
+    return tellingAccess(dialog);
 }
 
 QString userChange(const User &user)
@@ -461,13 +462,14 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                      .notice = about(tr("The role was granted to %1.")),
                      .isShown = [=](const User &user) { return mayGrant && user.enabled; },
                      .place = ActionPlace::Main},
-                    {.name = u"enableUser"_s,
-                     .text = tr("E&nable…"),
-                     .what = tr("Allows the user to sign in again"),
-                     .question = userEnabling,
-                     .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
-                     .notice = about(tr("%1 was enabled.")),
-                     .isShown = [](const User &user) { return !user.enabled; }},
+                    tellingAccess<User>(
+                        {.name = u"enableUser"_s,
+                         .text = tr("E&nable…"),
+                         .what = tr("Allows the user to sign in again"),
+                         .question = userEnabling,
+                         .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
+                         .notice = about(tr("%1 was enabled.")),
+                         .isShown = [](const User &user) { return !user.enabled; }}),
                     {.name = u"disableUser"_s,
                      .text = tr("&Disable…"),
                      .what = tr("Signs the user out and revokes all API tokens"),

@@ -1,5 +1,6 @@
 #include "console/pages/object_page.h"
 
+#include "console/pages/access_notice.h"
 #include "shared/core/uuid_text.h"
 
 #include <QMenu>
@@ -155,9 +156,9 @@ void ObjectPage::openDialog(QDialog *dialog, const QString &notice)
             select(id);
             reload();
         });
-    connect(dialog, &QDialog::accepted, this, [this, notice] {
-        if (!notice.isEmpty())
-            tell({.text = notice});
+    connect(dialog, &QDialog::accepted, this, [this, dialog, notice] {
+        if (const QString text = withAccessOf(*dialog, notice); !text.isEmpty())
+            tell({.text = text});
         reload();
     });
     dialog->open();

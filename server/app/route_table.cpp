@@ -113,7 +113,7 @@ void addApiRoutes(handlers::Routes &routes, ServiceSet &set)
         addMetricsRoute(routes, set.metricsText);
     addOpenApiRoute(routes);
     addAuditRoutes(routes, set.auditQuery, set.unitOfWork, set.authentication);
-    addReportRoutes(routes, set.unitOfWork);
+    addReportRoutes(routes, set.unitOfWork, set.config.passwordLoginOnlyFor);
     addEventRoutes(routes, set.listenerParts, set.listeners);
     addIdentityRoutes(routes, set);
     addRequestRoutes(routes, set);

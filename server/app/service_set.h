@@ -66,6 +66,7 @@
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/coverage/coverage_query.h"
 #include "server/policies/policy_admin.h"
+#include "server/policies/policy_findings.h"
 #include "server/policies/protection/protection_admin.h"
 #include "server/policies/workflow_admin.h"
 #include "server/projects/environment_admin.h"
@@ -156,8 +157,9 @@ struct ServiceSet
                                       config.providerLogin.sessionCheck};
     services::SessionService oidcSessions{
         unitOfWork, jwt, clock, std::min(config.tokenLifetime, config.providerLogin.maxSessionAge)};
-    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer};
-    services::GroupRoleAdmin groupRoles{unitOfWork};
+    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer,
+                                       services::PolicyFindings::shortages};
+    services::GroupRoleAdmin groupRoles{unitOfWork, services::PolicyFindings::shortages};
     services::ScimTokens scimTokens{unitOfWork, random, failedAttempts};
     services::ScimUsers scimUsers;
     services::ScimGroups scimGroups{unitOfWork};
@@ -177,8 +179,8 @@ struct ServiceSet
                                      .networks = {.allowed = config.outboundAllow}}};
     services::SessionAdmin sessionAdmin{unitOfWork};
     services::SessionUses sessionUses{unitOfWork};
-    services::RoleAdmin roleAdmin{unitOfWork};
-    services::GrantAdmin grantAdmin{unitOfWork};
+    services::RoleAdmin roleAdmin{unitOfWork, services::PolicyFindings::shortages};
+    services::GrantAdmin grantAdmin{unitOfWork, services::PolicyFindings::shortages};
 
     services::ProjectAdmin projectAdmin{unitOfWork};
     services::EnvironmentAdmin environmentAdmin;

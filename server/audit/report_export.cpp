@@ -1,5 +1,6 @@
 #include "server/audit/report_export.h"
 
+#include "server/identity/roles/access_sentences.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/projects/secret_name_repository.h"
@@ -51,6 +52,21 @@ void showEffect(api::AccessReportRow &grant)
         const model::Permission *known = model::findPermission(key);
         return known && !known->scopable;
     });
+}
+
+QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &passwordUsers)
+{
+    const auto accounts = storage::reports::doubtfulAccounts(tx, passwordUsers);
+    QStringList warnings;
+    if (!accounts.withPassword.isEmpty())
+        warnings.append(
+            u"These accounts have both a password and roles from groups: %1. A login with the password does not ask the identity provider, so the roles can outlast the membership. Set SB_PASSWORD_LOGIN=false, and give no role by group to those in SB_PASSWORD_LOGIN_USERS."_s
+                .arg(domain::someNamesText(accounts.withPassword)));
+    if (!accounts.deactivated.isEmpty())
+        warnings.append(
+            u"These accounts are enabled, although the identity provider has deactivated them: %1. They cannot log in with it, but their passwords and API tokens work. Disable them here, or activate them there."_s
+                .arg(domain::someNamesText(accounts.deactivated)));
+    return warnings;
 }
 
 /// Returns a sentence if the time from `since` on reaches into an archive.
@@ -157,14 +173,27 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
     if (const auto audited = audit(call, event, !page.after); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<AccessReportPage> {
-        auto rows = storage::reports::grants(tx, projectId, page);
+        auto rows = storage::reports::grants(tx, projectId, m_passwordUsers, page);
         for (api::AccessReportRow &grant : rows.items)
             showEffect(grant);
         const QString note =
             archiveNoteOf(tx, std::nullopt, u"They do not count as a last request or vote."_s);
-        return AccessReportPage{.report = {.items = std::move(rows.items), .archiveNote = note},
-                                .next = rows.next};
+        AccessReportPage found{.report = {.items = std::move(rows.items), .archiveNote = note},
+                               .next = rows.next};
+        if (page.after)
+            return found;
+        for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, projectId))
+            found.report.groups.append(domain::groupRoleSentence(
+                given.group, given.role, domain::grantPlaceText(given.scope, given.project)));
+        found.report.warnings = accountWarnings(tx, m_passwordUsers);
+        return found;
     });
+}
+
+api::Report<api::AccessReportRow> ReportExport::accessWarnings() const
+{
+    return {.warnings = m_unitOfWork.readOnce(
+                [&](Transaction &tx) { return accountWarnings(tx, m_passwordUsers); })};
 }
 
 Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &call,

@@ -28,11 +28,16 @@ struct KnownValuesPage
 class ReportExport
 {
 public:
-    explicit ReportExport(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    /// `passwordUsers` is set if only these addresses may log in with a password.
+    ReportExport(const UnitOfWork &unitOfWork, std::optional<QStringList> passwordUsers)
+        : m_unitOfWork(unitOfWork), m_passwordUsers(std::move(passwordUsers))
+    {}
 
     [[nodiscard]] core::Result<AccessReportPage> access(const domain::CallContext &call,
                                                         const std::optional<QUuid> &projectId,
                                                         const domain::KeyPageRequest &page) const;
+    /// Has no rows, and so is no export.
+    [[nodiscard]] api::Report<api::AccessReportRow> accessWarnings() const;
     [[nodiscard]] core::Result<RequestsReportPage> requests(const domain::CallContext &call,
                                                             const storage::ReportFilter &filter,
                                                             const domain::PageRequest &page) const;
@@ -46,6 +51,7 @@ private:
                                            bool isFirstPage) const;
 
     const UnitOfWork &m_unitOfWork;
+    std::optional<QStringList> m_passwordUsers;
 };
 
 } // namespace sb::services

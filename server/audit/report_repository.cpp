@@ -15,6 +15,10 @@ namespace {
 /// that nobody can export their requests.
 constexpr qsizetype maxCharactersOfPage = 2'000'000;
 
+/// About the grant `g` of the user `h`.
+const QString passwordKeepsRole = uR"(
+    g.from_group AND h.enabled AND h.password_hash IS NOT NULL AND coalesce(jsonb_exists(:password_users::jsonb, h.email), true))"_s;
+
 qsizetype freeTextLength(const api::RequestReportRow &row)
 {
     qsizetype length = row.secret.size() + row.justification.size() + row.ticket.size() +
@@ -26,9 +30,9 @@ qsizetype freeTextLength(const api::RequestReportRow &row)
 
 } // namespace
 
-domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
-                                                      const std::optional<QUuid> &projectId,
-                                                      const domain::KeyPageRequest &page)
+domain::KeyPage<api::AccessReportRow>
+reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
+                const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page)
 {
     static const QString listGrants = uR"(
         SELECT e.email, e.display_name AS name, e.kind, e.enabled, e.second_factor, r.name AS role, r.permissions,
@@ -36,16 +40,16 @@ domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
                          FROM jsonb_each_text(e.scope) part
                          LEFT JOIN projects p ON p.id = CASE WHEN part.key = 'project_id' AND part.value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                                                              THEN part.value::uuid END), '') AS scope,
-               CASE WHEN e.from_group THEN to_jsonb(ARRAY(
-                   SELECT i.group_name FROM user_groups i JOIN group_roles given ON given.group_name = i.group_name
-                   WHERE i.user_id = e.user_id AND given.role_id = e.role_id AND given.scope = e.scope ORDER BY 1)) END AS from_groups,
+               e.from_groups, e.password_keeps_role,
                coalesce(u.email, a.name, s.name, e.actor) AS granted_by, e.granted_at, e.ends_at, e.last_login_at,
                (SELECT max(q.created_at) FROM access_requests q WHERE q.requester_id = e.user_id) AS last_request_at,
                (SELECT max(v.created_at) FROM approvals v WHERE v.approver_id = e.user_id) AS last_vote_at,
                (SELECT count(*) FROM api_tokens t WHERE t.user_id = e.user_id AND t.trust_id IS NULL AND t.revoked_at IS NULL AND t.expires_at > now()) AS tokens,
                (SELECT count(*) FROM user_trusts t WHERE t.user_id = e.user_id) AS trusts, e.id
-        FROM (SELECT g.*, g.granted_by AS actor, h.email, h.display_name, h.kind, h.enabled, h.second_factor, h.last_login_at
-              FROM held_roles g JOIN users h ON h.id = g.user_id
+        FROM (SELECT g.*, g.granted_by AS actor, h.email, h.display_name, h.kind, h.enabled, h.second_factor, h.last_login_at,
+                     )"_s + passwordKeepsRole +
+                                      uR"( AS password_keeps_role
+              FROM grant_sources g JOIN users h ON h.id = g.user_id
               WHERE (:project::text IS NULL OR coalesce(g.scope ->> 'project_id', :project) = :project)
                 AND (:email::text IS NULL OR (h.email >= :email AND (h.email, g.id) > (:email, ?::uuid)))
               ORDER BY h.email, g.id
@@ -57,12 +61,50 @@ domain::KeyPage<api::AccessReportRow> reports::grants(Transaction &tx,
     tx.planForTheseValues();
     const auto email = page.after ? std::optional(page.after->at(0)) : std::nullopt;
     const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
-    const auto rows =
-        tx.query(listGrants, {{"project", projectId}, {"email", email}, id, page.limit + 1});
+    const auto rows = tx.query(listGrants, {{"password_users", jsonText(passwordUsers)},
+                                            {"project", projectId},
+                                            {"email", email},
+                                            id,
+                                            page.limit + 1});
     return keyPageOf(objectsFrom<api::AccessReportRow>(rows), page.limit,
                      [](const api::AccessReportRow &last) {
                          return QStringList{last.email, core::toText(last.id)};
                      });
+}
+
+std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
+                                                   const std::optional<QUuid> &projectId)
+{
+    static const QString listGroupRoles = uR"(
+        SELECT g.group_name, r.name AS role, g.scope, p.name AS project
+        FROM group_roles g JOIN roles r ON r.id = g.role_id LEFT JOIN projects p ON p.id::text = g.scope ->> 'project_id'
+        WHERE :project::text IS NULL OR coalesce(g.scope ->> 'project_id', :project) = :project
+        ORDER BY g.group_name, r.name, g.scope)"_s;
+
+    std::vector<ReportedGroupRole> all;
+    for (const Row &row : tx.query(listGroupRoles, {{"project", projectId}})) {
+        all.push_back({.group = row.text("group_name"_L1),
+                       .role = row.text("role"_L1),
+                       .project = row.text("project"_L1)});
+        readColumn(row, "scope"_L1, all.back().scope);
+    }
+    return all;
+}
+
+DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx,
+                                           const std::optional<QStringList> &passwordUsers)
+{
+    static const QString findAccounts = uR"(
+        SELECT (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email) FROM grant_sources g JOIN users h ON h.id = g.user_id
+                WHERE %1) AS with_password,
+               (SELECT jsonb_agg(h.email ORDER BY h.email) FROM scim_users s JOIN users h ON h.id = s.user_id
+                WHERE h.enabled AND NOT s.active AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)) AS deactivated)"_s
+                                            .arg(passwordKeepsRole);
+
+    const Row row =
+        tx.queryRow(findAccounts, {{"password_users", jsonText(passwordUsers)}}).value();
+    return {.withPassword = row.textList("with_password"_L1),
+            .deactivated = row.textList("deactivated"_L1)};
 }
 
 domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const ReportFilter &filter,

@@ -24,12 +24,37 @@ struct ReportFilter
     std::optional<core::Timestamp> until = {};
 };
 
+struct ReportedGroupRole
+{
+    QString group = {};
+    QString role = {};
+    api::Scope scope = {};
+    /// The name of the project in the scope.
+    QString project = {};
+};
+
+/// Addresses of enabled accounts that can get around the identity provider.
+struct DoubtfulAccounts
+{
+    /// They have a role only through a group, and can log in with a password.
+    QStringList withPassword = {};
+    /// They were enabled while SCIM had no token.
+    QStringList deactivated = {};
+};
+
+/// `passwordUsers` is set if only these addresses may log in with a password.
 namespace reports {
 
 /// Lists the grants that hold now, by e-mail address and ID. With a project, leaves out only those
 /// whose scope names another one.
 [[nodiscard]] domain::KeyPage<api::AccessReportRow>
-grants(Transaction &tx, const std::optional<QUuid> &projectId, const domain::KeyPageRequest &page);
+grants(Transaction &tx, const std::optional<QUuid> &projectId,
+       const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page);
+/// By group and role, with the same filter.
+[[nodiscard]] std::vector<ReportedGroupRole> groupRoles(Transaction &tx,
+                                                        const std::optional<QUuid> &projectId);
+[[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx,
+                                                const std::optional<QStringList> &passwordUsers);
 /// Newest first. A page with very long texts has fewer rows than its limit.
 [[nodiscard]] domain::Page<api::RequestReportRow>
 requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest &page);

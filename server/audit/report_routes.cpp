@@ -44,17 +44,20 @@ template <typename Page> Response respondWithReport(const Request &request, cons
 
 } // namespace
 
-void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
+void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                     const std::optional<QStringList> &passwordUsers)
 {
-    const services::ReportExport reports(unitOfWork);
+    const services::ReportExport reports(unitOfWork, passwordUsers);
 
     routes.get(paths::accessReport,
                {.permission = permissions::auditRead,
-                .query = {names::projectId, names::limit, names::cursor}},
+                .query = {names::projectId, api::onlyWarningsQuery, names::limit, names::cursor}},
                [reports](const Request &request) {
                    const auto project = orRefuse(uuidQuery(request, names::projectId));
                    const auto page = orRefuse(
                        keyPageRequestOf(request, {domain::KeyKind::Text, domain::KeyKind::Uuid}));
+                   if (orRefuse(flagQuery(request, api::onlyWarningsQuery)))
+                       return respondWith(reports.accessWarnings());
                    return respondWithReport(request,
                                             orRefuse(reports.access(request.call, project, page)));
                });

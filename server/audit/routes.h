@@ -1,5 +1,9 @@
 #pragma once
 
+#include <optional>
+
+#include <QStringList>
+
 namespace sb::services {
 class AuditQuery;
 class Authentication;
@@ -13,6 +17,8 @@ class Routes;
 void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                     const services::UnitOfWork &unitOfWork,
                     const services::Authentication &authentication);
-void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork);
+/// `passwordUsers` is set if only these addresses may log in with a password.
+void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                     const std::optional<QStringList> &passwordUsers);
 
 } // namespace sb::handlers

@@ -2,6 +2,7 @@
 
 #include "server/openapi/object_schema.h"
 #include "shared/api/access_request.h"
+#include "shared/api/access_result.h"
 #include "shared/api/agent.h"
 #include "shared/api/argocd.h"
 #include "shared/api/audit_event.h"
@@ -56,9 +57,11 @@ template <api::HasFields Object> QJsonObject answerWithSecretSchema()
 QJsonObject objectSchemas()
 {
     return {
+        {u"AccessAnswer"_s, answerSchema<api::AccessAnswer>()},
         {u"AccessReport"_s, answerSchema<api::Report<api::AccessReportRow>>()},
         {u"AccessReportRow"_s, answerSchema<api::AccessReportRow>()},
         {u"AccessRequest"_s, answerSchema<api::AccessRequest>()},
+        {u"AccessResult"_s, answerSchema<api::AccessResult>()},
         {u"Agent"_s, answerSchema<api::Agent>()},
         {u"AgentStore"_s, answerSchema<api::AgentStore>()},
         {u"AgentInput"_s, creationSchema<api::Agent>()},
@@ -90,7 +93,7 @@ QJsonObject objectSchemas()
         {u"Comment"_s, answerSchema<api::Comment>()},
         {u"CommentInput"_s, creationSchema<api::Comment>()},
         {u"CreatedApiToken"_s, answerWithSecretSchema<api::ApiToken>()},
-        {u"CreatedInvitation"_s, answerSchema<api::Invitation>()},
+        {u"CreatedInvitation"_s, answerSchema<api::WithAccess<api::Invitation>>()},
         {u"CreatedScimToken"_s, answerWithSecretSchema<api::ScimToken>()},
         {u"CreatedUser"_s, answerSchema<api::User>()},
         {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},
@@ -112,10 +115,10 @@ QJsonObject objectSchemas()
         {u"GitopsAppMapping"_s, answerSchema<api::GitopsAppMapping>()},
         {u"GitopsAppMappingInput"_s, creationSchema<api::WrittenGitopsAppMapping>()},
         {u"GitopsObservation"_s, answerSchema<api::GitopsObservation>()},
-        {u"Grant"_s, answerSchema<api::UserRole>()},
-        {u"GrantInput"_s, creationSchema<api::WrittenUserRole>()},
+        {u"Grant"_s, answerSchema<api::HeldRole>()},
+        {u"GrantInput"_s, creationSchema<api::GrantAnswer>()},
         {u"GroupRole"_s, answerSchema<api::GroupRole>()},
-        {u"GroupRoleInput"_s, creationSchema<api::WrittenGroupRole>()},
+        {u"GroupRoleInput"_s, creationSchema<api::GroupRoleAnswer>()},
         {u"Emergency"_s, answerSchema<api::Emergency>()},
         {u"GroupVotes"_s, answerSchema<api::GroupVotes>()},
         {u"Invitation"_s, answerSchema<api::Invitation>()},
@@ -188,8 +191,8 @@ QJsonObject objectSchemas()
         {u"WrapInfo"_s, answerSchema<api::WrapInfo>()},
         {u"WrittenEnvironment"_s, answerSchema<api::WrittenEnvironment>()},
         {u"WrittenGitopsAppMapping"_s, answerSchema<api::WrittenGitopsAppMapping>()},
-        {u"WrittenGrant"_s, answerSchema<api::WrittenUserRole>()},
-        {u"WrittenGroupRole"_s, answerSchema<api::WrittenGroupRole>()},
+        {u"WrittenGrant"_s, answerSchema<api::GrantAnswer>()},
+        {u"WrittenGroupRole"_s, answerSchema<api::GroupRoleAnswer>()},
         {u"WrittenPolicy"_s, answerSchema<api::WrittenPolicy>()},
         {u"WrittenWorkflow"_s, answerSchema<api::WrittenWorkflow>()},
     };

@@ -133,6 +133,15 @@ std::vector<LintFinding> PolicyFindings::notes(Transaction &tx, const domain::Ca
     return notes;
 }
 
+std::vector<LintFinding> PolicyFindings::shortages(Transaction &tx)
+{
+    std::vector<LintFinding> findings = domain::lintPolicies(PolicyFindings().input(tx));
+    std::erase_if(findings, [](const LintFinding &finding) {
+        return finding.code != api::LintCode::QuorumTooLarge;
+    });
+    return findings;
+}
+
 std::vector<LintFinding> PolicyFindings::ofPolicy(Transaction &tx, const QUuid &policyId) const
 {
     return about(input(tx), [&](const QUuid &id) { return id == policyId; });

@@ -28,6 +28,8 @@ public:
     /// Returns the findings that concern the policies of the workflow.
     [[nodiscard]] std::vector<api::LintFinding> ofWorkflow(storage::Transaction &tx,
                                                            const QUuid &workflowId) const;
+    /// Returns the findings about too few approvers.
+    [[nodiscard]] static std::vector<api::LintFinding> shortages(storage::Transaction &tx);
 
 private:
     [[nodiscard]] domain::LintInput input(storage::Transaction &tx) const;

@@ -28,7 +28,7 @@ struct AccessReportRow
     QStringList permissions = {};
     /// Such as `environment=prod, project=shop`, or `everywhere`.
     QString scope = {};
-    /// The groups of the identity provider that give the role. Empty for a grant by hand.
+    /// The groups of the identity provider that give the role. It may also be granted directly.
     QStringList fromGroups = {};
     QString grantedBy = {};
     core::Timestamp grantedAt = {};
@@ -39,6 +39,8 @@ struct AccessReportRow
     /// API tokens that are neither revoked nor expired.
     int tokens = 0;
     int trusts = 0;
+    /// The role comes from a group, and the user can log in without the identity provider.
+    bool passwordKeepsRole = false;
 
     bool operator==(const AccessReportRow &) const = default;
 
@@ -64,7 +66,8 @@ struct AccessReportRow
                          reportedTime("last_vote_at", &R::lastVoteAt).readableIfSet(),
                          field("tokens", &R::tokens).readable(),
                          field("trusts", &R::trusts).readable(),
-                         field("id", &R::id).readable()};
+                         field("id", &R::id).readable(),
+                         field("password_keeps_role", &R::passwordKeepsRole).readableIfSet()};
     }
 };
 
@@ -186,6 +189,9 @@ struct RequestReportRow
     }
 };
 
+/// The query parameter that asks for the warnings of the access report, and for no rows.
+inline constexpr QLatin1StringView onlyWarningsQuery{"only_warnings"};
+
 /// One page of a report.
 template <typename Row> struct Report
 {
@@ -194,11 +200,20 @@ template <typename Row> struct Report
     QString archiveNote = {};
     /// From the Link header, in a client. Empty on the last page.
     QString nextCursor = {};
+    /// Only the first page of the access report has these sentences: one for each role of a group,
+    /// and warnings of accounts that can get around the identity provider.
+    QStringList groups = {};
+    QStringList warnings = {};
 
     static constexpr auto fields()
     {
-        return FieldList{field("items", &Report::items).readable(),
-                         field("archive_note", &Report::archiveNote).readableIfSet()};
+        const FieldList common{field("items", &Report::items).readable(),
+                               field("archive_note", &Report::archiveNote).readableIfSet()};
+        if constexpr (std::is_same_v<Row, AccessReportRow>)
+            return common.with(field("groups", &Report::groups).readableIfSet(),
+                               field("warnings", &Report::warnings).readableIfSet());
+        else
+            return common;
     }
 };
 

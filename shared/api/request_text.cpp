@@ -1,5 +1,7 @@
 #include "shared/api/request_text.h"
 
+#include "shared/api/access_result.h"
+#include "shared/api/grant_end.h"
 #include "shared/api/later_text.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
@@ -11,7 +13,9 @@ namespace sb::api {
 
 using namespace Qt::StringLiterals;
 
-QString withLocalTimes(const QString &text)
+namespace {
+
+QString withTimesAs(const QString &text, QString (*timeText)(core::Timestamp))
 {
     static const QRegularExpression placeholder(uR"(\{\{|\{time:([^{}]*)\})"_s);
     QString filled;
@@ -20,11 +24,23 @@ QString withLocalTimes(const QString &text)
         filled += text.sliced(copied, match.capturedStart() - copied);
         copied = match.capturedEnd();
         if (const auto time = core::timestampFromText(match.captured(1)))
-            filled += laterText(*time);
+            filled += timeText(*time);
         else
             filled += match.captured() == "{{"_L1 ? u"{"_s : match.captured();
     }
     return filled + text.sliced(copied);
+}
+
+} // namespace
+
+QString withLocalTimes(const QString &text)
+{
+    return withTimesAs(text, laterText);
+}
+
+QString withGrantEnds(const QString &text)
+{
+    return withTimesAs(text, grantEndText);
 }
 
 QStringList warningLines(const AccessRequest &request)

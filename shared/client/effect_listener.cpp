@@ -23,6 +23,9 @@ void EffectListener::attach(QObject *context, ApiCall &call,
         const auto told = Conversion<api::EffectAnswer>::of(answer);
         if (listener && told && told->effect)
             listener->m_effects.push_back(*told->effect);
+        const auto result = Conversion<api::AccessAnswer>::of(answer);
+        if (listener && result && result->access)
+            listener->m_access = result->access;
         next(std::move(answer));
     };
 }

@@ -1,6 +1,8 @@
-// Collects what changes have done to the rules, for a caller that could not try them first.
+// Collects what changes have done to the rules and to access, for a caller that could not try them
+// first.
 #pragma once
 
+#include "shared/api/access_result.h"
 #include "shared/api/effect.h"
 #include "shared/client/people_api.h"
 
@@ -23,8 +25,12 @@ public:
 
     [[nodiscard]] const std::vector<api::Effect> &effects() const { return m_effects; }
 
+    /// Of the last change that has told it.
+    [[nodiscard]] const std::optional<api::AccessResult> &access() const { return m_access; }
+
 private:
     std::vector<api::Effect> m_effects;
+    std::optional<api::AccessResult> m_access;
 };
 
 } // namespace sb::client

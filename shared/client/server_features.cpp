@@ -94,6 +94,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.6.0", "saving several changes together", {routes::apply}},
         {"0.6.0", "changing the description of a role", {"PUT "_ba + role}},
         {"0.6.0", "listing the holders of a role", {"role_id"}},
+        {"0.7.0", "warnings about accounts", {"only_warnings"}},
     };
     return features;
 }

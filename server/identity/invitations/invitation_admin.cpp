@@ -1,6 +1,7 @@
 #include "server/identity/invitations/invitation_admin.h"
 
 #include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/roles/access_results.h"
 #include "server/identity/roles/grant_audit.h"
 #include "server/identity/roles/grant_parts.h"
 #include "server/identity/roles/user_role_repository.h"
@@ -56,8 +57,9 @@ Result<QUuid> accountToInvite(Transaction &tx, const domain::Caller &actor, cons
     return id;
 }
 
-Result<void> grantToInvitee(Transaction &tx, const domain::Caller &actor, const QUuid &userId,
-                            const QUuid &roleId, std::vector<AuditEvent> &events)
+Result<api::AccessResult> grantToInvitee(Transaction &tx, const domain::CallContext &call,
+                                         const domain::Caller &actor, const QUuid &userId,
+                                         const QUuid &roleId, std::vector<AuditEvent> &events)
 {
     if (!actor.holdsGlobally(model::permissions::userRoleEdit))
         return domain::lacksGlobally(model::permissions::userRoleEdit);
@@ -67,9 +69,11 @@ Result<void> grantToInvitee(Transaction &tx, const domain::Caller &actor, const 
     const api::UserRole grant{
         .id = QUuid::createUuid(), .userId = userId, .roleId = roleId, .grantedBy = actor.actor()};
     // A renewal keeps the end that the grant has got since.
-    if (!storage::user_roles::findSame(tx, grant).ending && storage::user_roles::insert(tx, grant))
+    const bool isNew =
+        !storage::user_roles::findSame(tx, grant).ending && storage::user_roles::insert(tx, grant);
+    if (isNew)
         events.push_back(grantEvent(grant, role->name));
-    return {};
+    return AccessResults(tx, call).granted(grant, *role, isNew).access.value();
 }
 
 } // namespace
@@ -88,10 +92,9 @@ core::SecretBytes InvitationAdmin::makeLink(storage::InvitationRow &row) const
     return link;
 }
 
-Result<Audited<api::Invitation>> InvitationAdmin::inviteIn(Transaction &tx,
-                                                           const domain::CallContext &call,
-                                                           storage::InvitationRow row,
-                                                           const std::optional<QUuid> &roleId) const
+Result<Audited<api::WithAccess<api::Invitation>>>
+InvitationAdmin::inviteIn(Transaction &tx, const domain::CallContext &call,
+                          storage::InvitationRow row, const std::optional<QUuid> &roleId) const
 {
     // The lock keeps account and role from gaining permissions between their checks and the link.
     storage::user_roles::lockChanges(tx);
@@ -111,10 +114,12 @@ Result<Audited<api::Invitation>> InvitationAdmin::inviteIn(Transaction &tx,
             return failure(userId);
         row.userId = *userId;
     }
+    std::optional<api::AccessResult> access;
     if (roleId) {
-        if (const auto granted = grantToInvitee(tx, *actor, row.userId.value(), *roleId, events);
-            !granted)
+        const auto granted = grantToInvitee(tx, call, *actor, row.userId.value(), *roleId, events);
+        if (!granted)
             return failure(granted);
+        access = *granted;
     }
     const bool isRenewal = storage::invitations::put(tx, row);
     events.push_back({.action = u"user.invite"_s,
@@ -123,8 +128,8 @@ Result<Audited<api::Invitation>> InvitationAdmin::inviteIn(Transaction &tx,
                       .metadata = {{u"email"_s, row.email},
                                    {u"by_mail"_s, row.hasMail},
                                    {u"renewed"_s, isRenewal}}});
-    return Audited<api::Invitation>(storage::invitations::find(tx, row.id).value(),
-                                    std::move(events));
+    return Audited<api::WithAccess<api::Invitation>>(
+        {storage::invitations::find(tx, row.id).value(), access}, std::move(events));
 }
 
 Result<CreatedInvitation> InvitationAdmin::invite(const domain::CallContext &call,

@@ -5,6 +5,7 @@
 #include "server/identity/invitations/invitation_repository.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/access_result.h"
 #include "shared/crypto/random_source.h"
 
 namespace sb::services {
@@ -21,7 +22,7 @@ struct InvitationSettings
 
 struct CreatedInvitation
 {
-    api::Invitation invitation = {};
+    api::WithAccess<api::Invitation> invitation = {};
     /// Empty if a mail has it.
     core::SecretBytes url = {};
 };
@@ -50,7 +51,7 @@ private:
 
     /// Returns a new link, and stores its hash and its encrypted form in `row`.
     [[nodiscard]] core::SecretBytes makeLink(storage::InvitationRow &row) const;
-    [[nodiscard]] core::Result<Audited<api::Invitation>>
+    [[nodiscard]] core::Result<Audited<api::WithAccess<api::Invitation>>>
     inviteIn(storage::Transaction &tx, const domain::CallContext &call, storage::InvitationRow row,
              const std::optional<QUuid> &roleId) const;
 

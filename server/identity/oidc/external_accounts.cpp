@@ -59,7 +59,7 @@ FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &perso
 {
     const auto provisioned = storage::scim_users::findByExternalId(tx, person.externalId);
     if (isShutOut(tx, provisioned))
-        return {.fault = LoginFault::Disabled};
+        return {.fault = LoginFault::Deactivated};
     if (const auto userId = storage::user_identities::findUser(tx, person.issuer, person.subject)) {
         FoundAccount found = known(tx, *userId, person);
         if (!found.fault && provisioned && provisioned->userId != *userId && lastAdmin)
@@ -91,7 +91,9 @@ FoundAccount ExternalAccounts::known(Transaction &tx, const QUuid &userId,
     // The link may have ended while this login waited for the lock.
     if (storage::user_identities::findUser(tx, person.issuer, person.subject) != userId)
         return {.fault = LoginFault::Busy};
-    if (!before.enabled || isShutOut(tx, storage::scim_users::findByAccount(tx, userId)))
+    if (isShutOut(tx, storage::scim_users::findByAccount(tx, userId)))
+        return {.fault = LoginFault::Deactivated};
+    if (!before.enabled)
         return {.fault = LoginFault::Disabled};
     storage::user_identities::setExternalId(tx, person.issuer, userId, person.externalId);
     return {.userId = userId, .events = follow(tx, before, person, providerAsCause)};
@@ -262,9 +264,7 @@ Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
     return found;
 }
 
-/// Returns whether SCIM keeps the user out. Without a SCIM token, only administrators decide.
-bool ExternalAccounts::isShutOut(Transaction &tx,
-                                 const std::optional<storage::ProvisionedUser> &user) const
+bool isShutOut(Transaction &tx, const std::optional<storage::ProvisionedUser> &user)
 {
     return user && !user->scim.active && storage::scim_tokens::hasAny(tx);
 }

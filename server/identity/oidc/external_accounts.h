@@ -41,6 +41,10 @@ struct FoundAccount
 /// Why an identity may be linked to an existing account.
 enum class LinkReason { OwnersPassword, VerifiedEmail, Scim, Administrator };
 
+/// Returns whether SCIM keeps the user out. Without a SCIM token, only administrators decide.
+[[nodiscard]] bool isShutOut(storage::Transaction &tx,
+                             const std::optional<storage::ProvisionedUser> &user);
+
 class ExternalAccounts
 {
 public:
@@ -99,8 +103,6 @@ private:
                                           const domain::ExternalPerson &person) const;
     void unite(storage::Transaction &tx, storage::ProvisionedUser provisioned, FoundAccount &found,
                const LastAdmin &lastAdmin) const;
-    [[nodiscard]] bool isShutOut(storage::Transaction &tx,
-                                 const std::optional<storage::ProvisionedUser> &user) const;
     [[nodiscard]] bool isLeaverWithAddress(storage::Transaction &tx, const api::User &holder,
                                            const domain::ExternalPerson &person) const;
     [[nodiscard]] bool isSomebodyElse(storage::Transaction &tx, const QUuid &userId,

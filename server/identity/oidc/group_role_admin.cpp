@@ -4,7 +4,6 @@
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
-#include "server/platform/common/prefix_lint.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/transactions/current_actor.h"
 #include "shared/core/uuid_text.h"
@@ -47,8 +46,8 @@ Result<void> checkGroup(const QString &group)
 
 } // namespace
 
-Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &call,
-                                                  const api::GroupRole &wanted) const
+Result<api::GroupRoleAnswer> GroupRoleAdmin::add(const domain::CallContext &call,
+                                                 const api::GroupRole &wanted) const
 {
     if (const auto fit = checkGroup(wanted.group); !fit)
         return failure(fit);
@@ -60,7 +59,7 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
                               .roleId = wanted.roleId,
                               .scope = *scope,
                               .createdBy = call.actor.actor()};
-    using Written = MaybeAudited<api::WrittenGroupRole>;
+    using Written = MaybeAudited<api::GroupRoleAnswer>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
@@ -69,43 +68,48 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
         const auto role = grantedRole(tx, *actor, made.roleId, made.scope);
         if (!role)
             return failure(role);
-        const auto warnings = domain::lintGrant(
-            {.roleName = role->name, .permissions = role->permissions, .scope = made.scope});
+        const AccessResults results(tx, call);
         if (!storage::group_roles::insert(tx, made))
-            return Written{.value = api::WrittenGroupRole{
-                               storage::group_roles::findSame(tx, made).value(), warnings}};
+            return Written{.value = results.granted(
+                               storage::group_roles::findSame(tx, made).value(), *role, false)};
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.create"_s, made));
         return Written{
-            .value =
-                api::WrittenGroupRole{storage::group_roles::find(tx, made.id).value(), warnings},
+            .value = results.granted(storage::group_roles::find(tx, made.id).value(), *role, true),
             .events = std::move(events)};
     };
     return domain::namesPlace(made.scope) ? m_unitOfWork.writeRules(call, added)
                                           : m_unitOfWork.write(call, added);
 }
 
-Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::PageRequest &page) const
+Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::CallContext &call,
+                                                          const domain::PageRequest &page) const
 {
-    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
+        if (!maySeePeople(call.actor))
+            return failure(ErrorCode::MissingPermission,
+                           u"You need the permission user.edit or audit.read, without a scope."_s);
         return storage::group_roles::list(tx, page);
     });
 }
 
-Result<void> GroupRoleAdmin::remove(const domain::CallContext &call, const QUuid &id) const
+Result<api::AccessAnswer> GroupRoleAdmin::remove(const domain::CallContext &call,
+                                                 const QUuid &id) const
 {
-    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
         const auto role = storage::group_roles::find(tx, id);
         if (!role || !storage::group_roles::remove(tx, id))
             return notFound(u"group role");
+        const AccessRemoval removal(tx, call, m_findShortages);
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.delete"_s, *role));
-        return Audited<bool>(true, std::move(events));
+        return Audited<api::AccessAnswer>(
+            removal.answer([&](const AccessResults &now) { return now.revoked(*role); }),
+            std::move(events));
     });
-    return removed ? Result<void>() : Result<void>(failure(removed));
 }
 
 } // namespace sb::services

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/identity/oidc/group_roles.h"
+#include "server/identity/roles/access_results.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 namespace sb::services {
@@ -9,22 +10,26 @@ namespace sb::services {
 class GroupRoleAdmin
 {
 public:
-    explicit GroupRoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    GroupRoleAdmin(const UnitOfWork &unitOfWork, FindShortages findShortages)
+        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
+    {}
 
     /// Gives everybody in the group the role, at once. Returns the existing one if the group
     /// already has this role with this scope. Returns InvalidValue and Escalation like
     /// GrantAdmin::add.
-    [[nodiscard]] core::Result<api::WrittenGroupRole> add(const domain::CallContext &call,
-                                                          const api::GroupRole &role) const;
-    /// Oldest first.
+    [[nodiscard]] core::Result<api::GroupRoleAnswer> add(const domain::CallContext &call,
+                                                         const api::GroupRole &role) const;
+    /// Oldest first. Returns MissingPermission without `user.edit` or `audit.read`.
     [[nodiscard]] core::Result<domain::Page<api::GroupRole>>
-    list(const domain::PageRequest &page) const;
+    list(const domain::CallContext &call, const domain::PageRequest &page) const;
     /// Takes the role from everybody who has it only through this group. Returns NotFound, or
     /// LastAdmin when no administrator would be left.
-    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
+    [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,
+                                                         const QUuid &id) const;
 
 private:
     const UnitOfWork &m_unitOfWork;
+    FindShortages m_findShortages;
     GroupRoles m_effects;
 };
 

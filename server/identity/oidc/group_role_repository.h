@@ -46,7 +46,7 @@ void setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
 /// Deletes the grants from groups that no group gives any more, of one user or of all.
 [[nodiscard]] std::vector<NamedGrant> removeLapsed(Transaction &tx,
                                                    const std::optional<QUuid> &userId);
-/// Puts back a grant that `removeLapsed` has deleted.
+/// Puts back a deleted grant, as one that comes from a group.
 void restore(Transaction &tx, const api::UserRole &grant);
 /// Adds the grants that groups give, of one user or of all, unless the user has them already.
 [[nodiscard]] std::vector<NamedGrant> addMissing(Transaction &tx,

@@ -1,6 +1,8 @@
 #include "server/identity/oidc/group_roles.h"
 
 #include "server/identity/roles/grant_audit.h"
+#include "server/identity/roles/holding_repository.h"
+#include "server/identity/roles/role_repository.h"
 
 #include <QLoggingCategory>
 
@@ -24,6 +26,24 @@ AuditEvent withGroupAsCause(AuditEvent event, GroupSource source)
 }
 
 } // namespace
+
+bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
+                       std::vector<AuditEvent> &events)
+{
+    const bool hasGroup = !storage::holdings::groupsBehind(tx, grant.id).isEmpty();
+    if (!storage::user_roles::remove(tx, grant.id))
+        return false;
+    if (hasGroup) {
+        api::UserRole ofGroup = grant;
+        ofGroup.id = QUuid::createUuid();
+        ofGroup.grantedBy = u"system"_s;
+        storage::group_roles::restore(tx, ofGroup);
+        events.push_back(withGroupAsCause(
+            grantEvent(ofGroup, storage::roles::find(tx, grant.roleId).value().name),
+            GroupSource::Login));
+    }
+    return true;
+}
 
 bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &lapsed,
                                 const LastAdmin &lastAdmin) const

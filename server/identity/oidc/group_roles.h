@@ -14,6 +14,11 @@ namespace sb::services {
 /// Who has told the groups: the person's login, or the identity provider over SCIM.
 enum class GroupSource { Login, Scim };
 
+/// Deletes a grant. If a group gives the same, its grant takes that place at once, with an event.
+/// Returns false if the grant did not exist.
+[[nodiscard]] bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
+                                     std::vector<AuditEvent> &events);
+
 class GroupRoles
 {
 public:

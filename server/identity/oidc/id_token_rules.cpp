@@ -191,6 +191,8 @@ ExternalPerson personIn(const QJsonObject &claims, const QString &groupsClaim,
             .addressAsName = addressIn(claims, "preferred_username"_L1),
             .displayName = firstName(claims),
             .groups = groupsIn(claims, groupsClaim),
+            .hasGroupsClaim =
+                claims.value(groupsClaim).isArray() || claims.value(groupsClaim).isString(),
             .externalId = idIn(claims, externalIdClaim),
             .session = idIn(claims, u"sid"_s)};
 }

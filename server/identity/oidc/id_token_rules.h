@@ -70,6 +70,8 @@ struct ExternalPerson
     std::optional<core::Timestamp> provenAt = {};
     /// nullopt if they are unknown, which does not mean that there are none.
     std::optional<QStringList> groups = {};
+    /// Without the claim, the person has no groups, or the provider tells them only over SCIM.
+    bool hasGroupsClaim = false;
     /// The provider's ID of the person in SCIM. May be empty.
     QString externalId = {};
     /// The provider's ID of its own session. May be empty.

@@ -38,8 +38,8 @@ Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
     });
 }
 
-Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &userId,
-                                 const QString &subject) const
+Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, const QUuid &userId,
+                                              const QString &subject) const
 {
     if (m_issuer.isEmpty())
         return failure(ErrorCode::WrongState,
@@ -51,8 +51,8 @@ Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &u
                        "your password there."_s);
     if (!domain::isSubject(subject))
         return failure(ErrorCode::InvalidValue, u"must have 1 to 255 characters"_s, u"/subject"_s);
-    const auto linked =
-        m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+    return m_unitOfWork.write(
+        call, [&](Transaction &tx) -> Result<MaybeAudited<api::AccessAnswer>> {
             // Its lock keeps the user from gaining permissions between this check and the link.
             const LastAdmin lastAdmin(tx);
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
@@ -67,8 +67,10 @@ Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &u
             if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
                 return failure(may);
             const auto before = storage::user_identities::find(tx, m_issuer, userId);
+            const AccessRemoval removal(tx, call, m_findShortages, userId);
+            const auto describe = [&](const AccessResults &now) { return now.ofUser(userId); };
             if (before && before->subject == subject)
-                return MaybeAudited<bool>{};
+                return MaybeAudited<api::AccessAnswer>{.value = removal.answer(describe)};
             int ended = 0;
             std::vector<AuditEvent> events;
             if (before && storage::user_identities::remove(tx, m_issuer, userId)) {
@@ -85,14 +87,15 @@ Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &u
                                        ended + event->metadata.value(u"sessions_ended"_s).toInt());
             }
             events.insert(events.begin(), std::move(*event));
-            return MaybeAudited<bool>{.value = true, .events = std::move(events)};
+            return MaybeAudited<api::AccessAnswer>{.value = removal.answer(describe),
+                                                   .events = std::move(events)};
         });
-    return linked ? Result<void>() : Result<void>(failure(linked));
 }
 
-Result<void> IdentityAdmin::unlink(const domain::CallContext &call, const QUuid &userId) const
+Result<api::AccessAnswer> IdentityAdmin::unlink(const domain::CallContext &call,
+                                                const QUuid &userId) const
 {
-    const auto unlinked = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
@@ -106,6 +109,7 @@ Result<void> IdentityAdmin::unlink(const domain::CallContext &call, const QUuid 
         const auto identity = storage::user_identities::find(tx, m_issuer, userId);
         if (!identity || !storage::user_identities::remove(tx, m_issuer, userId))
             return notLinked();
+        const AccessRemoval removal(tx, call, m_findShortages, userId);
         const int ended = storage::sessions::revokeAllOf(tx, userId);
         std::vector<AuditEvent> events = m_groupRoles.apply(tx, userId, lastAdmin);
         events.insert(events.begin(), {.action = u"user.unlink"_s,
@@ -113,9 +117,15 @@ Result<void> IdentityAdmin::unlink(const domain::CallContext &call, const QUuid 
                                        .metadata = {{u"issuer"_s, identity->issuer},
                                                     {u"subject"_s, identity->subject},
                                                     {u"sessions_ended"_s, ended}}});
-        return Audited<bool>(true, std::move(events));
+        const auto describe = [&](const AccessResults &now) {
+            api::AccessResult result = now.ofUser(userId);
+            if (storage::scim_users::findByAccount(tx, userId))
+                result.warnings.append(
+                    u"This account is known from SCIM. It keeps the roles of SCIM's groups, and the next login links it again. To keep the person out, disable the account."_s);
+            return result;
+        };
+        return Audited<api::AccessAnswer>(removal.answer(describe), std::move(events));
     });
-    return unlinked ? Result<void>() : Result<void>(failure(unlinked));
 }
 
 } // namespace sb::services

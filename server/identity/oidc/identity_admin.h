@@ -3,6 +3,7 @@
 
 #include "server/identity/oidc/external_accounts.h"
 #include "server/identity/oidc/group_roles.h"
+#include "server/identity/roles/access_results.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/api/user_identity.h"
 
@@ -12,8 +13,9 @@ class IdentityAdmin
 {
 public:
     /// `unitOfWork` must outlive this object. `issuer` is empty without an identity provider.
-    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer)
-        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{})
+    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer, FindShortages findShortages)
+        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{}),
+          m_findShortages(findShortages)
     {}
 
     /// Returns NotFound for an unknown user and for one without a link.
@@ -23,18 +25,19 @@ public:
     /// linked to another user. Returns WrongState for a service account or without an identity
     /// provider, Forbidden for the caller's own account, and Escalation
     /// (domain::checkMayTakeOver).
-    [[nodiscard]] core::Result<void> link(const domain::CallContext &call, const QUuid &userId,
-                                          const QString &subject) const;
+    [[nodiscard]] core::Result<api::AccessAnswer>
+    link(const domain::CallContext &call, const QUuid &userId, const QString &subject) const;
     /// Removes the link and ends the user's sessions. Returns NotFound, and Escalation as `link`
     /// does.
-    [[nodiscard]] core::Result<void> unlink(const domain::CallContext &call,
-                                            const QUuid &userId) const;
+    [[nodiscard]] core::Result<api::AccessAnswer> unlink(const domain::CallContext &call,
+                                                         const QUuid &userId) const;
 
 private:
     const UnitOfWork &m_unitOfWork;
     QString m_issuer;
     ExternalAccounts m_accounts;
     GroupRoles m_groupRoles;
+    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

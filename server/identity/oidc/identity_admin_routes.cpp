@@ -1,6 +1,7 @@
 // Links from accounts and groups of the identity provider to users and roles.
 #include "server/identity/oidc/group_role_admin.h"
 #include "server/identity/oidc/identity_admin.h"
+#include "server/identity/roles/access_response.h"
 #include "server/identity/routes.h"
 #include "server/platform/rest/routes.h"
 
@@ -21,13 +22,12 @@ void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identi
                [&](const Request &request) {
                    const QUuid id = idOf(request);
                    const auto wanted = newObjectFrom<api::UserIdentity>(request);
-                   orRefuse(identities.link(request.call, id, wanted.subject));
-                   return Response::noContent();
+                   return respondWithAccess(
+                       request, orRefuse(identities.link(request.call, id, wanted.subject)));
                });
 
     routes.remove(paths::userIdentity, userEdit, [&](const Request &request) {
-        orRefuse(identities.unlink(request.call, idOf(request)));
-        return Response::noContent();
+        return respondWithAccess(request, orRefuse(identities.unlink(request.call, idOf(request))));
     });
 }
 
@@ -40,22 +40,20 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles)
          .idempotency = Idempotency::Replay},
         [&](const Request &request) {
             return respondWith(
-                orRefuse(roles.add(request.call, newObjectFrom<api::WrittenGroupRole>(request))),
+                orRefuse(roles.add(request.call, newObjectFrom<api::GroupRoleAnswer>(request))),
                 201);
         });
 
-    routes.get(paths::groupRoles,
-               {.permission = permissions::userEdit, .query = {names::limit, names::cursor}},
-               [&](const Request &request) {
-                   return respondWithPage(request,
-                                          orRefuse(roles.list(orRefuse(pageRequestOf(request)))));
-               });
+    // One of two permissions will do, so the service checks them.
+    routes.get(paths::groupRoles, paged, [&](const Request &request) {
+        return respondWithPage(
+            request, orRefuse(roles.list(request.call, orRefuse(pageRequestOf(request)))));
+    });
 
-    routes.remove(paths::groupRole, {.permission = permissions::userRoleEdit},
-                  [&](const Request &request) {
-                      orRefuse(roles.remove(request.call, idOf(request)));
-                      return Response::noContent();
-                  });
+    routes.remove(
+        paths::groupRole, {.permission = permissions::userRoleEdit}, [&](const Request &request) {
+            return respondWithAccess(request, orRefuse(roles.remove(request.call, idOf(request))));
+        });
 }
 
 } // namespace sb::handlers

@@ -2,6 +2,8 @@
 
 #include "server/identity/oidc/oidc_tokens.h"
 #include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_group_repository.h"
+#include "server/identity/scim/scim_token_repository.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/constant_time.h"
@@ -254,6 +256,7 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                                       .userId = account.userId,
                                       .provenAt = person.provenAt,
                                       .groups = person.groups,
+                                      .hasGroupsClaim = person.hasGroupsClaim,
                                       .externalId = person.externalId,
                                       .providerSession = person.session};
             if (!refreshToken.isEmpty())
@@ -264,7 +267,7 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                 stored.subject = person.subject;
             } else {
                 m_parts.throttle.succeeded(tx, call.peerAddress);
-                const auto events = followGroups(tx, account.userId, person.groups, lastAdmin);
+                const auto events = followGroups(tx, stored, lastAdmin);
                 account.events.insert(account.events.end(), events.begin(), events.end());
                 if (account.closed && lastAdmin) {
                     const auto lost = m_groupRoles.apply(tx, account.closed, *lastAdmin);
@@ -348,7 +351,7 @@ Result<void> OidcLogin::link(const domain::CallContext &call, const storage::Log
                 return expiredCode();
             storage::user_identities::setExternalId(tx, *code.issuer, code.userId, code.externalId);
             event->actor = userResource(code.userId);
-            std::vector<AuditEvent> events = followGroups(tx, code.userId, code.groups, lastAdmin);
+            std::vector<AuditEvent> events = followGroups(tx, code, lastAdmin);
             events.insert(events.begin(), std::move(*event));
             return Audited<bool>(true, std::move(events));
         });
@@ -362,16 +365,19 @@ std::optional<LastAdmin> OidcLogin::lastAdminFor(Transaction &tx) const
     return std::optional<LastAdmin>(std::in_place, tx);
 }
 
-std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const QUuid &userId,
-                                                const std::optional<QStringList> &groups,
+std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::LoginCode &login,
                                                 const std::optional<LastAdmin> &lastAdmin) const
 {
-    if (groups)
-        m_groupRoles.remember(tx, m_parts.provider.settings().issuer, userId, *groups);
+    if (login.groups)
+        m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, *login.groups);
+    // Without a token, SCIM can no longer report that somebody has left a group.
+    if (login.groups && login.hasGroupsClaim && lastAdmin)
+        storage::scim_groups::followLogin(tx, login.userId, *login.groups,
+                                          !storage::scim_tokens::hasAny(tx));
     if (!lastAdmin || !m_groupRoles.areUsed(tx))
         return {};
     // The login may have given the account to a user of SCIM, who is in other groups.
-    return m_groupRoles.apply(tx, userId, *lastAdmin);
+    return m_groupRoles.apply(tx, login.userId, *lastAdmin);
 }
 
 } // namespace sb::services

@@ -135,8 +135,7 @@ private:
     [[nodiscard]] std::optional<LastAdmin> lastAdminFor(storage::Transaction &tx) const;
     /// Makes the roles of a user match the groups.
     [[nodiscard]] std::vector<AuditEvent>
-    followGroups(storage::Transaction &tx, const QUuid &userId,
-                 const std::optional<QStringList> &groups,
+    followGroups(storage::Transaction &tx, const storage::LoginCode &login,
                  const std::optional<LastAdmin> &lastAdmin) const;
     [[nodiscard]] QByteArray randomText() const;
 

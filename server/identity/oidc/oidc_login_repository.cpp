@@ -55,20 +55,20 @@ void oidc_logins::insertCode(Transaction &tx, const QByteArray &codeHash, const 
             SELECT ctid FROM login_codes WHERE expires_at < now() LIMIT 10 FOR UPDATE SKIP LOCKED))"_s;
     static const QString insertLoginCode = uR"(
         INSERT INTO login_codes (code_hash, challenge, user_id, issuer, subject, proven_at, groups, external_id,
-                                 provider_session, refresh_token, expires_at)
-        VALUES (?, ?, ?, ?, ?, sb_ts(?::bigint), ?::jsonb, ?, ?, ?, now() + ? * interval '1 second'))"_s;
+                                 provider_session, refresh_token, has_groups_claim, expires_at)
+        VALUES (?, ?, ?, ?, ?, sb_ts(?::bigint), ?::jsonb, ?, ?, ?, ?, now() + ? * interval '1 second'))"_s;
 
     tx.execute(forgetCodes);
     const auto groups = code.groups ? std::optional(jsonText(*code.groups)) : std::nullopt;
-    tx.execute(insertLoginCode,
-               {codeHash, code.challenge, code.userId, code.issuer, code.subject, code.provenAt,
-                groups, code.externalId, code.providerSession, code.refreshToken, lifetimeSeconds});
+    tx.execute(insertLoginCode, {codeHash, code.challenge, code.userId, code.issuer, code.subject,
+                                 code.provenAt, groups, code.externalId, code.providerSession,
+                                 code.refreshToken, code.hasGroupsClaim, lifetimeSeconds});
 }
 
 std::optional<LoginCode> oidc_logins::findCode(Transaction &tx, const QByteArray &codeHash)
 {
     static const QString findLoginCode = uR"(
-        SELECT challenge, user_id, issuer, subject, proven_at, groups, external_id, provider_session,
+        SELECT challenge, user_id, issuer, subject, proven_at, groups, has_groups_claim, external_id, provider_session,
                coalesce(refresh_token, '') AS refresh_token
         FROM login_codes WHERE code_hash = ? AND expires_at > now())"_s;
 
@@ -80,6 +80,7 @@ std::optional<LoginCode> oidc_logins::findCode(Transaction &tx, const QByteArray
                    .issuer = row->optionalText("issuer"_L1),
                    .subject = row->optionalText("subject"_L1),
                    .provenAt = row->optionalTime("proven_at"_L1),
+                   .hasGroupsClaim = row->flag("has_groups_claim"_L1),
                    .externalId = row->text("external_id"_L1),
                    .providerSession = row->text("provider_session"_L1),
                    .refreshToken = row->bytes("refresh_token"_L1)};

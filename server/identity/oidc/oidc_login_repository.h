@@ -24,6 +24,7 @@ struct LoginCode
     std::optional<core::Timestamp> provenAt = {};
     /// The person's groups, if they are known.
     std::optional<QStringList> groups = {};
+    bool hasGroupsClaim = false;
     /// The person's ID in SCIM.
     QString externalId = {};
     /// The provider's ID of its own session. May be empty.

@@ -41,6 +41,9 @@ constexpr std::array faultWords{
                u"Your account is disabled. Ask an administrator to enable it. If it belonged to "
                "somebody else who had your e-mail address, ask for a change of its address instead "
                "(sbctl user update)."},
+    FaultWords{LoginFault::Deactivated, u"deactivated",
+               u"The identity provider has deactivated your account here. Ask its administrator to "
+               u"activate you for this application."},
     FaultWords{LoginFault::AddressTaken, u"address_taken",
                u"Another account has your e-mail address. If it is yours, ask an administrator to "
                "link it to your identity. If not, ask for a change of its address (sbctl user "

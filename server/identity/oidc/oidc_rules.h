@@ -43,6 +43,7 @@ enum class LoginFault {
     Rejected,
     NoAccount,
     Disabled,
+    Deactivated,
     AddressTaken,
     NoEmail,
     Busy,

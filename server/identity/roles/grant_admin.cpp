@@ -1,13 +1,14 @@
 #include "server/identity/roles/grant_admin.h"
 
+#include "server/identity/oidc/group_roles.h"
 #include "server/identity/roles/grant_audit.h"
 #include "server/identity/roles/grant_parts.h"
+#include "server/identity/roles/holding_repository.h"
 #include "server/identity/roles/last_admin.h"
 #include "server/identity/roles/role_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
-#include "server/platform/common/prefix_lint.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/transactions/current_actor.h"
 #include "shared/core/timestamp_text.h"
@@ -44,12 +45,17 @@ void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
     }
 }
 
-/// The permission to grant roles does not show who the users are.
-void hideUnknownHolder(api::UserRole &grant, const domain::CallContext &call)
+/// Nobody has granted it directly, and the next login would add it again.
+bool isOnlyFromGroups(Transaction &tx, const api::UserRole &grant)
 {
-    if (grant.userId == call.actor.id || call.actor.holdsGlobally(model::permissions::userEdit) ||
-        call.actor.holdsGlobally(model::permissions::auditRead))
+    return grant.fromGroup && !storage::holdings::groupsBehind(tx, grant.id).isEmpty();
+}
+
+void hideUnknownHolder(api::HeldRole &grant, const domain::CallContext &call)
+{
+    if (grant.userId == call.actor.id || maySeePeople(call.actor))
         return;
+    grant.fromGroups.clear();
     grant.userEmail.clear();
     grant.userDisplayName.clear();
     grant.userKind.reset();
@@ -59,22 +65,23 @@ void hideUnknownHolder(api::UserRole &grant, const domain::CallContext &call)
 } // namespace
 
 Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
-                                                   const Same &same) const
+                                                   const Same &same,
+                                                   std::vector<AuditEvent> &events) const
 {
-    const bool wasByHand = same.lasting && !same.lasting->fromGroup;
-    if (same.lasting && !wasByHand && !same.ending)
+    const bool replacesLasting = same.lasting && !isOnlyFromGroups(tx, *same.lasting);
+    if (same.lasting && !replacesLasting && !same.ending)
         return failure(ErrorCode::WrongState,
                        u"A group of the identity provider gives this role, so an end would have no "
                        "effect. Remove the user from the group first."_s);
-    if (!wasByHand && same.ending && same.ending->endsAt == grant.endsAt)
+    if (!replacesLasting && same.ending && same.ending->endsAt == grant.endsAt)
         return std::optional<QUuid>();
-    if (wasByHand) {
+    if (replacesLasting) {
         const LastAdmin lastAdmin(tx);
-        (void)storage::user_roles::remove(tx, same.lasting->id);
+        (void)removeDirectGrant(tx, *same.lasting, events);
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
     }
-    if (same.ending || wasByHand)
+    if (same.ending || replacesLasting)
         grant.id = same.ending ? same.ending->id : same.lasting->id;
     storage::user_roles::putEnding(tx, grant);
     return std::optional(grant.id);
@@ -109,8 +116,8 @@ int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
     return removed.value_or(0);
 }
 
-Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
-                                             const api::UserRole &wanted) const
+Result<api::GrantAnswer> GrantAdmin::add(const domain::CallContext &call,
+                                         const api::UserRole &wanted) const
 {
     const auto scope = grantedScope(wanted.scope);
     if (!scope)
@@ -125,7 +132,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
     if (grant.endsAt && grant.neverEnds == true)
         return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
                        u"/never_ends"_s);
-    using Written = MaybeAudited<api::WrittenUserRole>;
+    using Written = MaybeAudited<api::GrantAnswer>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
         // The lock keeps the role from gaining permissions between this check and the grant.
         storage::user_roles::lockChanges(tx);
@@ -138,18 +145,18 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
         if (!role)
             return failure(role);
-        const auto warnings = domain::lintGrant(
-            {.roleName = role->name, .permissions = role->permissions, .scope = grant.scope});
+        const AccessResults results(tx, call);
         // In this order, a grant that ends between the two statements is seen by both. In the
         // other, neither would see it.
         const Same same = storage::user_roles::findSame(tx, grant);
         auto events = removeEndedGrants(tx);
-        const auto id = grant.endsAt ? putEnding(tx, grant, same) : putLasting(tx, grant, same);
+        const auto id =
+            grant.endsAt ? putEnding(tx, grant, same, events) : putLasting(tx, grant, same);
         if (!id)
             return failure(id);
         const auto &before = same.ending ? same.ending : same.lasting;
         if (!*id)
-            return Written{.value = api::WrittenUserRole{before.value(), warnings},
+            return Written{.value = results.granted(before.value(), *role, false),
                            .events = events};
         // The clock of the database decides whether a grant holds.
         const auto stored = storage::user_roles::find(tx, **id);
@@ -161,51 +168,54 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         if (before && before->endsAt != stored->endsAt)
             event.metadata.insert(u"former_end"_s, endText(*before));
         events.push_back(event);
-        return Written{.value = api::WrittenUserRole{*stored, warnings}, .events = events};
+        return Written{.value = results.granted(*stored, *role, !before), .events = events};
     };
     return domain::namesPlace(grant.scope) ? m_unitOfWork.writeRules(call, added)
                                            : m_unitOfWork.write(call, added);
 }
 
-Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &call,
+Result<domain::Page<api::HeldRole>> GrantAdmin::list(const domain::CallContext &call,
                                                      const std::optional<QUuid> &userId,
                                                      const std::optional<QUuid> &roleId,
                                                      const domain::PageRequest &page) const
 {
     const bool isOwn = !userId || *userId == call.actor.id;
     if (!domain::maySeeGrants(call.actor) && !isOwn)
-        return domain::Page<api::UserRole>{};
+        return domain::Page<api::HeldRole>{};
     const auto whose = domain::maySeeGrants(call.actor) ? userId : std::optional(call.actor.id);
-    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::UserRole>> {
-        if (!roleId)
-            return storage::user_roles::list(tx, whose, page);
-        auto holders = storage::user_roles::listHolders(tx, *roleId, whose, page);
-        for (api::UserRole &grant : holders.items)
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::HeldRole>> {
+        auto holders = roleId ? storage::holdings::listHolders(tx, *roleId, whose, page)
+                              : storage::holdings::list(tx, whose, page);
+        for (api::HeldRole &grant : holders.items)
             hideUnknownHolder(grant, call);
         return holders;
     });
 }
 
-Result<void> GrantAdmin::remove(const domain::CallContext &call, const QUuid &id) const
+Result<api::AccessAnswer> GrantAdmin::remove(const domain::CallContext &call, const QUuid &id) const
 {
-    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
         const auto grant = storage::user_roles::find(tx, id);
-        // The next login would add it again.
-        if (grant && grant->fromGroup)
+        if (!grant)
+            return notFound(u"grant");
+        if (isOnlyFromGroups(tx, *grant))
             return failure(ErrorCode::WrongState,
                            u"A group of the identity provider gives this role. Remove the role "
                            "from the group, or the user from the group."_s);
-        if (!grant || !storage::user_roles::remove(tx, id))
+        const AccessRemoval removal(tx, call, m_findShortages, grant->userId);
+        std::vector<AuditEvent> events{
+            revokeEvent(*grant, storage::roles::find(tx, grant->roleId).value().name)};
+        if (!removeDirectGrant(tx, *grant, events))
             return notFound(u"grant");
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
-        const auto role = storage::roles::find(tx, grant->roleId);
-        return Audited<bool>(true, revokeEvent(*grant, role ? role->name : QString()));
+        return Audited<api::AccessAnswer>(
+            removal.answer([&](const AccessResults &now) { return now.revoked(*grant); }),
+            std::move(events));
     });
-    return removed ? Result<void>() : Result<void>(failure(removed));
 }
 
 } // namespace sb::services

@@ -1,3 +1,4 @@
+#include "server/identity/roles/access_response.h"
 #include "server/identity/roles/grant_admin.h"
 #include "server/identity/routes.h"
 #include "server/platform/rest/claimed_identity.h"
@@ -12,7 +13,7 @@ namespace {
 
 api::UserRole grantFrom(const Request &request)
 {
-    auto grant = newObjectFrom<api::WrittenUserRole>(request);
+    auto grant = newObjectFrom<api::GrantAnswer>(request);
     if (!grant.grantedBy.isNull())
         orRefuse(checkClaimedIdentity(request.call.actor, grant.grantedBy, u"/granted_by"_s));
     return grant;
@@ -44,11 +45,10 @@ void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
     routes.get(paths::userRoles, byRole,
                [&](const Request &request) { return grantPage(grants, request, std::nullopt); });
 
-    routes.remove(paths::userRole, {.permission = permissions::userRoleEdit},
-                  [&](const Request &request) {
-                      orRefuse(grants.remove(request.call, idOf(request)));
-                      return Response::noContent();
-                  });
+    routes.remove(
+        paths::userRole, {.permission = permissions::userRoleEdit}, [&](const Request &request) {
+            return respondWithAccess(request, orRefuse(grants.remove(request.call, idOf(request))));
+        });
 
     routes.get(paths::userRolesOf, byRole,
                [&](const Request &request) { return grantPage(grants, request, idOf(request)); });

@@ -183,8 +183,9 @@ Result<void> RoleAdmin::setPermissions(Transaction &tx, const domain::Caller &ac
     return checkNoneLost(tx, removed);
 }
 
-Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid &id,
-                                    const RoleEdit &edit, const domain::RevisionMatch &match) const
+Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &call,
+                                                     const QUuid &id, const RoleEdit &edit,
+                                                     const domain::RevisionMatch &match) const
 {
     const auto description =
         domain::checkDescription(edit.description.value_or(QString()), u"/description"_s);
@@ -194,7 +195,8 @@ Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid
                                                        u"/permissions"_s);
         !known)
         return failure(known);
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<api::Role>> {
+    using Changed = MaybeAudited<api::WithAccess<api::Role>>;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Changed> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::roleEdit);
         if (!actor)
@@ -203,7 +205,9 @@ Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid
         if (!role)
             return failure(role);
         std::vector<AuditEvent> events;
+        api::AccessAnswer answer;
         if (edit.permissions && *edit.permissions != role->permissions) {
+            const AccessRemoval removal(tx, call, m_findShortages);
             if (const auto set = setPermissions(tx, *actor, *role, *edit.permissions); !set)
                 return failure(set);
             if (const auto left = lastAdmin.checkGranting(); !left)
@@ -211,6 +215,7 @@ Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid
             events.push_back(changeEvent(u"role.set_permissions"_s, roleResource(id),
                                          recordOf(role->name, role->permissions),
                                          recordOf(role->name, *edit.permissions)));
+            answer = removal.answer([&](const AccessResults &now) { return now.ofRole(id); });
         }
         if (edit.description && *description != role->description) {
             storage::roles::setDescription(tx, id, *description);
@@ -219,15 +224,15 @@ Result<api::Role> RoleAdmin::change(const domain::CallContext &call, const QUuid
                             {{u"name"_s, role->name}, {u"description"_s, role->description}},
                             {{u"name"_s, role->name}, {u"description"_s, *description}}));
         }
-        return MaybeAudited<api::Role>{.value = storage::roles::find(tx, id).value(),
-                                       .events = std::move(events)};
+        return Changed{.value = {storage::roles::find(tx, id).value(), answer.access},
+                       .events = std::move(events)};
     });
 }
 
-Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
-                               const domain::RevisionMatch &match) const
+Result<api::AccessAnswer> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const
 {
-    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::roleEdit);
         if (!actor)
@@ -239,6 +244,8 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
             return failure(unused);
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
+        const AccessRemoval removal(tx, call, m_findShortages);
+        const api::AccessResult affected = AccessResults(tx, call).ofRole(id);
         // In this order, no grant can end unseen between the two statements.
         const auto grants = storage::user_roles::listOfRole(tx, id);
         std::vector<AuditEvent> events = removeEndedGrants(tx);
@@ -260,9 +267,9 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
                           {u"permissions"_s, QJsonArray::fromStringList(role->permissions)},
                           {u"assignments"_s, static_cast<qint64>(grants.size())},
                           {u"group_roles"_s, groups}}});
-        return Audited<bool>(true, std::move(events));
+        return Audited<api::AccessAnswer>(
+            removal.answer([&](const AccessResults &) { return affected; }), std::move(events));
     });
-    return removed ? Result<void>() : Result<void>(failure(removed));
 }
 
 } // namespace sb::services

@@ -1,6 +1,7 @@
 // Creates, changes and deletes roles: named sets of permissions.
 #pragma once
 
+#include "server/identity/roles/access_results.h"
 #include "server/platform/common/page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -19,7 +20,9 @@ struct RoleEdit
 class RoleAdmin
 {
 public:
-    explicit RoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    RoleAdmin(const UnitOfWork &unitOfWork, FindShortages findShortages)
+        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
+    {}
 
     /// Returns InvalidValue for an invalid name, description or permission, Escalation for a
     /// permission that the caller does not hold globally, and Conflict for a name that is taken.
@@ -34,14 +37,15 @@ public:
     /// role gets, or may not take from its users what they lose. Returns LastAdmin if nobody could
     /// grant a removed one again or assign roles any more, and PreconditionFailed if the role has
     /// another revision than `match`.
-    [[nodiscard]] core::Result<api::Role> change(const domain::CallContext &call, const QUuid &id,
-                                                 const RoleEdit &edit,
-                                                 const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::WithAccess<api::Role>>
+    change(const domain::CallContext &call, const QUuid &id, const RoleEdit &edit,
+           const domain::RevisionMatch &match) const;
     /// Deletes the role and its assignments to users. Returns WrongState for a system role,
     /// Conflict if a workflow or an open request needs the role, and Escalation, LastAdmin and
     /// PreconditionFailed as `change` does.
-    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
-                                            const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,
+                                                         const QUuid &id,
+                                                         const domain::RevisionMatch &match) const;
 
 private:
     /// `permissions` differ from those of the role.
@@ -62,6 +66,7 @@ private:
                                                       const domain::RevisionMatch &match) const;
 
     const UnitOfWork &m_unitOfWork;
+    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

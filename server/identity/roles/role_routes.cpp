@@ -1,9 +1,21 @@
+#include "server/identity/roles/access_response.h"
 #include "server/identity/roles/role_admin.h"
 #include "server/identity/routes.h"
 #include "server/platform/rest/routes.h"
 #include "shared/codec/json_writer.h"
 
 namespace sb::handlers {
+
+namespace {
+
+Response respondToRoleEdit(const Request &request, const api::WithAccess<api::Role> &role)
+{
+    Response response = respondWithAccess(request, {.access = role.access});
+    addEntityTag(response, role.revision);
+    return response;
+}
+
+} // namespace
 
 void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
 {
@@ -52,7 +64,7 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
                                       .permissions = reader.textList(u"permissions")};
         reader.require(u"description");
         orRefuse(reader.finish());
-        return changedTo(orRefuse(roles.change(request.call, id, edit, match)).revision);
+        return respondToRoleEdit(request, orRefuse(roles.change(request.call, id, edit, match)));
     });
 
     routes.put(paths::rolePermissions, roleEdit, [&](const Request &request) {
@@ -60,11 +72,14 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
         const auto match = orRefuse(ifMatchOf(request));
         const auto wanted = changeFrom<api::Role>(request).permissions;
         const auto role = orRefuse(roles.change(request.call, id, {.permissions = wanted}, match));
-        return changedTo(role.revision);
+        return respondToRoleEdit(request, role);
     });
 
-    routes.remove(paths::role, roleEdit,
-                  [&](const Request &request) { return removeFrom(roles, request); });
+    routes.remove(paths::role, roleEdit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto match = orRefuse(ifMatchOf(request));
+        return respondWithAccess(request, orRefuse(roles.remove(request.call, id, match)));
+    });
 }
 
 } // namespace sb::handlers

@@ -94,56 +94,6 @@ std::vector<api::UserRole> user_roles::listOfRole(Transaction &tx, const QUuid &
     return grants;
 }
 
-domain::Page<api::UserRole> user_roles::list(Transaction &tx, const std::optional<QUuid> &userId,
-                                             const domain::PageRequest &page)
-{
-    static const QString listGrants = selectGrant + uR"(
-        WHERE (:user_id::uuid IS NULL OR user_id = :user_id)
-          AND (:after_time::bigint IS NULL OR (granted_at, id) > (sb_ts(:after_time), ?::uuid))
-        ORDER BY held_roles.granted_at, held_roles.id
-        LIMIT ?)"_s;
-
-    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
-    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    tx.planForTheseValues();
-    return pageOf<api::UserRole>(
-        tx.query(listGrants,
-                 {{"user_id", userId}, {"after_time", afterTime}, afterId, page.limit + 1}),
-        page.limit, &api::UserRole::grantedAt);
-}
-
-domain::Page<api::UserRole> user_roles::listHolders(Transaction &tx, const QUuid &roleId,
-                                                    const std::optional<QUuid> &userId,
-                                                    const domain::PageRequest &page)
-{
-    // The inner limit keeps the join to the users of one page.
-    static const QString listWithUsers = u"SELECT "_s + columnsOf<api::UserRole>(u"g"_s) +
-                                         uR"(, u.email, u.display_name, u.kind, u.enabled
-        FROM (SELECT * FROM held_roles
-              WHERE role_id = ? AND (:user_id::uuid IS NULL OR user_id = :user_id)
-                AND (:after_time::bigint IS NULL OR (granted_at, id) > (sb_ts(:after_time), ?::uuid))
-              ORDER BY granted_at, id
-              LIMIT ?) AS g
-        JOIN users u ON u.id = g.user_id
-        ORDER BY g.granted_at, g.id)"_s;
-
-    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
-    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    tx.planForTheseValues();
-    const std::vector<Row> rows =
-        tx.query(listWithUsers,
-                 {roleId, {"user_id", userId}, {"after_time", afterTime}, afterId, page.limit + 1});
-    auto holders = pageOf<api::UserRole>(rows, page.limit, &api::UserRole::grantedAt);
-    for (std::size_t at = 0; at < holders.items.size(); ++at) {
-        api::UserRole &grant = holders.items[at];
-        readColumn(rows[at], "email"_L1, grant.userEmail);
-        readColumn(rows[at], "display_name"_L1, grant.userDisplayName);
-        readColumn(rows[at], "kind"_L1, grant.userKind);
-        readColumn(rows[at], "enabled"_L1, grant.userEnabled);
-    }
-    return holders;
-}
-
 bool user_roles::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteGrant = u"DELETE FROM user_roles WHERE id = ?"_s;

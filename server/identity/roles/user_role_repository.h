@@ -41,13 +41,6 @@ struct Same
 /// Makes a grant that comes from a group independent of it. Returns false for other grants.
 [[nodiscard]] bool keepWithoutGroup(Transaction &tx, const QUuid &id, const QString &grantedBy);
 [[nodiscard]] std::vector<api::UserRole> listOfRole(Transaction &tx, const QUuid &roleId);
-/// Oldest first. Of one user if `userId` is given.
-[[nodiscard]] domain::Page<api::UserRole> list(Transaction &tx, const std::optional<QUuid> &userId,
-                                               const domain::PageRequest &page);
-/// The same for the grants of one role, each with the name and the state of its user.
-[[nodiscard]] domain::Page<api::UserRole> listHolders(Transaction &tx, const QUuid &roleId,
-                                                      const std::optional<QUuid> &userId,
-                                                      const domain::PageRequest &page);
 /// Returns false if the grant did not exist.
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &id);
 /// Returns all permissions of the user's roles, whatever their scope.

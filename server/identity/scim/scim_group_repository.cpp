@@ -15,20 +15,31 @@ namespace {
 const QString selectScimGroup =
     u"SELECT id, display_name, external_id, created_at, updated_at FROM scim_groups "_s;
 
-/// Removes the members that match the condition. Forgets what the last login has said about them:
-/// SCIM is newer.
-QString removalWhere(const QString &condition)
+/// The names by which logins can know the group. Its owners could give it the ID of another group
+/// as its name, and must not take that group from anybody.
+const QString scimGroupNames = uR"(
+    SELECT g.external_id,
+           CASE WHEN NOT EXISTS (SELECT FROM scim_groups o WHERE o.external_id = g.display_name) THEN g.display_name END AS name
+    FROM scim_groups g WHERE g.id = :group)"_s;
+
+/// Takes the group from SCIM's users who are `IN` or `NOT IN` a list. Forgets what the last login
+/// has said about them: SCIM is newer.
+QString removalOf(const QString &comparison)
 {
     return uR"(
-        WITH gone AS (
-            DELETE FROM scim_members m WHERE m.group_id = ? AND )"_s +
-           condition + uR"(
-            RETURNING m.scim_user_id),
+        WITH leavers AS (
+            SELECT u.id, u.user_id FROM scim_users u
+            WHERE u.id %1 (SELECT id::uuid FROM jsonb_array_elements_text(?::jsonb) AS named (id))),
+        gone AS (
+            DELETE FROM scim_members m USING leavers u WHERE m.group_id = :group AND m.scim_user_id = u.id
+            RETURNING u.id),
         forgotten AS (
-            UPDATE user_identities i SET groups = i.groups - coalesce(g.external_id, g.display_name)
-            FROM scim_groups g, gone JOIN scim_users u ON u.id = gone.scim_user_id
-            WHERE g.id = ? AND i.user_id = u.user_id AND i.groups IS NOT NULL)
-        SELECT count(*) AS removed FROM gone)"_s;
+            UPDATE user_identities i SET groups = i.groups - ARRAY[g.external_id, g.name]
+            FROM (%2) g, leavers u
+            WHERE i.user_id = u.user_id AND jsonb_exists_any(i.groups, ARRAY[g.external_id, g.name])
+            RETURNING u.id)
+        SELECT count(*) AS removed FROM (SELECT id FROM gone UNION SELECT id FROM forgotten) AS all_removed)"_s
+        .arg(comparison, scimGroupNames);
 }
 
 ScimGroup groupFrom(const Row &row)
@@ -85,7 +96,7 @@ scim_groups::list(Transaction &tx, const std::optional<domain::ScimFilter> &filt
     static const QString findGroupWithMember = selectScimGroup + uR"(
         WHERE id::text = lower(?)
           AND EXISTS (SELECT FROM scim_members m
-                      WHERE m.group_id = scim_groups.id AND m.scim_user_id::text = lower(?)))"_s;
+                      WHERE m.group_id = scim_groups.id AND NOT m.is_suspended AND m.scim_user_id::text = lower(?)))"_s;
     static const QString findGroupInOtherCase =
         selectScimGroup +
         u"WHERE translate(lower(display_name), ?, ?) = ? ORDER BY created_at, id LIMIT 1"_s;
@@ -127,7 +138,7 @@ void scim_groups::remove(Transaction &tx, const QUuid &id)
 QStringList scim_groups::membersOf(Transaction &tx, const QUuid &groupId)
 {
     static const QString listScimMembers =
-        u"SELECT scim_user_id FROM scim_members WHERE group_id = ? ORDER BY scim_user_id"_s;
+        u"SELECT scim_user_id FROM scim_members WHERE group_id = ? AND NOT is_suspended ORDER BY scim_user_id"_s;
 
     QStringList ids;
     for (const Row &row : tx.query(listScimMembers, {groupId}))
@@ -150,28 +161,49 @@ int scim_groups::addMembers(Transaction &tx, const QUuid &groupId, const QString
 {
     static const QString addScimMembers = uR"(
         INSERT INTO scim_members (group_id, scim_user_id)
-        SELECT ?::uuid, wanted.id::uuid FROM jsonb_array_elements_text(?::jsonb) AS wanted (id)
-        ON CONFLICT DO NOTHING)"_s;
+        SELECT DISTINCT ?::uuid, wanted.id::uuid FROM jsonb_array_elements_text(?::jsonb) AS wanted (id)
+        ON CONFLICT (group_id, scim_user_id) DO UPDATE SET is_suspended = false WHERE scim_members.is_suspended)"_s;
 
     return tx.execute(addScimMembers, {groupId, jsonText(ids)});
 }
 
 int scim_groups::removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids)
 {
-    static const QString removeScimMembers = removalWhere(
-        u"m.scim_user_id IN (SELECT id::uuid FROM jsonb_array_elements_text(?::jsonb) AS named (id))"_s);
+    static const QString removeScimMembers = removalOf(u"IN"_s);
 
-    const auto row = tx.queryRow(removeScimMembers, {groupId, jsonText(ids), groupId});
+    const auto row = tx.queryRow(removeScimMembers, {jsonText(ids), {"group", groupId}});
     return static_cast<int>(row.value().integer("removed"_L1));
 }
 
 int scim_groups::removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids)
 {
-    static const QString removeOtherScimMembers = removalWhere(
-        u"m.scim_user_id NOT IN (SELECT id::uuid FROM jsonb_array_elements_text(?::jsonb) AS named (id))"_s);
+    static const QString removeOtherScimMembers = removalOf(u"NOT IN"_s);
 
-    const auto row = tx.queryRow(removeOtherScimMembers, {groupId, jsonText(ids), groupId});
+    const auto row = tx.queryRow(removeOtherScimMembers, {jsonText(ids), {"group", groupId}});
     return static_cast<int>(row.value().integer("removed"_L1));
+}
+
+void scim_groups::forgetName(Transaction &tx, const QUuid &groupId)
+{
+    static const QString forgetGroupName = uR"(
+        UPDATE user_identities i SET groups = i.groups - g.name
+        FROM (%1) g, scim_users u
+        WHERE i.user_id = u.user_id AND jsonb_exists(i.groups, g.name))"_s.arg(scimGroupNames);
+
+    tx.execute(forgetGroupName, {SqlValue("group", groupId)});
+}
+
+void scim_groups::followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,
+                              bool suspendsOthers)
+{
+    static const QString switchMemberships = uR"(
+        UPDATE scim_members m SET is_suspended = NOT m.is_suspended
+        FROM scim_users u, scim_groups g
+        WHERE u.user_id = ? AND m.scim_user_id = u.id AND g.id = m.group_id
+          AND CASE WHEN jsonb_exists_any(?::jsonb, ARRAY[g.external_id, g.display_name]) THEN m.is_suspended
+                   ELSE ?::boolean AND NOT m.is_suspended END)"_s;
+
+    tx.execute(switchMemberships, {accountId, jsonText(named), suspendsOthers});
 }
 
 void scim_groups::removeFromAll(Transaction &tx, const QUuid &userId)

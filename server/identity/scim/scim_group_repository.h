@@ -19,16 +19,23 @@ void save(Transaction &tx, const domain::ScimGroup &group);
 list(Transaction &tx, const std::optional<domain::ScimFilter> &filter, const ScimSlice &slice);
 void remove(Transaction &tx, const QUuid &id);
 
-/// Returns the IDs of the members.
+/// Returns the IDs of the members. Suspended ones are left out, so that the provider adds those
+/// again who are still in the group.
 [[nodiscard]] QStringList membersOf(Transaction &tx, const QUuid &groupId);
 /// Returns an ID in the list that no user has.
 [[nodiscard]] std::optional<QString> findUnknown(Transaction &tx, const QStringList &ids);
-/// Returns the number of new members.
+/// Also ends their suspensions. Returns the number of members that did not count before.
 int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 /// Removes these members, or all others. The users also lose the group if only their last login
 /// has named it. Returns the number of removed members.
 int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
+/// Forgets the group's stored name in the last logins of SCIM's users. Call it before the group
+/// gets another name, because a later removal would miss the old one.
+void forgetName(Transaction &tx, const QUuid &groupId);
+/// Ends the suspension of the account's memberships that a login names, by name or external ID.
+void followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,
+                 bool suspendsOthers);
 /// Also forgets the groups that the user's last login has named.
 void removeFromAll(Transaction &tx, const QUuid &userId);
 

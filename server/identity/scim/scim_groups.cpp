@@ -38,6 +38,9 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
     const ScimGroup &after = change.group;
     if (storage::scim_groups::isTaken(tx, after))
         return failure(ErrorCode::Conflict, u"Another group has this displayName or externalId."_s);
+    const bool isNew = before.displayName.isEmpty();
+    if (!isNew && before.displayName != after.displayName)
+        storage::scim_groups::forgetName(tx, after.id);
     storage::scim_groups::save(tx, after);
     m_groupRoles.follow(tx, after, before.displayName);
     int added = 0;
@@ -50,7 +53,8 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
         if (const auto unknown = storage::scim_groups::findUnknown(tx, members.ids))
             return failure(ErrorCode::InvalidField,
                            u"There is no user %1."_s.arg(core::quoted(*unknown)));
-        if (members.action == ScimAction::Replace)
+        // Providers create a group empty, and add its members later.
+        if (members.action == ScimAction::Replace && !isNew)
             removed += storage::scim_groups::removeOtherMembers(tx, after.id, members.ids);
         added += storage::scim_groups::addMembers(tx, after.id, members.ids);
     }
@@ -63,10 +67,10 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
     metadata.insert(u"cause"_s, u"SCIM"_s);
     std::vector<AuditEvent> events =
         m_groupRoles.apply(tx, std::nullopt, lastAdmin, GroupSource::Scim);
-    events.insert(events.begin(), {.action = before.displayName.isEmpty() ? u"scim_group.create"_s
-                                                                          : u"scim_group.update"_s,
-                                   .resource = groupResource(after.id),
-                                   .metadata = std::move(metadata)});
+    events.insert(events.begin(),
+                  {.action = isNew ? u"scim_group.create"_s : u"scim_group.update"_s,
+                   .resource = groupResource(after.id),
+                   .metadata = std::move(metadata)});
     return events;
 }
 

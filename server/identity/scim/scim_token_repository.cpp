@@ -63,6 +63,14 @@ bool scim_tokens::hasAny(Transaction &tx)
     return tx.queryRow(findLiveScimToken).value().flag("found"_L1);
 }
 
+QStringList scim_tokens::namesBy(Transaction &tx, const QString &actor)
+{
+    static const QString listNames = u"SELECT jsonb_agg(name ORDER BY name) AS names"_s +
+                                     fromLiveScimTokens + u"AND created_by = ?"_s;
+
+    return tx.queryRow(listNames, {actor}).value().textList("names"_L1);
+}
+
 bool scim_tokens::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeScimToken =

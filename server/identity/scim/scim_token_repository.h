@@ -34,6 +34,9 @@ void insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash
 [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id);
 void rememberUse(Transaction &tx, const QUuid &id);
 
+/// Returns the names of the valid tokens that this actor has created.
+[[nodiscard]] QStringList namesBy(Transaction &tx, const QString &actor);
+
 } // namespace scim_tokens
 
 } // namespace sb::storage

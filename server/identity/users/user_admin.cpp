@@ -5,7 +5,9 @@
 #include "server/identity/login/login_counter_repository.h"
 #include "server/identity/login/password_rules.h"
 #include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/external_accounts.h"
 #include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_token_repository.h"
 #include "server/identity/scim/scim_user_repository.h"
 #include "server/identity/users/account_takeover.h"
 #include "server/identity/users/user_repository.h"
@@ -16,6 +18,7 @@
 #include "server/platform/transactions/current_actor.h"
 #include "shared/api/word_list.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 namespace sb::services {
@@ -32,6 +35,16 @@ namespace {
 core::Failure noSuchUser()
 {
     return notFound(u"user");
+}
+
+api::AccessResult resultOfDisabling(Transaction &tx, const QUuid &userId)
+{
+    api::AccessResult result{.text = u"The account keeps its grants, but cannot use them."_s};
+    for (const QString &name : storage::scim_tokens::namesBy(tx, userResource(userId)))
+        result.warnings.append(
+            u"The SCIM token %1, which this user has created, still works. Replace it."_s.arg(
+                core::quoted(name)));
+    return result;
 }
 
 template <typename T> Result<void> done(const Result<T> &outcome)
@@ -114,10 +127,11 @@ Result<api::User> UserAdmin::get(const QUuid &id) const
     });
 }
 
-Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid &id,
-                                   bool enabled) const
+Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid &id,
+                                                bool enabled) const
 {
-    return done(m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+    using Switched = MaybeAudited<api::AccessAnswer>;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Switched> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
@@ -125,10 +139,21 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
         const auto user = storage::users::findForUpdate(tx, id);
         if (!user)
             return noSuchUser();
+        // The person could not log in with the provider, but would count as an approver.
+        if (enabled && isShutOut(tx, storage::scim_users::findByAccount(tx, id)))
+            return failure(
+                ErrorCode::WrongState,
+                u"The identity provider has deactivated this user. Activate the user there first. If you no longer use SCIM, revoke its tokens."_s);
+        const AccessRemoval removal(tx, call, m_findShortages, id);
+        const auto answer = [&] {
+            if (enabled)
+                return api::AccessAnswer{.access = AccessResults(tx, call).ofUser(id)};
+            return removal.answer([&](const AccessResults &) { return resultOfDisabling(tx, id); });
+        };
         if (user->user.enabled == enabled && !enabled &&
             storage::scim_users::setDisabling(tx, id, false))
-            return MaybeAudited<bool>{
-                .value = true,
+            return Switched{
+                .value = answer(),
                 .events = {
                     {.action = u"user.disable"_s,
                      .resource = userResource(id),
@@ -136,7 +161,7 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
                                   {u"before"_s, QJsonObject{{u"scim_can_enable"_s, true}}},
                                   {u"after"_s, QJsonObject{{u"scim_can_enable"_s, false}}}}}}};
         if (user->user.enabled == enabled)
-            return MaybeAudited<bool>{};
+            return Switched{.value = answer()};
         // It may be the caller's own old account. Groups can only give more to a person who logs in
         // with the identity provider, which this does not change.
         if (enabled) {
@@ -148,8 +173,8 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
         auto events = m_switch.turn(tx, user->user, enabled, lastAdmin);
         if (!events)
             return failure(events);
-        return MaybeAudited<bool>{.value = true, .events = std::move(*events)};
-    }));
+        return Switched{.value = answer(), .events = std::move(*events)};
+    });
 }
 
 Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid &id,

@@ -1,6 +1,7 @@
 // Administration of users and service accounts.
 #pragma once
 
+#include "server/identity/roles/access_results.h"
 #include "server/identity/users/account_switch.h"
 #include "server/identity/users/user_service.h"
 #include "server/platform/transactions/fingerprint_key.h"
@@ -21,9 +22,10 @@ class UserAdmin
 public:
     /// All arguments must outlive this object.
     UserAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
-              const FingerprintKey &fingerprints, RequestEnder endRequests)
+              const FingerprintKey &fingerprints, RequestEnder endRequests,
+              FindShortages findShortages)
         : m_unitOfWork(unitOfWork), m_random(random), m_fingerprints(fingerprints),
-          m_making(unitOfWork), m_switch(std::move(endRequests))
+          m_making(unitOfWork), m_switch(std::move(endRequests)), m_findShortages(findShortages)
     {}
 
     /// Adds a user without any role. `password` is only for persons, not for service accounts. A
@@ -41,9 +43,10 @@ public:
     [[nodiscard]] core::Result<api::User> get(const QUuid &id) const;
     /// Switches the account (AccountSwitch). One that SCIM has disabled stays disabled after this
     /// has disabled it, too. Returns NotFound, LastAdmin, or Escalation when the caller may not
-    /// enable it (domain::checkMayTakeOver).
-    [[nodiscard]] core::Result<void> setEnabled(const domain::CallContext &call, const QUuid &id,
-                                                bool enabled) const;
+    /// enable it (domain::checkMayTakeOver). Enabling returns WrongState while SCIM keeps the user
+    /// out.
+    [[nodiscard]] core::Result<api::AccessAnswer> setEnabled(const domain::CallContext &call,
+                                                             const QUuid &id, bool enabled) const;
     /// Sets a password that must be changed at the next login, and ends all sessions and tokens.
     /// Returns NotFound, WrongState for a service account and for a user who logs in with the
     /// identity provider, or Escalation (domain::checkMayTakeOver). Returns Forbidden for the
@@ -65,6 +68,7 @@ private:
     const FingerprintKey &m_fingerprints;
     UserService m_making;
     AccountSwitch m_switch;
+    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

@@ -1,3 +1,4 @@
+#include "server/identity/roles/access_response.h"
 #include "server/identity/routes.h"
 #include "server/identity/users/user_admin.h"
 #include "server/identity/users/user_details_admin.h"
@@ -87,8 +88,8 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
 
     routes.put(paths::userEnabled, userEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
-        orRefuse(users.setEnabled(request.call, id, changeFrom<api::User>(request).enabled));
-        return Response::noContent();
+        const bool enabled = changeFrom<api::User>(request).enabled;
+        return respondWithAccess(request, orRefuse(users.setEnabled(request.call, id, enabled)));
     });
 
     // API tokens may not change passwords, so this route requires a login session.

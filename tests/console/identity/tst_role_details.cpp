@@ -4,6 +4,7 @@
 #include "console/forms/once_dialog.h"
 #include "console/forms/permission_picker.h"
 #include "console/texts/permission_text.h"
+#include "console/widgets/banner.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
@@ -11,6 +12,7 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
+#include <QMessageBox>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -182,6 +184,44 @@ private Q_SLOTS:
         sendDialog(fixture.dialog<console::ConfirmDialog>());
         QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"No user has this role."));
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"nobody"));
+    }
+
+    void aRevokedGrantTellsOfTheGroupThatRemains()
+    {
+        ConsoleFixture fixture;
+        addLeads(fixture);
+        fixture.broker.sql(R"(
+            INSERT INTO group_roles (group_name, role_id) SELECT 'heads', id FROM roles WHERE name = 'leads';
+            INSERT INTO user_identities (user_id, issuer, subject, groups) SELECT id, 'i', 's', '["heads"]' FROM users WHERE email LIKE 'lea@%')");
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"also from group heads"));
+        press(page, u"revokeGrant"_s);
+        sendDialog(fixture.dialog<console::ConfirmDialog>());
+        auto *message = fixture.dialog<QMessageBox>(u"accessWarning"_s);
+        VERIFY_HAS(message->text(),
+                   u"still holds the role “leads” everywhere, through the group “heads”"_s);
+        message->reject();
+        QTRY_VERIFY(!test::offers(page, u"revokeGrant"_s));
+    }
+
+    void aWiderGrantOffersTheScopeThatWasMeant()
+    {
+        ConsoleFixture fixture;
+        fixture.addRole(u"leads"_s, R"(["secret.approve"])");
+        fixture.broker.grant(fixture.broker.addUser(u"lea"_s), u"leads"_s,
+                             R"({"environment":"prod"})");
+        fixture.signIn(u"admin"_s);
+        press(openRow(fixture, u"users"_s, u"lea@"_s), u"grantRole"_s);
+        auto *form = fixture.dialog<console::EditDialogBase>();
+        auto *role = ConsoleFixture::child<QComboBox>(form, u"role_id"_s);
+        QTRY_VERIFY(role->findText(u"leads"_s) >= 0);
+        role->setCurrentIndex(role->findText(u"leads"_s));
+        const auto *preview = ConsoleFixture::child<console::Banner>(form, u"preview"_s);
+        QTRY_VERIFY(preview->text().contains(u"Grants add up"));
+        preview->findChild<QPushButton *>()->click();
+        QCOMPARE(test::boundIn(form, u"environment"_s)->currentText(), u"prod"_s);
+        form->reject();
     }
 
     void thousandsOfHoldersLoadOnePage()

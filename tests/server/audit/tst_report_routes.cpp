@@ -150,7 +150,7 @@ private Q_SLOTS:
         const auto ada = [&] {
             return rowWith(rowsOf(fixture, accessPath), u"email", u"ada@example.org"_s);
         };
-        QVERIFY(!ada().contains(u"from_groups"));
+        QCOMPARE(ada().value(u"from_groups"), QJsonArray{u"leads"_s});
         fixture.sql("UPDATE user_roles SET from_group = true WHERE user_id IN (SELECT user_id FROM "
                     "user_identities)");
         QCOMPARE(ada().value(u"from_groups"), QJsonArray{u"leads"_s});

@@ -157,12 +157,15 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
             continue;
         const bool isSessionOnly = sessionsOnly().contains(titleOf(route));
         QVERIFY2(isSessionOnly == (route.auth == AuthClass::Session), titleOf(route).constData());
+        // Its service asks for one of two permissions.
+        const bool isGated =
+            !route.permission.isEmpty() || titleOf(route) == "GET /api/v1/group-roles";
         for (const auto &[token, isWhole] : tokens) {
             const Reply reply = callWith(fixture, route, token);
             const bool isBehind = reply.status == 200 || reply.status == 400 || reply.status == 404;
             if (isSessionOnly)
                 QVERIFY2(reply.error() == u"forbidden", told(route, reply).constData());
-            else if (!isWhole && !route.permission.isEmpty())
+            else if (!isWhole && isGated)
                 QVERIFY2(reply.error() == u"missing_permission", told(route, reply).constData());
             else
                 QVERIFY2(isBehind, told(route, reply).constData());

@@ -303,7 +303,8 @@ private Q_SLOTS:
         QCOMPARE(broker().asScim("PATCH", readers, addition(mia)).status, 204);
         QCOMPARE(broker().asScim("PATCH", readers, rename).status, 204);
         QCOMPARE(rolesOf("mia"), u"auditor"_s);
-        // The name does not take a group away either.
+        // The name does not take another group of SCIM away either.
+        (void)created(u"/Groups"_s, R"({"displayName":"all voters","externalId":"id-of-voters"})");
         QCOMPARE(m_fixture
                      ->sessionOf({{u"sub"_s, u"mia"_s},
                                   {u"email"_s, u"mia@corp.example"_s},

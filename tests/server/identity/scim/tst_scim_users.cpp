@@ -236,15 +236,15 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->callWith(session, me).status, 401);
         QCOMPARE(m_fixture->callWith(token, me).status, 401);
         QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
-        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"deactivated"_s);
         QCOMPARE(broker().count("audit_events WHERE action = 'user.disable' AND actor LIKE "
                                 "'scim_token:%' AND metadata ->> 'cause' = 'SCIM' AND metadata ->> "
                                 "'sessions_ended' = '1' AND resource = 'user:" +
                                 user.toLatin1() + "'"),
                  1);
         // An administrator cannot open this way either.
-        QCOMPARE(switchByHand(user, true), 204);
-        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
+        QCOMPARE(switchByHand(user, true), 409);
+        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"deactivated"_s);
         QCOMPARE(patch(id, leaves).status, 200);
         QCOMPARE(patch(id, returns).status, 200);
         QCOMPARE(userOf(logIn(u"oid-ada"_s, u"ada"_s)), user);
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("grace.hopper"), 1);
         QCOMPARE(broker().asScim("DELETE", u"/Users/"_s + id).status, 204);
         QCOMPARE(m_fixture->callWith(session, QString::fromLatin1(routes::me)).status, 401);
-        QCOMPARE(errorTextOf(u"oid-grace"_s, u"new-name"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-grace"_s, u"new-name"_s), u"deactivated"_s);
         // Who comes back gets the same account.
         QCOMPARE(created(entraUser("oid-grace", "grace.hopper")), id);
         QCOMPARE(userOf(logIn(u"oid-grace"_s, u"grace.hopper"_s)), userOf(session));
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(switchByHand(user, true), 204);
         QCOMPARE(userOf(logIn(u"oid-stays"_s, u"stays"_s)), user);
         broker().sql("UPDATE scim_tokens SET revoked_at = NULL");
-        QCOMPARE(errorTextOf(u"oid-stays"_s, u"stays"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-stays"_s, u"stays"_s), u"deactivated"_s);
     }
 
     void addressAloneFindsNoAccount()
@@ -394,7 +394,7 @@ private Q_SLOTS:
         QVERIFY(!next.isEmpty() && next != id);
         QCOMPARE(enabledOf("shared"), 1);
         QCOMPARE(patch(id, returns).error(), u"conflict"_s);
-        QCOMPARE(errorTextOf(u"oid-first"_s, u"shared"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-first"_s, u"shared"_s), u"deactivated"_s);
         QCOMPARE(broker()
                      .asScim("GET", u"/Users?filter=userName%20eq%20%22shared%22"_s)
                      .object()
@@ -473,7 +473,7 @@ private Q_SLOTS:
         const QString next = created(entraUser("oid-next", "smith"));
         QVERIFY(!next.isEmpty() && next != id);
         QCOMPARE(logIn(u"oid-next"_s, u"smith"_s).status, 200);
-        QCOMPARE(errorTextOf(u"oid-leaver"_s, u"smith"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-leaver"_s, u"smith"_s), u"deactivated"_s);
     }
 
     /// SCIM can give the user the roles of a group at any time.

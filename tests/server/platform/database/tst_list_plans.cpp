@@ -2,6 +2,7 @@
 // each list and filter reads about as many rows as it returns, through an index.
 #include "server/agents/agent_repository.h"
 #include "server/agents/job_repository.h"
+#include "server/identity/roles/holding_repository.h"
 #include "server/identity/roles/user_role_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/inventory/secret_identity_repository.h"
@@ -312,11 +313,11 @@ private Q_SLOTS:
             checkFew("users", 100,
                      [&](Transaction &tx) { return storage::users::list(tx, page).items.size(); });
             checkFew("grants", 100, [&](Transaction &tx) {
-                return storage::user_roles::list(tx, std::nullopt, page).items.size();
+                return storage::holdings::list(tx, std::nullopt, page).items.size();
             });
         }
         checkFew("grants of one", 1, [&](Transaction &tx) {
-            return storage::user_roles::list(tx, approver, {}).items.size();
+            return storage::holdings::list(tx, approver, {}).items.size();
         });
     }
 

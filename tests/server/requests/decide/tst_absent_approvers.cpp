@@ -5,6 +5,7 @@
 #include "server/maintenance/metrics_repository.h"
 #include "server/notifications/notification_outbox.h"
 #include "server/notifications/notification_text.h"
+#include "server/policies/policy_findings.h"
 #include "tests/support/broker/notified_workflows.h"
 
 #include <thread>
@@ -170,7 +171,9 @@ private Q_SLOTS:
             !m_fixture->get(requestAt(waiting, u"/explain"_s), m_admin).body.contains("\"ana\""));
         QVERIFY(!m_fixture->get(u"/api/v1/user-roles"_s, m_admin).body.contains("ends_at"));
         const services::UnitOfWork unitOfWork(m_fixture->db.database, m_auditLog);
-        QCOMPARE(services::GrantAdmin(unitOfWork).removeEnded(m_system, 10), 1);
+        QCOMPARE(services::GrantAdmin(unitOfWork, services::PolicyFindings::shortages)
+                     .removeEnded(m_system, 10),
+                 1);
         QCOMPARE(
             m_fixture->count("audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"), 1);
     }
@@ -194,7 +197,11 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
         m_fixture->sql("UPDATE user_roles SET from_group = true WHERE id = '" +
                        id.toString().toUtf8() + "'");
+        m_fixture->sql(R"(
+            INSERT INTO group_roles (group_name, role_id) SELECT 'leads', role_id FROM user_roles WHERE from_group;
+            INSERT INTO user_identities (user_id, issuer, subject, groups) SELECT user_id, 'i', 's', '["leads"]' FROM user_roles WHERE from_group)");
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).error(), u"wrong_state"_s);
+        m_fixture->sql("DELETE FROM group_roles; DELETE FROM user_identities");
         const QString other =
             grant(m_admin, m_ana, "auditor", inDays(2)).object()[u"id"].toString();
         QCOMPARE(m_fixture->call("DELETE", u"/api/v1/user-roles/"_s + other, m_admin).status, 204);

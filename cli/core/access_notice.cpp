@@ -1,0 +1,72 @@
+#include "cli/core/access_notice.h"
+
+#include "cli/core/effect_notice.h"
+#include "cli/core/value_text.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/access_result.h"
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns all warnings, also those in `shown`.
+QStringList warnOfAccess(const QJsonValue &access, const QStringList &shown = {})
+{
+    const QStringList warnings = access[u"warnings"].toVariant().toStringList();
+    for (const QString &warning : warnings) {
+        if (!shown.contains(warning))
+            printError(harmless(u"Warning: "_s + warning));
+    }
+    return warnings;
+}
+
+} // namespace
+
+QString tellOfAccess(const Session &session, const QJsonObject &answer, const QStringList &shown)
+{
+    const QJsonValue access = answer.value(u"access");
+    const QString text = api::withGrantEnds(access[u"text"].toString());
+    if (!warnOfAccess(access, shown).isEmpty() &&
+        (session.form() == OutputForm::Json || !terminalWidth()))
+        printError(harmless(text));
+    return text;
+}
+
+QString sendChange(Session &session, client::ApiCall call, const QString &said)
+{
+    call.headers.emplace_back("Prefer", "return=representation");
+    const auto answer = session.exchange(std::move(call));
+    if (!answer.document)
+        return said;
+    return u"%1 %2"_s.arg(said, tellOfAccess(session, answer.document->root().toQJson().toObject()))
+        .trimmed();
+}
+
+QStringList confirmGrant(Session &session, const Invocation &given, const QString &path,
+                         QJsonObject &grant)
+{
+    if (!canAsk() || given.has(u"--yes"_s))
+        return {};
+    // At most twice, because the server proposes a scope only for a grant without one.
+    for (;;) {
+        const api::DryRun trial = tryChange(session, "POST"_ba, path, grant);
+        const QJsonValue access =
+            trial.answers.empty() ? QJsonValue() : trial.answers.front().body.value(u"access");
+        const QStringList warnings = warnOfAccess(access);
+        const QJsonObject meant = access[u"probable_scope"].toObject();
+        const QString scope =
+            ReadableText(session, ReadableText::Place::Fields).of(u"scope"_s, meant);
+        if (meant.isEmpty() ||
+            !askYesNo(harmless(u"Use the scope %1 instead of everywhere?"_s.arg(scope)),
+                      Usual::Yes))
+            return warnings + confirmTrial(trial, !warnings.isEmpty());
+        grant.insert(u"scope"_s, meant);
+    }
+}
+
+} // namespace sb::cli

@@ -1,0 +1,275 @@
+#include "server/identity/roles/access_results.h"
+
+#include "server/identity/oidc/group_role_repository.h"
+#include "server/identity/roles/holding_repository.h"
+#include "server/identity/roles/role_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/common/prefix_lint.h"
+#include "server/platform/common/selector_keys.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/projects/project_repository.h"
+#include "server/projects/project_rules.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using storage::Transaction;
+
+namespace {
+
+/// Clients of earlier versions show only findings, and know a closed list of codes. This is the
+/// nearest one.
+api::LintFinding findingAboutAccess(const QString &warning)
+{
+    return {.code = api::LintCode::LaxWhenLeftOut, .detail = warning};
+}
+
+QString remarkIfDisabled(const api::User &user)
+{
+    return user.enabled ? QString() : u" No role has an effect while the account is disabled."_s;
+}
+
+std::set<api::Scope> scopesOfGroup(Transaction &tx, const api::GroupRole &grant)
+{
+    std::set<api::Scope> scopes;
+    for (const api::GroupRole &each : storage::group_roles::listOfRole(tx, grant.roleId)) {
+        if (each.group == grant.group)
+            scopes.insert(each.scope);
+    }
+    return scopes;
+}
+
+} // namespace
+
+bool maySeePeople(const domain::Caller &caller)
+{
+    return caller.holdsGlobally(model::permissions::userEdit) ||
+           caller.holdsGlobally(model::permissions::auditRead);
+}
+
+QString AccessResults::placeOf(const api::Scope &scope) const
+{
+    const auto named = scope.find(domain::projectKey);
+    const QUuid id = named == scope.end() ? QUuid() : QUuid(named->second);
+    const auto project = !id.isNull() && domain::maySeeProject(domain::scopesOf(m_call.actor), id)
+                             ? storage::projects::find(m_tx, id)
+                             : std::nullopt;
+    return domain::grantPlaceText(scope, project ? project->name : QString());
+}
+
+QString AccessResults::placesOf(const std::set<api::Scope> &scopes) const
+{
+    QStringList places;
+    for (const api::Scope &scope : scopes)
+        places.append(placeOf(scope));
+    return places.join(u", and "_s);
+}
+
+QString AccessResults::nameOf(const api::User &user) const
+{
+    return maySeePeople(m_call.actor) ? core::quoted(user.email) : u"The user"_s;
+}
+
+QString AccessResults::namesOf(const QStringList &addresses) const
+{
+    return maySeePeople(m_call.actor) ? domain::someNamesText(addresses)
+                                      : domain::countText(addresses.size(), u"user"_s);
+}
+
+std::vector<domain::PlacedGrant> AccessResults::holdingsOf(const QUuid &userId,
+                                                           const std::optional<QUuid> &roleId) const
+{
+    auto holdings = storage::holdings::ofUser(m_tx, userId, roleId);
+    for (domain::PlacedGrant &each : holdings)
+        each.place = placeOf(each.grant.scope);
+    return holdings;
+}
+
+QString AccessResults::sentence(const api::User &user, const QString &verb,
+                                const std::vector<domain::PlacedGrant> &holdings) const
+{
+    std::map<QString, std::vector<domain::PlacedGrant>> byRole;
+    for (const domain::PlacedGrant &each : holdings)
+        byRole[each.roleName].push_back(each);
+    const bool seesPeople = maySeePeople(m_call.actor);
+    QStringList roles;
+    for (const auto &role : byRole)
+        roles.append(domain::heldRoleText(role.second, seesPeople));
+    const QString name = domain::withDoubledBraces(nameOf(user));
+    if (roles.isEmpty())
+        return u"%1 holds no role."_s.arg(name);
+    return u"%1 %2 %3.%4"_s.arg(name, verb, roles.join(u"; "_s),
+                                seesPeople ? remarkIfDisabled(user) : QString());
+}
+
+api::AccessResult AccessResults::review(GivenRole given,
+                                        std::vector<api::LintFinding> &findings) const
+{
+    const api::Role &role = given.role;
+    findings = domain::lintGrant(
+        {.roleName = role.name, .permissions = role.permissions, .scope = given.scope});
+    api::AccessResult result;
+    const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);
+    if (!domain::staysInFolder(given.scope, folder))
+        result.warnings.append(
+            u"The role %1 is meant for approvals %2, but this grant holds %3."_s.arg(
+                core::quoted(role.name), placeOf(folder),
+                given.scope.empty() ? u"everywhere"_s
+                                    : u"%1, which can cover more"_s.arg(placeOf(given.scope))));
+    if (const QString idle = domain::validateScopedRole(role, given.scope); !idle.isEmpty())
+        result.warnings.append(idle);
+    for (const QString &warning : std::as_const(result.warnings))
+        findings.push_back(findingAboutAccess(warning));
+
+    given.scopes.erase(given.scope);
+    if (!given.scopes.empty()) {
+        result.warnings.append(
+            u"%1 also holds the role %2 %3. Grants add up, so this one neither narrows nor ends that."_s
+                .arg(given.holder, core::quoted(role.name), placesOf(given.scopes)));
+        // A series moves a grant by adding the new one before it removes the old one.
+        if (!m_call.isPartOfSeries)
+            findings.push_back(findingAboutAccess(result.warnings.last()));
+    }
+    if (given.isNew && given.scope.empty())
+        result.probableScope = given.scopes.size() == 1 ? *given.scopes.begin() : folder;
+    return result;
+}
+
+api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::Role &role,
+                                        bool isNew) const
+{
+    const api::User user = storage::users::find(m_tx, grant.userId).value().user;
+    const auto holdings = holdingsOf(grant.userId, grant.roleId);
+    api::GrantAnswer answer;
+    static_cast<api::UserRole &>(answer) = grant;
+    GivenRole given{.role = role, .scope = grant.scope, .isNew = isNew, .holder = nameOf(user)};
+    bool isEndless = false;
+    for (const domain::PlacedGrant &each : holdings) {
+        given.scopes.insert(each.grant.scope);
+        isEndless = isEndless || (each.grant.scope == grant.scope && !each.grant.endsAt);
+        if (each.grant.id == grant.id && maySeePeople(m_call.actor))
+            answer.fromGroups = each.grant.fromGroups;
+    }
+    api::AccessResult result = review(std::move(given), answer.warnings);
+    // The grant can end while this call runs.
+    result.text = holdings.empty() ? u"The grant has already ended."_s
+                                   : sentence(user, u"now holds"_s, holdings);
+    if (grant.endsAt && isEndless) {
+        result.warnings.append(
+            u"The end has no effect while a group gives the role %1. Remove the user from the group, too."_s
+                .arg(core::quoted(role.name)));
+        answer.warnings.push_back(findingAboutAccess(result.warnings.last()));
+    }
+    answer.access = std::move(result);
+    return answer;
+}
+
+api::GroupRoleAnswer AccessResults::granted(const api::GroupRole &grant, const api::Role &role,
+                                            bool isNew) const
+{
+    api::GroupRoleAnswer answer;
+    static_cast<api::GroupRole &>(answer) = grant;
+    const auto scopes = scopesOfGroup(m_tx, grant);
+    api::AccessResult result = review({.role = role,
+                                       .scope = grant.scope,
+                                       .isNew = isNew,
+                                       .holder = u"The group %1"_s.arg(core::quoted(grant.group)),
+                                       .scopes = scopes},
+                                      answer.warnings);
+    result.text = domain::withDoubledBraces(
+        domain::groupRoleSentence(grant.group, role.name, placesOf(scopes)));
+    answer.access = std::move(result);
+    return answer;
+}
+
+api::AccessResult AccessResults::revoked(const api::UserRole &grant) const
+{
+    const api::User user = storage::users::find(m_tx, grant.userId).value().user;
+    const auto holdings = holdingsOf(grant.userId, grant.roleId);
+    if (holdings.empty())
+        return {.text = domain::withDoubledBraces(u"%1 no longer holds the role %2."_s.arg(
+                    nameOf(user),
+                    core::quoted(storage::roles::find(m_tx, grant.roleId).value().name)))};
+    const bool hasGroup = std::ranges::any_of(
+        holdings, [](const domain::PlacedGrant &each) { return !each.grant.fromGroups.isEmpty(); });
+    return {
+        .text = sentence(user, u"still holds"_s, holdings),
+        .warnings = {
+            hasGroup
+                ? u"The grant is gone, but a group still gives the role. Remove the role from the group, or the user from the group."_s
+                : u"The grant is gone, but another grant still gives the role."_s}};
+}
+
+api::AccessResult AccessResults::revoked(const api::GroupRole &grant) const
+{
+    const QString role = core::quoted(storage::roles::find(m_tx, grant.roleId).value().name);
+    const QString group = maySeePeople(m_call.actor)
+                              ? u"The group %1"_s.arg(core::quoted(grant.group))
+                              : u"The group"_s;
+    if (const auto scopes = scopesOfGroup(m_tx, grant); !scopes.empty())
+        return {.text = domain::withDoubledBraces(
+                    u"%1 still gives the role %2 %3."_s.arg(group, role, placesOf(scopes))),
+                .warnings = {u"The grant is gone, but the group has the role in another scope."_s}};
+    api::AccessResult result{
+        .text = domain::withDoubledBraces(u"%1 no longer gives the role %2."_s.arg(group, role))};
+    const QStringList keepers = storage::holdings::addressesWith(m_tx, grant.roleId, grant.group);
+    if (!keepers.isEmpty())
+        result.warnings.append(u"Of its members, %1 still %2 the role."_s.arg(
+            namesOf(keepers), keepers.size() == 1 ? u"holds"_s : u"hold"_s));
+    return result;
+}
+
+api::AccessResult AccessResults::ofUser(const QUuid &userId) const
+{
+    return {.text = sentence(storage::users::find(m_tx, userId).value().user, u"holds"_s,
+                             holdingsOf(userId, std::nullopt))};
+}
+
+api::AccessResult AccessResults::ofRole(const QUuid &roleId) const
+{
+    if (!domain::maySeeGrants(m_call.actor))
+        return {.text = u"This affects everybody with the role."_s};
+    const QStringList holders = storage::holdings::addressesWith(m_tx, roleId);
+    return {.text = domain::withDoubledBraces(u"This affects %1."_s.arg(
+                holders.isEmpty() ? u"no user so far"_s : namesOf(holders)))};
+}
+
+AccessRemoval::AccessRemoval(Transaction &tx, const domain::CallContext &call,
+                             FindShortages findShortages, const std::optional<QUuid> &userId)
+    : m_tx(tx), m_call(call), m_findShortages(findShortages)
+{
+    if (!call.isPartOfSeries &&
+        (!userId ||
+         storage::user_roles::powersOf(tx, *userId).contains(model::permissions::secretApprove)))
+        m_before = findShortages(tx);
+}
+
+api::AccessAnswer
+AccessRemoval::answer(const std::function<api::AccessResult(const AccessResults &)> &describe) const
+{
+    if (m_call.isPartOfSeries)
+        return {};
+    api::AccessResult result = describe(AccessResults(m_tx, m_call));
+    if (!m_before)
+        return {.access = result};
+    for (const api::LintFinding &finding : m_findShortages(m_tx)) {
+        if (std::ranges::count(*m_before, finding) > 0)
+            continue;
+        // The lint needs this permission.
+        result.warnings.append(
+            m_call.actor.holdsGlobally(model::permissions::policyEdit)
+                ? u"Policy %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
+                : u"A policy now has too few approvers. Tell somebody who may edit policies."_s);
+    }
+    result.warnings.removeDuplicates();
+    return {.access = result};
+}
+
+} // namespace sb::services

@@ -1,0 +1,90 @@
+// Tells the caller of a change what access it has led to. The answers come from what people hold
+// afterwards, and not from the row that was written.
+#pragma once
+
+#include "server/identity/roles/access_sentences.h"
+#include "server/platform/common/caller.h"
+#include "server/platform/database/transaction.h"
+
+#include <functional>
+#include <set>
+
+namespace sb::services {
+
+/// The permission to grant roles does not show who the users are, or which groups they are in.
+[[nodiscard]] bool maySeePeople(const domain::Caller &caller);
+
+/// Call its methods after the change, in the same transaction.
+class AccessResults
+{
+public:
+    AccessResults(storage::Transaction &tx, const domain::CallContext &call)
+        : m_tx(tx), m_call(call)
+    {}
+
+    /// `isNew`: the holder did not have the role in this scope before.
+    [[nodiscard]] api::GrantAnswer granted(const api::UserRole &grant, const api::Role &role,
+                                           bool isNew) const;
+    [[nodiscard]] api::GroupRoleAnswer granted(const api::GroupRole &grant, const api::Role &role,
+                                               bool isNew) const;
+    [[nodiscard]] api::AccessResult revoked(const api::UserRole &grant) const;
+    [[nodiscard]] api::AccessResult revoked(const api::GroupRole &grant) const;
+    /// Names all roles of the user.
+    [[nodiscard]] api::AccessResult ofUser(const QUuid &userId) const;
+    /// Names those who are affected by a change of the role. Call it before a deletion.
+    [[nodiscard]] api::AccessResult ofRole(const QUuid &roleId) const;
+
+private:
+    struct GivenRole
+    {
+        const api::Role &role;
+        api::Scope scope = {};
+        bool isNew = false;
+        /// As the subject of a sentence.
+        QString holder = {};
+        /// All in which the holder has the role.
+        std::set<api::Scope> scopes = {};
+    };
+
+    /// Returns the warnings about the scope, and adds them to `findings`.
+    [[nodiscard]] api::AccessResult review(GivenRole given,
+                                           std::vector<api::LintFinding> &findings) const;
+    [[nodiscard]] QString placeOf(const api::Scope &scope) const;
+    [[nodiscard]] QString placesOf(const std::set<api::Scope> &scopes) const;
+    [[nodiscard]] QString nameOf(const api::User &user) const;
+    [[nodiscard]] QString namesOf(const QStringList &addresses) const;
+    [[nodiscard]] std::vector<domain::PlacedGrant>
+    holdingsOf(const QUuid &userId, const std::optional<QUuid> &roleId) const;
+    [[nodiscard]] QString sentence(const api::User &user, const QString &verb,
+                                   const std::vector<domain::PlacedGrant> &holdings) const;
+
+    storage::Transaction &m_tx;
+    const domain::CallContext &m_call;
+};
+
+/// Returns the lint's findings about too few approvers. server/policies works them out, but stands
+/// above the services that need them.
+using FindShortages = std::vector<api::LintFinding> (*)(storage::Transaction &);
+
+/// A change that can take access away. Create it before the change, under the lock of LastAdmin.
+class AccessRemoval
+{
+public:
+    /// `userId` is set if the change is about one user.
+    AccessRemoval(storage::Transaction &tx, const domain::CallContext &call,
+                  FindShortages findShortages, const std::optional<QUuid> &userId = {});
+
+    /// Returns what `describe` says, with a warning for each policy that the change has left with
+    /// too few approvers. Returns nothing within a series, which is judged as a whole.
+    [[nodiscard]] api::AccessAnswer
+    answer(const std::function<api::AccessResult(const AccessResults &)> &describe) const;
+
+private:
+    storage::Transaction &m_tx;
+    const domain::CallContext &m_call;
+    FindShortages m_findShortages;
+    /// Unset if no approver can be lost.
+    std::optional<std::vector<api::LintFinding>> m_before;
+};
+
+} // namespace sb::services

@@ -1,0 +1,92 @@
+#include "server/identity/roles/access_sentences.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/platform/common/sentence_text.h"
+#include "shared/api/rule_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString grantSourceText(const api::HeldRole &grant, bool namesGroups)
+{
+    if (grant.fromGroups.isEmpty())
+        return grant.fromGroup ? u", kept from a former group as the last administrator"_s
+                               : QString();
+    const QString named = (grant.fromGroups.size() == 1 ? u"the group %1"_s : u"the groups %1"_s)
+                              .arg(someNamesText(grant.fromGroups));
+    return (grant.fromGroup ? u", through %1"_s : u", directly and through %1"_s)
+        .arg(namesGroups ? named : u"a group"_s);
+}
+
+} // namespace
+
+QString grantPlaceText(const api::Scope &scope, const QString &projectName)
+{
+    if (scope.empty())
+        return u"everywhere"_s;
+    const QString where = api::whereText(scope, projectName);
+    return u"in %1%2"_s.arg(where.first(1).toLower(), where.sliced(1));
+}
+
+QString someNamesText(const QStringList &names)
+{
+    constexpr qsizetype most = 10;
+    QStringList shown;
+    for (const QString &name : names.mid(0, most))
+        shown.append(core::quoted(name));
+    if (names.size() > most)
+        shown.append(u"%1 more"_s.arg(names.size() - most));
+    return core::enumeration(shown);
+}
+
+QString heldRoleText(const std::vector<PlacedGrant> &holdings, bool namesGroups)
+{
+    QStringList parts;
+    for (const PlacedGrant &each : holdings) {
+        QString part = withDoubledBraces(each.place + grantSourceText(each.grant, namesGroups));
+        if (each.grant.endsAt)
+            part += u" until "_s + timePlaceholder(*each.grant.endsAt);
+        parts.append(part);
+    }
+    return u"the role %1 %2"_s.arg(withDoubledBraces(core::quoted(holdings.at(0).roleName)),
+                                   parts.join(u", and "_s));
+}
+
+QString groupRoleSentence(const QString &group, const QString &roleName, const QString &place)
+{
+    return u"Everybody in the group %1 gets the role %2 %3."_s.arg(core::quoted(group),
+                                                                   core::quoted(roleName), place);
+}
+
+bool staysInFolder(const api::Scope &scope, const api::Scope &folder)
+{
+    return std::ranges::all_of(folder, [&](const auto &limit) {
+        const auto own = scope.find(limit.first);
+        return own != scope.end() &&
+               (limit.first == refPrefixKey ? own->second.startsWith(limit.second)
+                                            : own->second == limit.second);
+    });
+}
+
+QString validateScopedRole(const api::Role &role, const api::Scope &scope)
+{
+    QStringList idle = role.permissions;
+    idle.removeIf([](const QString &key) {
+        const model::Permission *known = model::findPermission(key);
+        // The roles “developer” and “approver” have agent.list, and do their job without it.
+        return !known || known->scopable || key == model::permissions::agentList;
+    });
+    if (scope.empty() || idle.isEmpty())
+        return {};
+    return u"This grant of %1 does not give %2. That takes a grant without a scope."_s.arg(
+        core::quoted(role.name), core::alternatives(idle));
+}
+
+} // namespace sb::domain

@@ -1,0 +1,84 @@
+// The access that people have, as lists and the answers to changes tell it.
+#pragma once
+
+#include "shared/api/group_role.h"
+#include "shared/api/role.h"
+
+namespace sb::api {
+
+/// A grant with all its sources.
+struct HeldRole : UserRole
+{
+    /// The user's groups that give the role in this scope, whether or not it was also granted
+    /// directly.
+    QStringList fromGroups = {};
+
+    static constexpr auto fields()
+    {
+        return UserRole::fields().with(field("from_groups", &HeldRole::fromGroups).readableIfSet());
+    }
+};
+
+/// What holds after a change of access.
+struct AccessResult
+{
+    static constexpr QLatin1StringView schemaName{"AccessResult"};
+
+    /// Sentences for people. Show them with `withGrantEnds`.
+    QString text = {};
+    /// Where the result may differ from what the caller wanted. They have no placeholders.
+    QStringList warnings = {};
+    /// For a new grant without a scope: the scope that was probably meant.
+    Scope probableScope = {};
+
+    bool operator==(const AccessResult &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("text", &AccessResult::text).readable(),
+                         field("warnings", &AccessResult::warnings).readable(),
+                         field("probable_scope", &AccessResult::probableScope).readableIfSet()};
+    }
+};
+
+/// Like `withLocalTimes`, but writes each time as the end of a grant.
+[[nodiscard]] QString withGrantEnds(const QString &text);
+
+template <HasFields Object> struct WithAccess : Object
+{
+    std::optional<AccessResult> access = {};
+
+    static constexpr auto fields()
+    {
+        return Object::fields().with(field("access", &WithAccess::access).readableIfSet());
+    }
+};
+
+/// The answer to a client that grants a role to a user.
+struct GrantAnswer : WithAccess<WrittenUserRole>
+{
+    /// As in HeldRole.
+    QStringList fromGroups = {};
+
+    static constexpr auto fields()
+    {
+        return WithAccess<WrittenUserRole>::fields().with(
+            field("from_groups", &GrantAnswer::fromGroups).readableIfSet());
+    }
+};
+
+using GroupRoleAnswer = WithAccess<WrittenGroupRole>;
+
+/// The answer to a change that has no object to return.
+struct AccessAnswer
+{
+    /// Unset within a series of changes, whose later calls can make it untrue.
+    std::optional<AccessResult> access = {};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("access", &AccessAnswer::access).readable()};
+    }
+};
+
+} // namespace sb::api

@@ -1,0 +1,374 @@
+// What the server says about a person's access is what the person can do afterwards.
+#include "tests/support/broker/provider_fixture.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::Reply;
+
+namespace {
+
+QByteArray idIn(const Reply &reply)
+{
+    return reply.object().value(u"id").toString().toLatin1();
+}
+
+QString sentenceIn(const Reply &reply)
+{
+    return reply.json()[u"access"][u"text"].toString();
+}
+
+QString linesOf(const QJsonValue &list)
+{
+    return list.toVariant().toStringList().join(u'\n');
+}
+
+QString warningsIn(const Reply &reply)
+{
+    return linesOf(reply.json()[u"access"][u"warnings"]);
+}
+
+const QByteArray inShop = R"(,"scope":{"secret_ref_prefix":"shop/"})";
+const QByteArray withEnd = R"(,"ends_at":"2097-01-10T12:00:00Z")";
+
+} // namespace
+
+class TestAccessResults : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<test::ProviderFixture> m_fixture;
+
+    [[nodiscard]] test::BrokerFixture &broker() const { return m_fixture->broker(); }
+
+    Reply call(const QByteArray &method, const QByteArray &path, const QByteArray &body = {},
+               const QString &by = u"admin"_s) const
+    {
+        return broker().call(method, u"/api/v1"_s + QString::fromLatin1(path), by, body,
+                             {{"Prefer", "return=representation"}});
+    }
+
+    QByteArray kim() const
+    {
+        return broker().value("SELECT id FROM users WHERE email = 'kim@corp.example'").toLatin1();
+    }
+
+    QByteArray roleId(const QByteArray &name) const
+    {
+        return broker().value("SELECT id FROM roles WHERE name = '" + name + "'").toLatin1();
+    }
+
+    Reply grant(const QByteArray &role, const QByteArray &more = {},
+                const QString &by = u"admin"_s) const
+    {
+        return call(
+            "POST", "/user-roles",
+            R"({"user_id":")" + kim() + R"(","role_id":")" + roleId(role) + '"' + more + '}', by);
+    }
+
+    Reply give(const QByteArray &group, const QByteArray &role) const
+    {
+        return call("POST", "/group-roles",
+                    R"({"group_name":")" + group + R"(","role_id":")" + roleId(role) + R"("})");
+    }
+
+    /// Without `groups`, the token lacks the claim.
+    void logIn(const std::optional<QStringList> &groups = {}) const
+    {
+        QJsonObject person{{u"sub"_s, u"kim"_s}, {u"email"_s, u"kim@corp.example"_s}};
+        if (groups)
+            person.insert(u"groups"_s, QJsonArray::fromStringList(*groups));
+        QCOMPARE(m_fixture->sessionOf(person).status, 200);
+    }
+
+    void logInAsLead() const { logIn(QStringList{u"leads"_s}); }
+
+    int grantsOfKim() const { return broker().count("held_roles WHERE user_id = '" + kim() + "'"); }
+
+    QByteArray provisionKim() const
+    {
+        return idIn(broker().asScim("POST", u"/Users"_s,
+                                    R"({"externalId":"kim","userName":"kim@corp.example"})"));
+    }
+
+    QString pushLeads() const
+    {
+        const Reply made = broker().asScim(
+            "POST", u"/Groups"_s, R"({"displayName":"leads","externalId":"g-1","members":[]})");
+        return u"/Groups/"_s + QString::fromLatin1(idIn(made));
+    }
+
+    void patch(const QString &path, const QByteArray &op, const QByteArray &member,
+               const QByteArray &value) const
+    {
+        const Reply reply = broker().asScim("PATCH", path,
+                                            R"({"Operations":[{"op":")" + op + R"(","path":")" +
+                                                member + R"(","value":)" + value + "}]}");
+        QVERIFY2(reply.status < 300, reply.body.constData());
+    }
+
+    void patchMember(const QString &group, const QByteArray &op, const QByteArray &user) const
+    {
+        patch(group, op, "members", R"([{"value":")" + user + R"("}])");
+    }
+
+    /// Makes Kim the only approver of a folder.
+    void protectShop() const
+    {
+        broker().sql("INSERT INTO stores (provider_type, name) VALUES ('file', 'eu')");
+        const Reply made =
+            call("POST", "/protections",
+                 R"({"folder":"shop/","approvers":["kim@corp.example"],"anyway":true})");
+        QVERIFY2(made.status < 300, made.body.constData());
+    }
+
+    QJsonValue report() const { return call("GET", "/reports/access", {}, u"auditor"_s).json(); }
+
+private Q_SLOTS:
+
+    void init() { m_fixture = std::make_unique<test::ProviderFixture>(); }
+
+    void cleanup() { m_fixture.reset(); }
+
+    void aRemovedGrantLeavesTheRoleOfTheGroup()
+    {
+        logInAsLead();
+        const QByteArray byHand = idIn(grant("approver"));
+        const QByteArray ofGroup = idIn(give("leads", "approver"));
+        const QJsonValue listed = call("GET", "/users/" + kim() + "/roles").json()[0];
+        const Reply removed = call("DELETE", "/user-roles/" + byHand);
+        QCOMPARE(grantsOfKim(), 1);
+        QCOMPARE(linesOf(listed[u"from_groups"]), u"leads"_s);
+        QCOMPARE(sentenceIn(removed), u"“kim@corp.example” still holds the role “approver” "
+                                      "everywhere, through the group “leads”."_s);
+        QVERIFY(!warningsIn(removed).isEmpty());
+
+        const QByteArray scoped = idIn(grant("approver", inShop));
+        QVERIFY(
+            warningsIn(call("DELETE", "/group-roles/" + ofGroup)).contains(u"“kim@corp.example”"));
+        const Reply last = call("DELETE", "/user-roles/" + scoped);
+        QCOMPARE(sentenceIn(last), u"“kim@corp.example” no longer holds the role “approver”."_s);
+        QCOMPARE(warningsIn(last), QString());
+    }
+
+    void anEndDoesNotEndTheRoleOfTheGroup()
+    {
+        logInAsLead();
+        grant("approver");
+        give("leads", "approver");
+        const Reply ending = grant("approver", withEnd);
+        broker().sql("UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL");
+        QCOMPARE(grantsOfKim(), 1);
+        QVERIFY(warningsIn(ending).contains(u"The end has no effect"));
+    }
+
+    void aGrantBesideAnotherWarns()
+    {
+        logIn();
+        QCOMPARE(warningsIn(grant("approver", inShop)), QString());
+        const Reply wider = grant("approver", withEnd);
+        QCOMPARE(sentenceIn(wider), u"“kim@corp.example” now holds the role “approver” everywhere "
+                                    "until {time:2097-01-10T12:00:00Z}, and in folder shop/."_s);
+        QVERIFY(warningsIn(wider).contains(u"also holds the role “approver” in folder shop/"));
+        QCOMPARE(wider.json()[u"warnings"][0][u"detail"].toString(), warningsIn(wider));
+        QCOMPARE(wider.json()[u"access"][u"probable_scope"][u"secret_ref_prefix"].toString(),
+                 u"shop/"_s);
+        // This moves the end of a grant that exists.
+        QVERIFY(!grant("approver", withEnd).body.contains("probable_scope"));
+        QVERIFY(warningsIn(grant("approver", inShop)).contains(u"everywhere"));
+        QVERIFY(warningsIn(grant("auditor", inShop)).contains(u"audit.read"));
+    }
+
+    void aFoldersRoleWarnsOutsideItsFolder()
+    {
+        logIn();
+        protectShop();
+        const QString meant = u"is meant for approvals in folder shop/"_s;
+        const Reply toGroup = give("leads", "shop approvers");
+        QVERIFY2(warningsIn(toGroup).contains(meant), toGroup.body.constData());
+        QJsonObject scope = toGroup.json()[u"access"][u"probable_scope"].toObject();
+        const auto warningsFor = [&](const QString &prefix) {
+            scope.insert(u"secret_ref_prefix"_s, prefix);
+            return warningsIn(
+                grant("shop approvers", R"(,"scope":)" + QJsonDocument(scope).toJson()));
+        };
+        QCOMPARE(warningsFor(u"shop/"_s), QString());
+        QVERIFY(!warningsFor(u"shop/eu/"_s).contains(meant));
+        QVERIFY(warningsFor(u"shop"_s).contains(meant));
+        QVERIFY(warningsIn(grant("shop approvers")).contains(meant));
+    }
+
+    void granterLearnsNoNames()
+    {
+        logInAsLead();
+        broker().sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('granter', '["user_role.edit"]'))");
+        broker().addUser(u"granter"_s, {u"granter"_s});
+        give("leads", "granter");
+        const Reply made = grant("granter", {}, u"granter"_s);
+        QCOMPARE(sentenceIn(made), u"The user now holds the role “granter” everywhere, directly "
+                                   "and through a group."_s);
+        QVERIFY(!made.body.contains("leads") && !made.body.contains("kim@"));
+        QVERIFY(!call("GET", "/user-roles", {}, u"granter"_s).body.contains("leads"));
+        QCOMPARE(call("GET", "/group-roles", {}, u"granter"_s).error(), u"missing_permission"_s);
+    }
+
+    void theFormerLastAdministratorCanBeDemoted()
+    {
+        give("leads", "admin");
+        logInAsLead();
+        broker().sql("UPDATE users SET enabled = false WHERE email = 'admin@example.org'");
+        logIn(QStringList());
+        broker().sql("UPDATE users SET enabled = true");
+        const QJsonValue kept = call("GET", "/users/" + kim() + "/roles").json()[0];
+        QCOMPARE(call("DELETE", "/user-roles/" + kept[u"id"].toString().toLatin1()).status, 200);
+        QCOMPARE(grantsOfKim(), 0);
+    }
+
+    void eachLossOfTheLastApproverWarns()
+    {
+        logInAsLead();
+        protectShop();
+        const auto warns = [](const Reply &reply) {
+            return warningsIn(reply).contains(u"nobody can approve");
+        };
+        const QByteArray user = "/users/" + kim();
+        QVERIFY(warns(call("PUT", user + "/enabled", R"({"enabled":false})")));
+        const Reply enabled = call("PUT", user + "/enabled", R"({"enabled":true})");
+        QVERIFY(!warns(enabled) && sentenceIn(enabled).contains(u"“shop approvers”"));
+        const QByteArray role = "/roles/" + roleId("shop approvers") + "/permissions";
+        QVERIFY(warns(call("PUT", role, R"({"permissions":[]})")));
+        const QByteArray voter =
+            idIn(call("POST", "/roles", R"({"name":"voter","permissions":["secret.approve"]})"));
+        grant("voter");
+        const Reply deleted = call("DELETE", "/roles/" + voter);
+        QVERIFY(warns(deleted) && sentenceIn(deleted).contains(u"“kim@corp.example”"));
+        QVERIFY(warns(call("DELETE", "/user-roles/" + idIn(grant("approver")))));
+        QVERIFY(warns(call("DELETE", "/group-roles/" + idIn(give("leads", "approver")))));
+        give("leads", "approver");
+        QVERIFY(warns(call("DELETE", user + "/identity")));
+        QVERIFY(!warns(call("PUT", user + "/identity", R"({"subject":"kim"})")));
+        logInAsLead();
+        QVERIFY(warns(call("PUT", user + "/identity", R"({"subject":"other"})")));
+    }
+
+    void loginsDecideOnceScimHasStopped()
+    {
+        const QByteArray user = provisionKim();
+        const QString leads = pushLeads();
+        patchMember(leads, "add", user);
+        give("g-1", "approver");
+        logIn(QStringList());
+        QCOMPARE(grantsOfKim(), 1);
+        broker().sql("UPDATE scim_tokens SET revoked_at = now()");
+        logIn();
+        QCOMPARE(grantsOfKim(), 1);
+        for (const QString &name : {u"leads"_s, u"g-1"_s}) {
+            logIn(QStringList{u"staff"_s});
+            QCOMPARE(grantsOfKim(), 0);
+            logIn();
+            QCOMPARE(grantsOfKim(), 0);
+            logIn(QStringList{name});
+            logIn();
+            QCOMPARE(grantsOfKim(), 1);
+        }
+        logIn(QStringList());
+        broker().sql("UPDATE scim_tokens SET revoked_at = NULL");
+        logIn(QStringList());
+        QCOMPARE(grantsOfKim(), 0);
+        QCOMPARE(broker().count("scim_members"), 1);
+        // A provider adds only the members that it misses.
+        QVERIFY(!broker().asScim("GET", leads).body.contains(user));
+        patchMember(leads, "add", user);
+        QCOMPARE(grantsOfKim(), 1);
+    }
+
+    void scimOverrulesAnEarlierLogin()
+    {
+        const QByteArray user = provisionKim();
+        give("leads", "approver");
+        logInAsLead();
+        const QString leads = pushLeads();
+        patchMember(leads, "add", user);
+        const std::vector<std::function<void()>> reports{
+            [&] { patchMember(leads, "remove", user); },
+            // Now only her login has made her a member.
+            [&] { patchMember(leads, "remove", user); },
+            [&] { patch(leads, "replace", "members", "[]"); },
+            [&] {
+                patchMember(leads, "add", user);
+                patch(leads, "replace", "displayName", R"("heads")");
+                patchMember(leads, "remove", user);
+                patch(leads, "replace", "displayName", R"("leads")");
+            },
+            [&] { QCOMPARE(broker().asScim("DELETE", leads).status, 204); }};
+        for (const auto &sayThatSheHasLeft : reports) {
+            QCOMPARE(grantsOfKim(), 1);
+            sayThatSheHasLeft();
+            QCOMPARE(grantsOfKim(), 0);
+            logInAsLead();
+        }
+    }
+
+    void onlyTheProviderUndoesItsDeactivation()
+    {
+        const QString user = u"/Users/"_s + QString::fromLatin1(provisionKim());
+        logIn();
+        patch(user, "replace", "active", "false");
+        const auto enable = [&] {
+            return call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":true})");
+        };
+        QCOMPARE(enable().error(), u"wrong_state"_s);
+        QVERIFY(test::valueIn(m_fixture->logIn(), u"error_description"_s).contains(u"deactivated"));
+        broker().sql("UPDATE scim_tokens SET revoked_at = now()");
+        QCOMPARE(enable().status, 200);
+        QCOMPARE(linesOf(report()[u"warnings"]), QString());
+        broker().sql("UPDATE scim_tokens SET revoked_at = NULL");
+        QVERIFY(linesOf(report()[u"warnings"]).contains(u"“kim@corp.example”"));
+    }
+
+    void whatScimKeepsOpenIsNamed()
+    {
+        provisionKim();
+        logIn();
+        QVERIFY(warningsIn(call("DELETE", "/users/" + kim() + "/identity")).contains(u"SCIM"));
+        broker().sql("UPDATE scim_tokens SET created_by = 'user:" + kim() + "'");
+        QVERIFY(warningsIn(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})"))
+                    .contains(u"“directory”"));
+    }
+
+    void auditorsSeeGroupsAndPasswords()
+    {
+        give("leads", "approver");
+        QCOMPARE(call("GET", "/group-roles", {}, u"auditor"_s).json().toArray().size(), 1);
+        QCOMPARE(linesOf(report()[u"groups"]),
+                 u"Everybody in the group “leads” gets the role “approver” everywhere."_s);
+        logInAsLead();
+        QCOMPARE(linesOf(report()[u"warnings"]), QString());
+        broker().sql("UPDATE users SET password_hash = (SELECT max(password_hash) FROM users) "
+                     "WHERE email = 'kim@corp.example'");
+        QCOMPARE(call("GET", "/reports/access").body.count(R"("password_keeps_role":true)"), 1);
+        const QByteArray exports = "audit_events WHERE action = 'report.access'";
+        const int before = broker().count(exports);
+        const QJsonValue brief = call("GET", "/reports/access?only_warnings=true").json();
+        QVERIFY(linesOf(brief[u"warnings"]).contains(u"“kim@corp.example”"));
+        QCOMPARE(brief[u"items"].toArray().size(), 0);
+        QCOMPARE(broker().count(exports), before);
+
+        m_fixture->adjust = [](config::ServerConfig &config) {
+            config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
+        };
+        m_fixture->restart();
+        const Reply without = call("GET", "/reports/access");
+        QCOMPARE(without.status, 200);
+        QVERIFY(!without.body.contains(R"("password_keeps_role":true)"));
+        QCOMPARE(linesOf(without.json()[u"warnings"]), QString());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAccessResults)
+#include "tst_access_results.moc"
