@@ -240,8 +240,12 @@ private Q_SLOTS:
         QVERIFY(warns(call("PUT", user + "/enabled", R"({"enabled":false})")));
         const Reply enabled = call("PUT", user + "/enabled", R"({"enabled":true})");
         QVERIFY(!warns(enabled) && sentenceIn(enabled).contains(u"“shop approvers”"));
-        const QByteArray role = "/roles/" + roleId("shop approvers") + "/permissions";
-        QVERIFY(warns(call("PUT", role, R"({"permissions":[]})")));
+        const QByteArray role = "/roles/" + roleId("shop approvers");
+        const Reply edited =
+            call("PUT", role, R"({"description":"","permissions":["secret.approve"]})");
+        QVERIFY(!warns(edited) && !edited.header("etag").isEmpty());
+        QCOMPARE(sentenceIn(edited), u"This affects “kim@corp.example”."_s);
+        QVERIFY(warns(call("PUT", role + "/permissions", R"({"permissions":[]})")));
         const QByteArray voter =
             idIn(call("POST", "/roles", R"({"name":"voter","permissions":["secret.approve"]})"));
         grant("voter");
