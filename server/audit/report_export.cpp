@@ -66,6 +66,10 @@ QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &p
         warnings.append(
             u"These accounts are enabled, although the identity provider has deactivated them: %1. They cannot log in with it, but their passwords and API tokens work. Disable them here, or activate them there."_s
                 .arg(domain::someNamesText(accounts.deactivated)));
+    if (!accounts.regaining.isEmpty())
+        warnings.append(
+            u"These accounts will get a role back from a group, although it was removed or given an end: %1. That happens by their next login, unless they leave the group."_s
+                .arg(domain::someNamesText(accounts.regaining)));
     return warnings;
 }
 

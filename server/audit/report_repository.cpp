@@ -98,13 +98,18 @@ DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx,
         SELECT (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email) FROM grant_sources g JOIN users h ON h.id = g.user_id
                 WHERE %1) AS with_password,
                (SELECT jsonb_agg(h.email ORDER BY h.email) FROM scim_users s JOIN users h ON h.id = s.user_id
-                WHERE h.enabled AND NOT s.active AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)) AS deactivated)"_s
+                WHERE h.enabled AND NOT s.active AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)) AS deactivated,
+               (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email)
+                FROM user_groups i JOIN group_roles r USING (group_name) JOIN users h ON h.id = i.user_id
+                WHERE h.enabled AND NOT EXISTS (SELECT FROM grant_sources g WHERE g.user_id = h.id AND g.role_id = r.role_id
+                                                AND g.scope = r.scope AND g.ends_at IS NULL)) AS regaining)"_s
                                             .arg(passwordKeepsRole);
 
     const Row row =
         tx.queryRow(findAccounts, {{"password_users", jsonText(passwordUsers)}}).value();
     return {.withPassword = row.textList("with_password"_L1),
-            .deactivated = row.textList("deactivated"_L1)};
+            .deactivated = row.textList("deactivated"_L1),
+            .regaining = row.textList("regaining"_L1)};
 }
 
 domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const ReportFilter &filter,

@@ -33,13 +33,16 @@ struct ReportedGroupRole
     QString project = {};
 };
 
-/// Addresses of enabled accounts that can get around the identity provider.
+/// Addresses of enabled accounts whose access can differ from what the identity provider says.
 struct DoubtfulAccounts
 {
     /// They have a role only through a group, and can log in with a password.
     QStringList withPassword = {};
     /// They were enabled while SCIM had no token.
     QStringList deactivated = {};
+    /// A group gives them a role that they lack. Servers up to version 0.6.0 left that behind when
+    /// a direct grant was removed.
+    QStringList regaining = {};
 };
 
 /// `passwordUsers` is set if only these addresses may log in with a password.

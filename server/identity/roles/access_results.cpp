@@ -158,6 +158,11 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
             answer.fromGroups = each.grant.fromGroups;
     }
     api::AccessResult result = review(std::move(given), answer.warnings);
+    // A direct grant in the scope of a group would outlast the membership.
+    if (std::ranges::any_of(holdings, [&](const domain::PlacedGrant &each) {
+            return each.grant.fromGroup && each.grant.scope == result.probableScope;
+        }))
+        result.probableScope.clear();
     // The grant can end while this call runs.
     result.text = holdings.empty() ? u"The grant has already ended."_s
                                    : sentence(user, u"now holds"_s, holdings);

@@ -92,9 +92,14 @@ QStringList holdings::addressesWith(Transaction &tx, const QUuid &roleId,
 
 api::Scope holdings::folderOf(Transaction &tx, const QUuid &roleId)
 {
-    // A grant holds for both types of request.
+    // A grant holds for both types of request. A protection that came in a file is known by its
+    // names.
     static const QString findFolder = uR"(
-        SELECT r.selector - 'type' AS scope FROM protections p JOIN policy_rules r ON r.id = p.policy_id WHERE p.role_id = ?)"_s;
+        SELECT p.selector - 'type' AS scope
+        FROM roles r, policy_rules p JOIN workflow_definitions w ON w.id = p.workflow_id
+        WHERE r.id = ? AND (p.id IN (SELECT policy_id FROM protections WHERE role_id = r.id)
+                            OR w.approver_role_id = r.id AND r.name = p.name || ' approvers')
+        ORDER BY p.id LIMIT 1)"_s;
 
     api::Scope folder;
     if (const auto row = tx.queryRow(findFolder, {roleId}))

@@ -183,14 +183,15 @@ int scim_groups::removeOtherMembers(Transaction &tx, const QUuid &groupId, const
     return static_cast<int>(row.value().integer("removed"_L1));
 }
 
-void scim_groups::forgetName(Transaction &tx, const QUuid &groupId)
+void scim_groups::forgetFormerNames(Transaction &tx, const ScimGroup &group)
 {
-    static const QString forgetGroupName = uR"(
-        UPDATE user_identities i SET groups = i.groups - g.name
-        FROM (%1) g, scim_users u
-        WHERE i.user_id = u.user_id AND jsonb_exists(i.groups, g.name))"_s.arg(scimGroupNames);
+    static const QString forgetNames = uR"(
+        UPDATE user_identities i SET groups = i.groups - former.names
+        FROM (SELECT array_remove(array_remove(ARRAY[g.external_id, g.name], ?::text), ?::text) AS names FROM (%1) g) former, scim_users u
+        WHERE i.user_id = u.user_id AND jsonb_exists_any(i.groups, former.names))"_s.arg(
+        scimGroupNames);
 
-    tx.execute(forgetGroupName, {SqlValue("group", groupId)});
+    tx.execute(forgetNames, {group.externalId, group.displayName, {"group", group.id}});
 }
 
 void scim_groups::followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,

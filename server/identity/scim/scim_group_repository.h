@@ -30,9 +30,9 @@ int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 /// has named it. Returns the number of removed members.
 int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
-/// Forgets the group's stored name in the last logins of SCIM's users. Call it before the group
-/// gets another name, because a later removal would miss the old one.
-void forgetName(Transaction &tx, const QUuid &groupId);
+/// Call it before `save`. The last logins of SCIM's users forget the name and the external ID that
+/// the group gives up, because a later removal would miss them.
+void forgetFormerNames(Transaction &tx, const domain::ScimGroup &group);
 /// Ends the suspension of the account's memberships that a login names, by name or external ID.
 void followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,
                  bool suspendsOthers);

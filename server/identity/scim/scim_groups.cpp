@@ -39,8 +39,8 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
     if (storage::scim_groups::isTaken(tx, after))
         return failure(ErrorCode::Conflict, u"Another group has this displayName or externalId."_s);
     const bool isNew = before.displayName.isEmpty();
-    if (!isNew && before.displayName != after.displayName)
-        storage::scim_groups::forgetName(tx, after.id);
+    if (!isNew && recordOf(before) != recordOf(after))
+        storage::scim_groups::forgetFormerNames(tx, after);
     storage::scim_groups::save(tx, after);
     m_groupRoles.follow(tx, after, before.displayName);
     int added = 0;

@@ -200,6 +200,38 @@ private Q_SLOTS:
         QVERIFY(!warningsFor(u"shop/eu/"_s).contains(meant));
         QVERIFY(warningsFor(u"shop"_s).contains(meant));
         QVERIFY(warningsIn(grant("shop approvers")).contains(meant));
+        // As on a server that has got the rules from a file.
+        broker().sql("DELETE FROM protections");
+        QVERIFY(warningsIn(grant("shop approvers")).contains(meant));
+    }
+
+    void theScopeOfAGroupIsNotProposed()
+    {
+        logInAsLead();
+        call("POST", "/group-roles",
+             R"({"group_name":"leads","role_id":")" + roleId("approver") + '"' + inShop + '}');
+        const Reply wider = grant("approver");
+        QVERIFY(!warningsIn(wider).isEmpty() && !wider.body.contains("probable_scope"));
+    }
+
+    void aRoleThatWillComeBackIsReported()
+    {
+        logInAsLead();
+        give("leads", "approver");
+        broker().sql("DELETE FROM user_roles WHERE from_group");
+        QVERIFY(linesOf(report()[u"warnings"]).contains(u"will get a role back"));
+    }
+
+    void theFormerIdOfAGroupGivesNoRole()
+    {
+        provisionKim();
+        give("g-1", "approver");
+        logIn(QStringList{u"g-1"_s});
+        const QString leads = pushLeads();
+        patch(leads, "replace", "displayName", R"("heads")");
+        QCOMPARE(grantsOfKim(), 1);
+        patch(leads, "replace", "externalId", R"("g-2")");
+        QCOMPARE(grantsOfKim(), 0);
     }
 
     void granterLearnsNoNames()
