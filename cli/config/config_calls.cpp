@@ -112,9 +112,10 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
         !after.contains("emergency_role_id"_L1))
         after.insert(u"emergency_role_id"_s, api::noRoleId());
-    // Without the member, the server would keep the text.
-    for (const QString &member : {u"justification_pattern"_s, u"justification_hint"_s}) {
-        if (!step.before.value(member).toString().isEmpty() && !after.contains(member))
+    // Without its member, the server would keep a text. A role is sent as an ID, and is no text.
+    for (const QString &member : step.before.keys()) {
+        if (!step.before.value(member).toString().isEmpty() && step.after.value(member) == ""_L1 &&
+            !member.endsWith("_role"_L1))
             after.insert(member, u""_s);
     }
     return {.method = "PUT"_ba,

@@ -62,7 +62,6 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
         codec::ObjectReader reader(body.root(), codec::Strictness::Lenient);
         const services::RoleEdit edit{.description = reader.text(u"description"),
                                       .permissions = reader.textList(u"permissions")};
-        reader.require(u"description");
         orRefuse(reader.finish());
         return respondToRoleEdit(request, orRefuse(roles.change(request.call, id, edit, match)));
     });

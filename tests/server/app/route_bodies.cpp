@@ -156,7 +156,7 @@ const std::map<QByteArray, BodyOf> &bodies()
          {{{"name", K::Text, true}, {"description"}, {"permissions", K::List}},
           {{u"name"_s, u"writer"_s}}}},
         {"PUT /api/v1/roles/{id}",
-         {{{"description", K::Text, true}, {"permissions", K::List}},
+         {{{"description"}, {"permissions", K::List}},
           {{u"description"_s, u"New."_s}, {u"permissions"_s, QJsonArray{}}},
           true}},
         {"PUT /api/v1/roles/{id}/permissions",
