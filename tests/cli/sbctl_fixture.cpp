@@ -12,6 +12,13 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
+QProcessEnvironment sbctlEnvironment()
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"QT_FATAL_WARNINGS"_s, u"1"_s);
+    return environment;
+}
+
 QJsonValue SbctlRun::json() const
 {
     const QJsonDocument document = QJsonDocument::fromJson(out);
@@ -49,7 +56,7 @@ QString SbctlFixture::runtimeDirectory(const QString &person) const
 
 QProcessEnvironment SbctlFixture::environmentOf(const QString &person) const
 {
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = sbctlEnvironment();
     environment.insert(u"SB_SERVER"_s, server);
     environment.insert(u"XDG_RUNTIME_DIR"_s, runtimeDirectory(person));
     environment.insert(u"XDG_CONFIG_HOME"_s, runtimeDirectory(person) + u"-config"_s);

@@ -8,6 +8,9 @@
 
 namespace sb::test {
 
+/// The test's own variables, and one that aborts sbctl at a warning of Qt. Users would read it.
+[[nodiscard]] QProcessEnvironment sbctlEnvironment();
+
 struct SbctlRun
 {
     int exitCode = -1;

@@ -1,4 +1,5 @@
 // sbctl against a scripted server: lost replies and the results of `sbctl doctor`.
+#include "tests/cli/sbctl_fixture.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
@@ -54,7 +55,7 @@ private:
                           const QString &caFile = {}) const
     {
         QProcess process;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = sb::test::sbctlEnvironment();
         environment.insert(u"SB_SERVER"_s, server.url().toString());
         environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
         environment.insert(u"SB_CA_FILE"_s, caFile);

@@ -1,5 +1,6 @@
 // `sbctl login --sso` with a real server. The test plays the browser: a program named xdg-open
 // leaves the address in a file.
+#include "tests/cli/sbctl_fixture.h"
 #include "tests/support/fakes/scripted_provider.h"
 #include "tests/support/programs/http_browser.h"
 #include "tests/support/programs/program_fixture.h"
@@ -33,7 +34,7 @@ private:
 
     QProcessEnvironment environment() const
     {
-        QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment made = sb::test::sbctlEnvironment();
         made.insert(u"SB_SERVER"_s, m_programs->url().toString());
         made.insert(u"XDG_RUNTIME_DIR"_s, m_dir.path());
         made.insert(u"DISPLAY"_s, u":0"_s);

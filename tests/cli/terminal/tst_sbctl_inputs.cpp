@@ -1,4 +1,5 @@
 // sbctl against a scripted server: what people type and set, and servers of earlier versions.
+#include "tests/cli/sbctl_fixture.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
@@ -541,7 +542,7 @@ private:
 
     [[nodiscard]] QProcessEnvironment environmentFor(const ScriptedHttpServer &server) const
     {
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = sb::test::sbctlEnvironment();
         environment.insert(u"SB_SERVER"_s, server.url().toString());
         environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
         return environment;
