@@ -7,6 +7,7 @@
 #include "shared/api/object_json.h"
 #include "shared/process/terminal.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <set>
 
@@ -134,6 +135,18 @@ void showPlannedEffect(const Proposal &proposal)
         printLine(line);
 }
 
+void showLosses(const Proposal &proposal)
+{
+    const Review &review = proposal.review;
+    if (review.losses) {
+        for (const api::AccessLoss &loss : *review.losses)
+            printLine(u"Warning: "_s + loss.text);
+    } else if (review.errors.empty() &&
+               std::ranges::count(proposal.steps, StepKind::Delete, &ConfigStep::kind) > 0) {
+        printLine(u"Warning: The server has not checked who loses access through these changes."_s);
+    }
+}
+
 /// Also true if the server cannot tell.
 bool mayWeaken(const Proposal &proposal)
 {
@@ -163,6 +176,7 @@ void showReview(const Proposal &proposal)
         printLine(u"Warning: "_s + warning.line());
     showDenied(proposal);
     showPlannedEffect(proposal);
+    showLosses(proposal);
     if (review.errors.empty() && review.checkedSteps < proposal.steps.size())
         printLine(u"The server has checked %1 of %2 changes. It checks the others when they are "
                   "applied."_s.arg(review.checkedSteps)
@@ -188,6 +202,13 @@ QJsonArray findingsAsJson(const std::vector<ConfigFinding> &findings)
     return list;
 }
 
+template <typename Object> QJsonObject answerAsJson(const Object &object)
+{
+    codec::JsonWriter json;
+    api::writeObject(json, object);
+    return QJsonDocument::fromJson(json.take()).object();
+}
+
 /// `applied` is null if nothing was to be applied.
 void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
 {
@@ -209,10 +230,13 @@ void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
     QJsonObject all{{u"changes"_s, changes},
                     {u"errors"_s, findingsAsJson(proposal.review.errors)},
                     {u"warnings"_s, findingsAsJson(proposal.review.warnings)}};
-    if (proposal.review.effect) {
-        codec::JsonWriter json;
-        api::writeObject(json, *proposal.review.effect);
-        all.insert(u"effect"_s, QJsonDocument::fromJson(json.take()).object());
+    if (proposal.review.effect)
+        all.insert(u"effect"_s, answerAsJson(*proposal.review.effect));
+    if (proposal.review.losses) {
+        QJsonArray losses;
+        for (const api::AccessLoss &loss : *proposal.review.losses)
+            losses.append(answerAsJson(loss));
+        all.insert(u"losses"_s, losses);
     }
     (void)writeOutput(QJsonDocument(all).toJson(QJsonDocument::Indented));
 }

@@ -34,8 +34,8 @@ Trial trySteps(Session &session, const ConfigState &state, const std::vector<Con
     if (!tried.document)
         return Trial{};
     const auto result =
-        orStop(api::objectFrom<api::DryRun>(tried.document->root()), exit_codes::refused);
-    Trial trial{.findings = result.findings, .effect = result.effect};
+        orStop(api::objectFrom<api::DryRunWithLosses>(tried.document->root()), exit_codes::refused);
+    Trial trial{.findings = result.findings, .effect = result.effect, .losses = result.losses};
     for (std::size_t at = 0; at < std::min(result.answers.size(), script.steps().size()); ++at)
         trial.answers.push_back({.step = script.steps()[at], .answer = result.answers[at]});
     const bool isWhole = trial.answers.size() == script.steps().size();

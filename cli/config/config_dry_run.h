@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/config/config_state.h"
-#include "shared/api/dry_run.h"
+#include "shared/api/access_loss.h"
 
 namespace sb::cli {
 
@@ -24,6 +24,8 @@ struct Trial
     /// Of all steps that were tried and allowed. Absent if the time was over, and from an older
     /// server.
     std::optional<api::Effect> effect = {};
+    /// Absent in the same cases, and if no step removes anything.
+    std::optional<std::vector<api::AccessLoss>> losses = {};
 };
 
 /// Nothing is changed. A server that is older than dry runs tries no steps.

@@ -60,6 +60,8 @@ public:
                 if (trial.steps == m_plan.steps.size() && !m_review.isForbidden())
                     m_review.effect = trial.effect;
             }
+            if (m_review.effect)
+                m_review.losses = trial.losses;
             addFindings(trial.findings);
         }
         std::stable_sort(

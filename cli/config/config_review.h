@@ -4,6 +4,7 @@
 #include "cli/config/config_plan.h"
 #include "cli/config/config_source.h"
 #include "cli/config/config_state.h"
+#include "shared/api/access_loss.h"
 #include "shared/api/effect.h"
 
 #include <map>
@@ -30,6 +31,8 @@ struct Review
     std::size_t checkedSteps = 0;
     /// Absent unless the server has tried all steps that can change rules, without an error.
     std::optional<api::Effect> effect = {};
+    /// Absent without `effect`, and if no step removes anything.
+    std::optional<std::vector<api::AccessLoss>> losses = {};
 
     /// Returns whether a denied step prevents all others.
     [[nodiscard]] bool isForbidden() const;

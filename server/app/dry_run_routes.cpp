@@ -2,6 +2,8 @@
 
 #include "server/app/inner_calls.h"
 
+#include <algorithm>
+
 #include <QJsonDocument>
 
 namespace sb::handlers {
@@ -34,11 +36,24 @@ bool addAnswers(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
     return true;
 }
 
-api::DryRun answersTo(const DryRunParts &parts, const Request &outer, const InnerCalls &calls)
+/// Projects are archived instead of deleted.
+bool mayRemoveAnObject(const api::DryRunCall &call)
 {
-    api::DryRun result;
-    result.effect =
-        parts.coverage.effectOf(outer.call, [&] { return addAnswers(parts, calls, result); });
+    return call.method == api::DryRunMethod::Delete || call.path.endsWith(u"/status");
+}
+
+/// The losses need all grants twice, which is too much for each preview of a form.
+api::DryRunWithLosses answersTo(const DryRunParts &parts, const Request &outer,
+                                const InnerCalls &calls, bool withLosses)
+{
+    api::DryRunWithLosses result;
+    const auto changes = [&] { return addAnswers(parts, calls, result); };
+    result.effect = parts.coverage.effectOf(outer.call, [&] {
+        if (!withLosses)
+            return changes();
+        result.losses = parts.coverage.lossesOf(outer.call, changes);
+        return result.losses.has_value();
+    });
     if (result.effect)
         addFindings(parts, outer, result);
     return result;
@@ -53,8 +68,9 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
         const http::Router router(table);
         const auto input = seriesFrom<api::DryRunInput>(request);
         const InnerCalls calls(router, request, input.calls);
+        const bool removes = std::ranges::any_of(input.calls, mayRemoveAnObject);
         // Rejects calls to other routes before the first change.
-        api::DryRun result;
+        api::DryRunWithLosses result;
         for (std::size_t at = 0; at < calls.size(); ++at) {
             if (const auto refusal = parts.refusal(calls.requestAt(at)))
                 result.answers.push_back(answerFrom(*refusal));
@@ -64,8 +80,8 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
         if (result.answers.size() == calls.size())
             addFindings(parts, request, result);
         else
-            orRefuse(parts.dryRun.perform(request.call,
-                                          [&] { result = answersTo(parts, request, calls); }));
+            orRefuse(parts.dryRun.perform(
+                request.call, [&] { result = answersTo(parts, request, calls, removes); }));
         return respondWith(result);
     });
 }

@@ -1,6 +1,7 @@
 #include "server/openapi/object_schemas.h"
 
 #include "server/openapi/object_schema.h"
+#include "shared/api/access_loss.h"
 #include "shared/api/access_request.h"
 #include "shared/api/access_result.h"
 #include "shared/api/agent.h"
@@ -58,6 +59,7 @@ QJsonObject objectSchemas()
 {
     return {
         {u"AccessAnswer"_s, answerSchema<api::AccessAnswer>()},
+        {u"AccessLoss"_s, answerSchema<api::AccessLoss>()},
         {u"AccessReport"_s, answerSchema<api::Report<api::AccessReportRow>>()},
         {u"AccessReportRow"_s, answerSchema<api::AccessReportRow>()},
         {u"AccessRequest"_s, answerSchema<api::AccessRequest>()},
@@ -99,7 +101,7 @@ QJsonObject objectSchemas()
         {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},
         {u"DiscoveredSecret"_s, answerSchema<api::DiscoveredSecret>()},
         {u"DiscoveryResult"_s, answerSchema<api::DiscoveryResult>()},
-        {u"DryRun"_s, answerSchema<api::DryRun>()},
+        {u"DryRun"_s, answerSchema<api::DryRunWithLosses>()},
         {u"DryRunAnswer"_s, answerSchema<api::DryRunResponse>()},
         {u"DryRunCall"_s, creationSchema<api::DryRunCall>()},
         {u"DryRunInput"_s, creationSchema<api::DryRunInput>()},

@@ -51,4 +51,16 @@ std::optional<api::Effect> CoverageQuery::effectOf(const domain::CallContext &ca
     return m_unitOfWork.read([&](Transaction &tx) { return change.effect(tx, call.actor); });
 }
 
+std::optional<std::vector<api::AccessLoss>>
+CoverageQuery::lossesOf(const domain::CallContext &call, const std::function<bool()> &changes) const
+{
+    const auto read = [this] {
+        return m_unitOfWork.read([](Transaction &tx) { return storage::coverage::readAccess(tx); });
+    };
+    const domain::AccessSnapshot before = read();
+    if (!changes())
+        return std::nullopt;
+    return domain::lossesBetween(before, read(), call.actor);
+}
+
 } // namespace sb::services

@@ -1,0 +1,44 @@
+// What goes with the objects that a series of changes removes.
+#pragma once
+
+#include "shared/api/dry_run.h"
+
+namespace sb::api {
+
+struct AccessLoss
+{
+    static constexpr QLatin1StringView schemaName{"AccessLoss"};
+
+    /// Says all of this to people, with the first few holders.
+    QString text = {};
+    /// Empty if a watch or a GitOps mapping is concerned.
+    QString role = {};
+    /// Addresses. Both lists are empty for a caller who may not know who holds a role.
+    QStringList users = {};
+    QStringList groups = {};
+    /// They lose a grant, but still hold the role through another one.
+    bool isKept = false;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("text", &AccessLoss::text).readable(),
+                         field("role", &AccessLoss::role).readableIfSet(),
+                         field("users", &AccessLoss::users).readable(),
+                         field("groups", &AccessLoss::groups).readable(),
+                         field("is_kept", &AccessLoss::isKept).readable()};
+    }
+};
+
+/// The whole answer to a dry run.
+struct DryRunWithLosses : DryRun
+{
+    /// Absent without `effect`, and unless a call deletes something or sets a project's status.
+    std::optional<std::vector<AccessLoss>> losses = {};
+
+    static constexpr auto fields()
+    {
+        return DryRun::fields().with(field("losses", &DryRunWithLosses::losses).readableIfSet());
+    }
+};
+
+} // namespace sb::api

@@ -1,0 +1,229 @@
+// What a file leaves out: keys get their defaults, and the plan says what goes with an object.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::SbctlRun;
+
+namespace {
+
+const QByteArray devsOfShop = R"(
+roles: [{name: devs, permissions: [secret.request, secret.list]}]
+projects:
+  - name: shop
+    environments:
+      - {name: dev, type: dev, targets: [{provider_type: file, secret_ref_prefix: shop/}]}
+)";
+const QByteArray theAdmin = "{role: admin, users: [admin@secret-broker.dev]}";
+const QString doraLoses =
+    u"dora@example.org loses the role “devs” (environment=dev, project=shop)"_s;
+
+} // namespace
+
+class TestSbctlPruning : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::SbctlFixture>();
+        for (const QString &role : {u"admin"_s, u"developer"_s})
+            m_fixture->login(role);
+        sql(R"(INSERT INTO stores (provider_type, name) VALUES ('file', 'disk'))");
+        for (const QString &name : {u"dora"_s, u"kim"_s})
+            QCOMPARE(admin(u"user add %1@example.org"_s.arg(name)).exitCode, 0);
+        sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
+               SELECT id, 'https://idp.example.org', 'kim', '["team"]' FROM users WHERE email = 'kim@example.org')");
+        QCOMPARE(admin(u"argocd add main https://argocd.example.org --token-stdin"_s, "token\n")
+                     .exitCode,
+                 0);
+        apply("grants: [" + theAdmin + "]", u"--prune"_s);
+    }
+
+    void init()
+    {
+        apply(devsOfShop + "grants: [{role: devs, users: [dora@example.org], scope: {project: "
+                           "shop, environment: dev}}]");
+    }
+
+    void cleanup()
+    {
+        sql("DELETE FROM gitops_app_mappings; DELETE FROM policy_rules WHERE NOT is_system;"
+            "DELETE FROM workflow_definitions WHERE NOT is_system; DELETE FROM projects;"
+            "DELETE FROM roles WHERE NOT is_system");
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void aRenamedRoleNamesItsHolders()
+    {
+        apply("group_roles: [{role: devs, groups: [team]}]");
+        const QByteArray file = QByteArray(devsOfShop).replace("devs", "makers");
+        QCOMPARE(
+            lossesOf(file),
+            (QStringList{
+                doraLoses + u'.',
+                u"The group “team” and kim@example.org lose the role “devs” (without a scope)."_s}));
+        const SbctlRun saved = admin(u"apply --yes --prune --fail-if-weaker -f -"_s, file);
+        VERIFY_MATCH(saved.ending(), u"^0 sbctl: Warning: dora@example.org loses"_s);
+        QVERIFY(saved.out.endsWith("\n+ role makers\n- role devs\n"));
+    }
+
+    void aRenamedEnvironmentNamesWhatDependsOnItsName()
+    {
+        apply(QByteArray(devsOfShop)
+                  .replace("type: dev", "type: dev, watch: {max_age_seconds: 90d}") +
+              "grants: [{role: devs, users: [kim@example.org], scope: {project: shop}}]\n"
+              "gitops_mappings: [{endpoint: main, application_name: web, selector: {project: shop, "
+              "environment: dev}}]");
+        const QString place = u"the environment “shop/dev”, which gets deleted."_s;
+        QCOMPARE(lossesOf(QByteArray(devsOfShop).replace("name: dev,", "name: development,")),
+                 (QStringList{doraLoses + u" in "_s + place,
+                              u"The watch of the environment “shop/dev” ends with it."_s,
+                              u"The GitOps mapping of “web” depends on "_s + place}));
+        QCOMPARE(lossesOf("projects: [{name: shop}]").filter(u"kim@"_s).size(), 1);
+    }
+
+    void anArchivedProjectNamesItsPeople()
+    {
+        const QStringList told{doraLoses + u" in the project “shop”, which gets archived."_s};
+        QCOMPARE(lossesOf("projects: []"), told);
+        QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), told);
+    }
+
+    void aRemovedGrantSaysWhatRemains()
+    {
+        QCOMPARE(lossesOf("grants: [" + theAdmin + "]"), QStringList{doraLoses + u'.'});
+        QCOMPARE(
+            lossesOf("grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}]"),
+            QStringList{
+                u"dora@example.org still holds the role “devs” (without a scope), through a direct grant."_s});
+    }
+
+    void aGroupsMemberMayKeepTheRole()
+    {
+        apply("grants: [{role: devs, users: [kim@example.org], until: \"2097-01-10T00:00:00Z\"}]\n"
+              "group_roles: [{role: devs, groups: [team]}]");
+        const QString keeps =
+            u"kim@example.org still holds the role “devs” (without a scope), through "_s;
+        QCOMPARE(lossesOf("group_roles: []"),
+                 (QStringList{u"The group “team” loses the role “devs” (without a scope)."_s,
+                              keeps + u"a direct grant until 2097-01-10T00:00:00Z."_s}));
+        QCOMPARE(lossesOf("grants: [" + theAdmin + "]").filter(u"kim@"_s),
+                 QStringList{keeps + u"the group “team”."_s});
+    }
+
+    void onlyJsonHasAllOfManyHolders()
+    {
+        sql("INSERT INTO group_roles (id, group_name, role_id, created_by) SELECT "
+            "gen_random_uuid(), 'g' || n, id, 'system' "
+            "FROM roles, generate_series(1, 12) n WHERE name = 'devs'");
+        const QJsonValue loss =
+            admin(u"diff --prune -o json -f -"_s, "group_roles: []").json()[u"losses"][0];
+        QCOMPARE(loss[u"groups"].toArray().size(), 12);
+        VERIFY_MATCH(loss[u"text"].toString(), u" and 2 more lose the role"_s);
+    }
+
+    void namesNobodyToThoseWhoMayNotKnow()
+    {
+        VERIFY_MATCH(
+            m_fixture->runLine(u"developer"_s, u"diff --prune -f -"_s, "roles: []").ending(),
+            u"has not checked who loses access"_s);
+        apply("roles: [{name: editor, permissions: [project.edit]}]\n"
+              "grants: [{role: editor, users: [developer@secret-broker.dev]}]");
+        const SbctlRun told =
+            m_fixture->runLine(u"developer"_s, u"diff --prune -o json -f -"_s, "projects: []");
+        VERIFY_MATCH(told.ending(),
+                     u"At least one user or group loses the role “devs” in the project"_s);
+        QVERIFY(!told.out.contains("dora"));
+    }
+
+    void eachMissingKeyGetsItsDefault_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<QString>("keys");
+        QTest::newRow("role") << u"roles: [{name: a%1}]"_s
+                              << u"description: A, permissions: [secret.list]"_s;
+        QTest::newRow("workflow")
+            << u"workflows: [{name: a%1}]"_s
+            << u"description: A, min_approvers: 2, approver_role: approver, further_groups: "
+               u"[{role: admin}], "
+               "remind_after_seconds: 1h, emergency_role: devs, wrap_ttl_created_seconds: 2d, "
+               "wrap_ttl_approved_seconds: 2h, wrap_ttl_claimed_seconds: 600, reveal_ttl_seconds: "
+               "3h, "
+               "request_ttl_seconds: 3d, require_justification: false, justification_pattern: OPS, "
+               "justification_hint: Ticket, allow_self_approval: true, fresh_login_seconds: 600, "
+               "max_access_seconds: 1h, notification_channels: [\"email:a@example.org\"], enabled: false"_s;
+        QTest::newRow("policy") << u"policies: [{name: a, workflow: standard%1}]"_s
+                                << u"selector: {project: shop}, priority: 7, enabled: false"_s;
+        QTest::newRow("project") << u"projects: [{name: a%1}]"_s << u"status: archived"_s;
+        QTest::newRow("environment")
+            << u"projects: [{name: a, environments: [{name: a%1}]}]"_s
+            << u"type: uat, targets: [{provider_type: file, secret_ref_prefix: a/}]"_s;
+        QTest::newRow("target")
+            << u"projects: [{name: a, environments: [{name: a, targets: [{provider_type: vault, secret_ref_prefix: a/%1}]}]}]"_s
+            << u"cluster_name: eu, kv_mount: kv"_s;
+        QTest::newRow("watch")
+            << u"projects: [{name: a, environments: [{name: a, watch: {max_age_seconds: 9d%1}}]}]"_s
+            << u"outside_changes: true, notification_channels: [\"email:a@example.org\"]"_s;
+        QTest::newRow("age of a watch")
+            << u"projects: [{name: a, environments: [{name: a, watch: {outside_changes: true%1}}]}]"_s
+            << u"max_age_seconds: 9d"_s;
+    }
+
+    void eachMissingKeyGetsItsDefault()
+    {
+        QFETCH(const QString, file);
+        QFETCH(const QString, keys);
+        const QByteArray smallest = file.arg(QString()).toUtf8();
+        apply(file.arg(u", "_s + keys).toUtf8());
+        QCOMPARE(admin(u"diff -f -"_s, smallest).exitCode, 1);
+        apply(smallest);
+        QCOMPARE(admin(u"diff -f -"_s, smallest).out, "nothing to do\n"_ba);
+    }
+
+    void aDescriptionByHandIsReset()
+    {
+        QCOMPARE(admin(u"role set-description devs \"On duty\""_s).ending(), u"0 "_s);
+        apply(devsOfShop);
+        QVERIFY(!admin(u"export"_s).out.contains("On duty"));
+    }
+
+private:
+    SbctlRun admin(const QString &line, const QByteArray &input = {})
+    {
+        return m_fixture->runLine(u"admin"_s, line, input);
+    }
+
+    void apply(const QByteArray &file, const QString &options = {})
+    {
+        VERIFY_MATCH(admin(u"apply --yes -f - "_s + options, file).ending(), u"^0 "_s);
+    }
+
+    QStringList lossesOf(const QByteArray &file)
+    {
+        QStringList texts;
+        const QJsonValue plan = admin(u"diff --prune -o json -f -"_s, file).json();
+        for (const QJsonValue &loss : plan[u"losses"].toArray())
+            texts.append(loss[u"text"].toString());
+        return texts;
+    }
+
+    void sql(const QByteArray &text)
+    {
+        test::runSql(test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()), text);
+    }
+
+    std::unique_ptr<test::SbctlFixture> m_fixture;
+};
+
+QTEST_GUILESS_MAIN(TestSbctlPruning)
+#include "tst_sbctl_pruning.moc"
