@@ -3,15 +3,19 @@
 #include "cli/core/parsed_object.h"
 #include "cli/core/session.h"
 #include "cli/inventory/stores.h"
+#include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/coverage.h"
+#include "shared/api/policy.h"
 #include "shared/api/reports.h"
 #include "shared/api/store_names.h"
 #include "shared/api/trust.h"
+#include "shared/api/user.h"
 #include "shared/client/await.h"
 #include "shared/codec/json_reader.h"
 #include "shared/contract/routes.h"
 #include "shared/core/build_version.h"
+#include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
 #include <map>
@@ -346,6 +350,18 @@ void checkAgents(Report &report, Session &session)
         report.good(u"agents"_s, u"%1 online"_s.arg(active));
 }
 
+QString productionWarning(const api::CoverageRow &row)
+{
+    const api::FolderRules &rules = row.rules;
+    const QString lack =
+        rules.change.policy == rules.read.policy
+            ? u"has only the policy for all requests. A change needs %1"_s.arg(rules.change.text)
+            : u"its changes or its reads have only the policy for all requests. A change needs %1, "
+              "and a read needs %2"_s.arg(rules.change.text, rules.read.text);
+    return u"%1 looks like production, but %2. “sbctl protect” gives the folder its own "
+           "approvers."_s.arg(row.folder, lack);
+}
+
 void checkCoverage(Report &report, Session &session)
 {
     constexpr qsizetype maxWarnings = 10;
@@ -369,10 +385,7 @@ void checkCoverage(Report &report, Session &session)
     }
     for (const api::CoverageRow &row : coverage.rows) {
         if (row.looksLikeProduction)
-            warnings.append(
-                u"%1 looks like production, but has only the policy for all requests. "
-                "A change needs %2. “sbctl protect” gives the folder its own approvers."_s.arg(
-                    row.folder, row.rules.change.text));
+            warnings.append(productionWarning(row));
     }
     for (const QString &warning : warnings.mid(0, maxWarnings))
         report.warn(what, warning);
@@ -384,6 +397,68 @@ void checkCoverage(Report &report, Session &session)
         report.pass(what, u"Not checked, because no secret is known"_s);
     else if (warnings.isEmpty())
         report.good(what, u"No path looks mistyped, and no folder like unprotected production"_s);
+}
+
+/// People leave and grants end without any edit of a rule, so nothing else runs the lint then.
+void checkApprovers(Report &report, Session &session)
+{
+    const QString what = u"approvers"_s;
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (me && !mayList(routes::policiesLint, [&] { return me->value; })) {
+        report.pass(what, u"Not checked, because you may not edit policies"_s);
+        return;
+    }
+    const auto answer = session.tryGet(contract::pathOf(routes::policiesLint));
+    if (!answer) {
+        report.warn(what, answer.error().toText());
+        return;
+    }
+    bool areEnough = true;
+    for (const QJsonValue &each : answer->value.toArray()) {
+        const auto finding = parsed<api::LintFinding>(each.toObject());
+        if (finding.code != api::LintCode::QuorumTooLarge)
+            continue;
+        areEnough = false;
+        report.warn(what, u"Policy %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail));
+    }
+    if (areEnough)
+        report.good(what, u"Each policy has enough approvers"_s);
+}
+
+/// Checks the caller's tokens and those of service accounts. Nobody may list another person's.
+void checkTokens(Report &report, Session &session)
+{
+    const QString what = u"tokens"_s;
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (!me) {
+        report.warn(what, me.error().toText());
+        return;
+    }
+    std::map<QString, QString> owners{
+        {me->value[u"email"].toString(), me->value[u"id"].toString()}};
+    if (mayList(routes::users, [&] { return me->value; })) {
+        const auto users = fetchToCheck<api::User>(report, session, what, routes::users);
+        for (const api::User &user : users.value_or(std::vector<api::User>())) {
+            if (user.isService() && user.enabled)
+                owners.emplace(user.email, user.id.toString(QUuid::WithoutBraces));
+        }
+    }
+    const core::Timestamp now = core::SystemClock().now();
+    for (const auto &[email, id] : owners) {
+        const auto tokens =
+            fetchToCheck<api::ApiToken>(report, session, what, routes::userTokens, {id});
+        if (!tokens)
+            return;
+        for (const api::ApiToken &token : *tokens) {
+            const qint64 secondsLeft = token.expiresAt.seconds() - now.seconds();
+            if (token.lastUsedAt && secondsLeft > 0 && secondsLeft <= soonDays * 24 * 3600)
+                report.warn(what,
+                            u"The API token %1 of %2 expires %3 (last use: %4). Replace it with "
+                            "“sbctl token create”, and then revoke it."_s.arg(
+                                core::quoted(token.name), email, relativeTime(token.expiresAt, now),
+                                relativeTime(*token.lastUsedAt, now)));
+        }
+    }
 }
 
 int doctor(Session &session, const Invocation &)
@@ -406,6 +481,8 @@ int doctor(Session &session, const Invocation &)
         checkAccounts(report, session);
         checkTrusts(report, session);
         checkCoverage(report, session);
+        checkApprovers(report, session);
+        checkTokens(report, session);
     } else {
         report.warn(u"agents"_s, u"Not checked without a login"_s);
     }

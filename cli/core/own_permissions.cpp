@@ -27,6 +27,7 @@ QString permissionFor(QLatin1StringView route)
         {QLatin1StringView(routes::jobs), permissions::agentList},
         {QLatin1StringView(routes::accessReport), permissions::auditRead},
         {QLatin1StringView(routes::auditActors), permissions::auditRead},
+        {QLatin1StringView(routes::policiesLint), permissions::policyEdit},
         {QLatin1StringView(routes::secrets), permissions::secretList}};
     const auto found = needed.find(route);
     return found == needed.end() ? QString() : found->second;

@@ -254,13 +254,17 @@ private:
         for (const api::CoverageRow &row : m_facts.coverage->rows) {
             if (!row.looksLikeProduction)
                 continue;
+            const QString secrets = counted(row.secrets, tr("secret has"), tr("secrets have"));
+            const QString change = oneLine(row.rules.change.text);
             bare.push_back(
                 {.name = u"folder"_s,
                  .icon = u"project"_s,
                  .title = tr("%1 looks like production").arg(oneLine(row.folder)),
-                 .note = tr("%1 the default rule: %2.")
-                             .arg(counted(row.secrets, tr("secret has"), tr("secrets have")),
-                                  oneLine(row.rules.change.text)),
+                 .note = row.rules.change.policy == row.rules.read.policy
+                             ? tr("%1 the default rule: %2.").arg(secrets, change)
+                             : tr("%1 the default rule for changes or for reads. A change needs "
+                                  "%2, and a read needs %3.")
+                                   .arg(secrets, change, oneLine(row.rules.read.text)),
                  .button = mayProtect ? tr("Protect folder…") : tr("Show folders"),
                  .deed = mayProtect ? Attention::Deed::ProtectFolder : Attention::Deed::OpenPage,
                  .page = u"coverage"_s,

@@ -112,9 +112,10 @@ private:
         const auto deed = [](const api::Requirement &needed, const QString &what) {
             return (needed.workflowId.isNull() ? tr("A %1 is") : tr("A %1 needs")).arg(what);
         };
-        const QString note = row.looksLikeProduction
-                                 ? tr("%1 The folder has no rule of its own.").arg(row.note)
-                                 : row.note;
+        const QString note =
+            row.looksLikeProduction && row.rules.change.policy == row.rules.read.policy
+                ? tr("%1 The folder has no rule of its own.").arg(row.note)
+                : row.note;
         return {
             .title = oneLine(row.folder),
             .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))

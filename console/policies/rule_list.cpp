@@ -100,16 +100,17 @@ QSet<QString> policiesForAll(const Rules &rules)
 
 RuleCover coverOf(const api::CoverageRow &folder, const QSet<QString> &forAll)
 {
-    const auto isOwn = [&](const api::Requirement &needed) {
-        return !needed.policy.isEmpty() && !forAll.contains(needed.policy);
+    const auto isDefault = [&](const api::Requirement &needed) {
+        return !needed.workflowId.isNull() &&
+               (needed.policy.isEmpty() || forAll.contains(needed.policy));
     };
     if (folder.looksLikeProduction)
         return RuleCover::NeedsRule;
-    if (isOwn(folder.rules.change) || isOwn(folder.rules.read))
-        return RuleCover::OwnRule;
+    if (isDefault(folder.rules.change) || isDefault(folder.rules.read))
+        return RuleCover::DefaultRule;
     const bool isRefused =
         folder.rules.change.workflowId.isNull() && folder.rules.read.workflowId.isNull();
-    return isRefused ? RuleCover::Refused : RuleCover::DefaultRule;
+    return isRefused ? RuleCover::Refused : RuleCover::OwnRule;
 }
 
 QString coverText(RuleCover cover)

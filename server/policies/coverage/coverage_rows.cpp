@@ -23,13 +23,58 @@ using api::RequestType;
 
 namespace {
 
-bool hasOnlyPolicyForAll(const PlaceWays &ways)
+bool hasOnlyPolicyForAll(const std::vector<RequestWay> &ways)
 {
-    const auto isForAll = [](const RequestWay &way) {
-        return way.obstacle == Obstacle::None &&
-               (!way.choice.policy || way.choice.policy->selector.empty());
+    const RequestWay &way = ways.front();
+    return way.obstacle == Obstacle::None &&
+           (!way.choice.policy || way.choice.policy->selector.empty());
+}
+
+/// Returns the note for a place whose name looks like production. Empty if both changes and reads
+/// have a policy of their own.
+QString productionHint(const PlaceWays &ways)
+{
+    const bool forChanges = hasOnlyPolicyForAll(ways.change);
+    if (forChanges == hasOnlyPolicyForAll(ways.read))
+        return forChanges ? u"Looks like production."_s : QString();
+    return u"Looks like production. %1 have no rule of their own."_s.arg(forChanges ? u"Changes"_s
+                                                                                    : u"Reads"_s);
+}
+
+void markAsProduction(CoverageRow &row, const QString &hint)
+{
+    if (!std::exchange(row.looksLikeProduction, true))
+        row.note = u"%1 %2"_s.arg(hint, row.note).trimmed();
+}
+
+/// Returns the ways around the needed approvals. `requests` is the word for what they apply to.
+QStringList shortcutsOf(const RequestWay &way, const QString &requests)
+{
+    const api::Workflow *workflow = way.choice.workflow;
+    if (way.obstacle != Obstacle::None || api::approvalsNeeded(*workflow) == 0)
+        return {};
+    QStringList notes;
+    if (workflow->allowSelfApproval)
+        notes.append(u"Approvers can approve their own %1."_s.arg(requests));
+    if (workflow->emergencyRoleId)
+        notes.append(u"In an emergency, the role %1 can approve %2."_s.arg(
+            core::quoted(workflow->emergencyRoleName), requests));
+    return notes;
+}
+
+/// A requester can choose among the ways, so each of them counts.
+QStringList shortcutNotes(const PlaceWays &ways)
+{
+    const auto notesOf = [](const std::vector<RequestWay> &some, const QString &requests) {
+        QStringList notes;
+        for (const RequestWay &way : some)
+            notes += shortcutsOf(way, requests);
+        return notes;
     };
-    return isForAll(ways.change.front()) && isForAll(ways.read.front());
+    const QStringList forBoth = notesOf(ways.change, u"requests"_s);
+    return forBoth == notesOf(ways.read, u"requests"_s)
+               ? forBoth
+               : notesOf(ways.change, u"changes"_s) + notesOf(ways.read, u"reads"_s);
 }
 
 QString obstacleText(Obstacle obstacle)
@@ -72,6 +117,7 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceWays &ways)
     QStringList notes{
         obstacleText(change.obstacle), obstacleText(read.obstacle), choiceText(row.rules.change),
         choiceText(row.rules.read),    mountText(change),           mountText(read)};
+    notes += shortcutNotes(ways);
     if (index.isArchived(ways.place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
     notes.removeAll(QString());
@@ -101,15 +147,16 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
         const bool isAsParent = !one.prefix.isEmpty() && outcome == outcomes[one.parent];
         const QString prefix = isAsParent ? rowOfClass[one.parent] : one.prefix;
         rowOfClass.push_back(prefix);
-        const bool isBare = hasOnlyPolicyForAll(ways);
+        const QString hint = productionHint(ways);
+        const bool isBare = !hint.isEmpty();
         for (const QString &path : one.paths) {
             const qsizetype end = isBare && !isProduction ? api::endOfProduction(path) : 0;
             const bool hasOwnRow = end > prefix.size() && rows.size() < maxRowsForHints;
             CoverageRow &row =
                 rows.try_emplace(hasOwnRow ? path.first(end) : prefix, outcome).first->second;
             ++row.secrets;
-            row.looksLikeProduction =
-                row.looksLikeProduction || end > 0 || (isBare && isProduction);
+            if (end > 0 || (isBare && isProduction))
+                markAsProduction(row, hint);
         }
     }
     return rows;
@@ -125,8 +172,6 @@ void addCoverageRows(const RuleIndex &index, const RuleStore &store, const Secre
         static_cast<api::SecretFolder &>(row) =
             index.folderOf(barePlaceOf(store, area.mount, prefix), rest);
         row.secrets = found.secrets;
-        if (row.looksLikeProduction)
-            row.note = (u"Looks like production. "_s + row.note).trimmed();
     }
     // The row “(everything else)” goes last, after the rows of the folders that it excludes.
     if (rows.contains(QString())) {

@@ -15,6 +15,7 @@
 #include "server/policies/protection/protection_repository.h"
 #include "server/policies/workflow_repository.h"
 #include "shared/api/typed_input.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -464,6 +465,25 @@ private:
         return {};
     }
 
+    /// Names the people whose role differs from what the steps suggest.
+    void noteHolders(Transaction &tx)
+    {
+        const auto grants = storage::user_roles::listOfRole(tx, m_made.roleId);
+        for (const FolderGrant &former : m_held) {
+            const auto kept = std::ranges::find(grants, former.id, &api::UserRole::id);
+            if (!former.hasHolderAmong(m_wanted) &&
+                std::ranges::count(grants, former.userId, &api::UserRole::userId) > 0)
+                m_answer.notes.append(
+                    u"%1 still holds the role, through a group."_s.arg(former.holder));
+            else if (kept != grants.end() && kept->endsAt)
+                m_answer.notes.append(
+                    u"The grant of %1 still ends at %2. Before then, remove "
+                    "that end or name another approver."_s.arg(
+                        former.holder, QString::fromLatin1(core::toTextTs(*kept->endsAt))));
+        }
+        m_answer.notes.removeDuplicates();
+    }
+
     void describe(Transaction &tx)
     {
         const domain::RuleSet rules = storage::coverage::readRules(tx);
@@ -510,6 +530,7 @@ private:
                                            {u"anyway"_s, m_input.anyway}}});
             m_answer.effect = m_change.value().finish(tx, m_call.actor, events);
         }
+        noteHolders(tx);
         describe(tx);
         QStringList refusals;
         for (const api::Objection &objection : m_answer.objections) {

@@ -289,8 +289,28 @@ QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
 struct RivalPolicies
 {
     std::vector<const api::Policy *> outranked = {};
+    /// Each has a requirement that the folder's workflow lacks. It may lack others itself.
     std::vector<const api::Policy *> kept = {};
 };
+
+/// `own` is the workflow of the folder.
+QString keptPartNote(const api::Policy &policy, const RuleSet &rules, const api::Workflow &own)
+{
+    const api::Workflow &kept =
+        *std::ranges::find(rules.workflows, policy.workflowId, &api::Workflow::id);
+    const QString path = ruleIn(policy.selector, refPrefixKey);
+    QString note =
+        u"The policy %1 keeps its part of the folder: its requests%2 still need %3."_s.arg(
+            core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
+            api::needsText(kept));
+    // Reads have all the requirements of changes.
+    if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
+        note +=
+            u" These are FEWER approvals than in the rest. The policy stays because the "
+            "folder's workflow %1. To protect that part, too, give the policy a workflow "
+            "with more approvals."_s.arg(core::enumeration(lossesOf(kept, own, RequestType::Read)));
+    return note;
+}
 
 RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
                        const api::Workflow &workflow, const QUuid &ownId)
@@ -473,18 +493,17 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
             rank.notes.append(
                 u"The policy %1 does not decide in this folder."_s.arg(core::quoted(policy->name)));
     }
-    for (const api::Policy *stricter : rivals.kept) {
-        rank.notes.append(u"The policy %1 asks for more or for others, and keeps its part of the "
-                          "folder."_s.arg(core::quoted(stricter->name)));
+    for (const api::Policy *kept : rivals.kept) {
+        rank.notes.append(keptPartNote(*kept, rules, workflow));
         // Of two equal priorities, the older policy wins.
-        const bool isOlder = !own || stricter->createdAt < own->createdAt;
-        rank.priority = std::min(rank.priority, stricter->priority - (isOlder ? 0 : 1));
+        const bool isOlder = !own || kept->createdAt < own->createdAt;
+        rank.priority = std::min(rank.priority, kept->priority - (isOlder ? 0 : 1));
         for (const api::Policy *other : rivals.outranked) {
             if (rank.priority <= other->priority)
                 return failure(ErrorCode::Conflict,
-                               u"The folder needs a policy that outranks %1, but not the stricter "
-                               "%2. Give %2 a priority above %3 first."_s.arg(
-                                   core::quoted(other->name), core::quoted(stricter->name),
+                               u"The folder needs a policy that outranks %1, but not %2, which has "
+                               "requirements of its own. Give %2 a priority above %3 first."_s.arg(
+                                   core::quoted(other->name), core::quoted(kept->name),
                                    QString::number(other->priority + 1)));
         }
     }
@@ -531,11 +550,12 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
     };
     QString text =
         needs(0) == needs(1)
-            ? u"Changes and reads in %1 need %2."_s.arg(folder.name, needs(0))
-            : u"Changes in %1 need %2, and reads need %3."_s.arg(folder.name, needs(0), needs(1));
+            ? u"Changes and reads in %1 need %2"_s.arg(folder.name, needs(0))
+            : u"Changes in %1 need %2, and reads need %3"_s.arg(folder.name, needs(0), needs(1));
     if (folder.hasAllMounts)
-        text += u" This holds in every mount%1."_s.arg(exceptionsAmong(deciders));
-    else if (folder.target.kvMount)
+        return text + u". This holds in every mount%1."_s.arg(exceptionsAmong(deciders));
+    text += exceptionsAmong(deciders) + u'.';
+    if (folder.target.kvMount)
         text += u" This holds only in the mount %1."_s.arg(core::quoted(*folder.target.kvMount));
     return text;
 }

@@ -77,9 +77,9 @@ struct PolicyRank
     QStringList notes = {};
 };
 
-/// Returns a priority above all policies that decide in the folder, but below the stricter ones
-/// for a part of it. `own` is the folder's policy, if it has one. Fails with Conflict if there is
-/// no such priority.
+/// Returns a priority above all policies that decide in the folder, but below those for a part
+/// of it that have a requirement which `workflow` lacks. `own` is the folder's policy, if it has
+/// one. Fails with Conflict if there is no such priority.
 [[nodiscard]] core::Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                                                const api::Workflow &workflow,
                                                const std::optional<api::Policy> &own);

@@ -2,6 +2,7 @@
 #include "console/forms/change_preview.h"
 #include "console/login/reauthentication_dialog.h"
 #include "console/pages/records.h"
+#include "console/policies/rule_list.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/scripted_broker.h"
@@ -113,6 +114,22 @@ private Q_SLOTS:
         QTRY_COMPARE(page->notice(), u"Coverage exported."_s);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), shop.broker.get(u"/api/v1/coverage?csv=true"_s, u"ida"_s).body);
+    }
+
+    void halfARuleIsNoRuleOfItsOwn()
+    {
+        const api::Requirement own{.workflowId = QUuid::createUuid(), .policy = u"own"_s};
+        const api::Requirement usual{.workflowId = QUuid::createUuid(), .policy = u"all"_s};
+        const auto cover = [](const api::Requirement &change, const api::Requirement &read) {
+            api::CoverageRow row;
+            row.rules = {.change = change, .read = read};
+            return console::coverText(console::coverOf(row, {u"all"_s}));
+        };
+        QCOMPARE(cover(own, usual), u"Default rule"_s);
+        QCOMPARE(cover(usual, own), u"Default rule"_s);
+        QCOMPARE(cover(own, own), u"Own rule"_s);
+        QCOMPARE(cover(own, {}), u"Own rule"_s);
+        QCOMPARE(cover({}, {}), u"Refused"_s);
     }
 
     void tenMistakesAreNoticedEvenInAHurry()

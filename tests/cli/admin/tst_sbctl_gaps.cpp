@@ -1,0 +1,140 @@
+// `coverage`, `protect` and `doctor` name the exceptions to a rule, and what is about to end.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/path_mistakes.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+class TestSbctlGaps : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::SbctlFixture>();
+        m_fixture->login(u"admin"_s);
+        sql(test::secretsForMistakes);
+        prepare(u"user add cem@example.org"_s);
+    }
+
+    void cleanup()
+    {
+        sql("DELETE FROM policy_rules WHERE NOT is_system; DELETE FROM projects;"
+            "DELETE FROM workflow_definitions WHERE NOT is_system;"
+            "DELETE FROM roles WHERE NOT is_system; UPDATE users SET enabled = true");
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void halfARuleIsNoProtection()
+    {
+        addRule("min_approvers: 2", "crm/prod/, type: patch");
+        VERIFY_MATCH(said(u"coverage"_s), u"Looks like production. Reads have no rule"_s);
+        VERIFY_MATCH(said(u"doctor"_s),
+                     u"warn +rules: .* needs 2 approvers, and a read needs 1 approver"_s);
+        addRule("min_approvers: 2", "crm/prod/, type: read");
+        VERIFY_MATCH(said(u"coverage"_s), u"Looks like production. Changes have no rule"_s);
+    }
+
+    void theCoverageNamesSelfApprovalAndEmergencies()
+    {
+        addRule("allow_self_approval: true, emergency_role: admin", "crm/prod/");
+        VERIFY_MATCH(
+            said(u"coverage"_s),
+            u"  Approvers can approve their own requests. In an emergency, the role “admin” can approve requests.\n"_s);
+        addRule("allow_self_approval: true", "crm/prod/, type: read");
+        VERIFY_MATCH(said(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
+        addRule("allow_self_approval: true, min_approvers: 0", "crm/prod/");
+        VERIFY_MATCH(said(u"coverage"_s), u"no approval *\n"_s);
+    }
+
+    void protectSaysWhatAKeptPartNeeds()
+    {
+        addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
+        const QString lax = said(m_protect);
+        VERIFY_MATCH(
+            lax, u"in crm/prod/ci/ still need no approval. These are FEWER .* needs no ticket"_s);
+        VERIFY_MATCH(lax, u"Saved.*, except where the policy “own” decides"_s);
+        addRule("min_approvers: 3", "crm/prod/ci/");
+        VERIFY_MATCH(said(m_protect), u"still need 3 approvers.\n"_s);
+    }
+
+    void protectNamesTheEndOfAGrant()
+    {
+        prepare(m_protect);
+        sql("UPDATE user_roles SET ends_at = '2097-01-10Z' WHERE scope <> '{}'");
+        VERIFY_MATCH(said(m_protect), u"cem@example.org still ends at 2097-01-10T00:00:00Z"_s);
+    }
+
+    void protectSaysWhomAGroupKeepsIn()
+    {
+        sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
+               SELECT id, 'https://idp.example.org', 'cem', '["leads"]' FROM users WHERE email = 'cem@example.org')");
+        prepare(m_protect);
+        const QString protect = u"protect eu:crm/prod/ --dry-run --approver-group "_s;
+        VERIFY_MATCH(said(protect + u"leads"_s), u"cem@example.org still holds the role"_s);
+        QVERIFY(!said(protect + u"others"_s).contains(u"still holds"));
+    }
+
+    void doctorMissesTheLastApprover()
+    {
+        prepare(m_protect);
+        VERIFY_MATCH(said(u"doctor"_s), u"ok +approvers: "_s);
+        prepare(u"user disable cem@example.org"_s);
+        VERIFY_MATCH(said(u"doctor"_s),
+                     u"warn +approvers: +Policy “eu:crm/prod”: .*nobody can approve"_s);
+    }
+
+    void doctorNamesTokensInUseThatEndSoon()
+    {
+        const QTemporaryDir folder;
+        prepare(u"user add ci@example.org --service"_s);
+        prepare(u"grant add ci@example.org auditor"_s);
+        for (const QString &token : {u"ci@example.org export --valid 13d"_s, u"me own --valid 2d"_s,
+                                     u"me idle --valid 2d"_s, u"me long --valid 15d"_s})
+            prepare(u"token create %1 --token-file \"%2\""_s.arg(token, folder.filePath(token)));
+        sql("UPDATE api_tokens SET last_used_at = now() WHERE name <> 'idle'");
+        const QString found = said(u"doctor"_s);
+        VERIFY_MATCH(found, u"warn +tokens: .*“export” of ci@example.org expires in 1. days"_s);
+        VERIFY_MATCH(found, u"warn +tokens: .*“own” of admin@"_s);
+        QCOMPARE(found.count(u"tokens:"_s), 2);
+    }
+
+private:
+    QString said(const QString &line)
+    {
+        const test::SbctlRun run = m_fixture->runLine(u"admin"_s, line);
+        return QString::fromUtf8(run.out + run.error);
+    }
+
+    void prepare(const QString &line, const QByteArray &input = {})
+    {
+        VERIFY_MATCH(m_fixture->runLine(u"admin"_s, line, input).ending(), u"^0 "_s);
+    }
+
+    /// Replaces the former one. `selector` begins with the path.
+    void addRule(const QByteArray &workflow, const QByteArray &selector)
+    {
+        prepare(u"apply --yes -f -"_s,
+                "workflows: [{name: own, " + workflow +
+                    "}]\npolicies: [{name: own, workflow: own, selector: {secret_ref_prefix: " +
+                    selector + "}}]");
+    }
+
+    void sql(const QByteArray &text)
+    {
+        test::runSql(test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()), text);
+    }
+
+    const QString m_protect = u"protect eu:crm/prod/ --approver cem@example.org"_s;
+    std::unique_ptr<test::SbctlFixture> m_fixture;
+};
+
+QTEST_GUILESS_MAIN(TestSbctlGaps)
+#include "tst_sbctl_gaps.moc"
