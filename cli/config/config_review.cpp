@@ -139,18 +139,39 @@ private:
         return permissions;
     }
 
+    [[nodiscard]] QStringList warningsOf(const ConfigStep &step, const QJsonObject &body) const
+    {
+        QStringList texts;
+        // Findings about policies come from the lint, which sees the state after all steps.
+        for (const QJsonValue &warning : body.value("warnings"_L1).toArray()) {
+            if (!warning.toObject().contains("policy_name"_L1))
+                texts.append(warning["detail"_L1].toString());
+        }
+        // These also name the holder's other grants. If one of them goes, the losses tell the
+        // result.
+        const auto removesAnother = [&](const ConfigStep &other) {
+            const auto isSame = [&](QLatin1StringView key) {
+                return other.before.value(key) == step.after.value(key);
+            };
+            return other.kind == StepKind::Delete && isSame("role"_L1) &&
+                   (other.object == StepObject::GroupRole || isSame("user"_L1));
+        };
+        for (const QJsonValue &warning : body.value("access"_L1)[u"warnings"].toArray()) {
+            if (!texts.contains(warning.toString()) &&
+                std::ranges::none_of(m_plan.steps, removesAnother))
+                texts.append(warning.toString());
+        }
+        return texts;
+    }
+
     void addAnswer(const StepResponse &given)
     {
         const ConfigStep &step = m_plan.steps[given.step];
         const QJsonObject &body = given.answer.body;
         const int status = given.answer.status;
         if (status < 400) {
-            // Findings about policies come from the lint, which sees the state after all steps.
-            for (const QJsonValue &warning : body.value("warnings"_L1).toArray()) {
-                if (!warning.toObject().contains("policy_name"_L1))
-                    m_review.warnings.push_back(
-                        findingOf(step.object, step.name, {}, warning["detail"_L1].toString()));
-            }
+            for (const QString &warning : warningsOf(step, body))
+                m_review.warnings.push_back(findingOf(step.object, step.name, {}, warning));
             return;
         }
         // The cause is reported already.

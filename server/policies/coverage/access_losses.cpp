@@ -106,7 +106,9 @@ private:
         const auto &remaining = m_remaining[{was.isGroup, was.holder, was.role}];
         const auto isSame = [&](const NamedHolding *now) { return hasAllSourcesOf(*now, was); };
         const auto isAsWide = [&](const NamedHolding *now) {
-            return now->scope.empty() || now->scope == was.scope;
+            // A scope with fewer keys can reach fewer mounts.
+            return now->scope.empty() || now->scope == was.scope ||
+                   (now->scope.size() == was.scope.size() && covers(now->scope, was.scope));
         };
         if (std::ranges::none_of(remaining, isAsWide)) {
             add(was, false, scopeText(was.scope));

@@ -108,6 +108,16 @@ private Q_SLOTS:
                 u"dora@example.org still holds the role “devs” (without a scope), through a direct grant."_s});
     }
 
+    void aWiderFolderIsNoLoss()
+    {
+        const QByteArray file =
+            "group_roles: [{role: devs, groups: [a], scope: {secret_ref_prefix: shop/prod/}}]";
+        apply(file);
+        QCOMPARE(
+            lossesOf(QByteArray(file).replace("prod/", "")),
+            QStringList{u"The group “a” still holds the role “devs” (secret_ref_prefix=shop/)."_s});
+    }
+
     void aGroupsMemberMayKeepTheRole()
     {
         apply("grants: [{role: devs, users: [kim@example.org], until: \"2097-01-10T00:00:00Z\"}]\n"
