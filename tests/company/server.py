@@ -69,13 +69,14 @@ class Database:
 class Server:
     """`tokens` has the login of each person."""
 
-    def __init__(self, database, folder, tokens):
+    def __init__(self, database, folder, tokens, settings=None):
         self.database, self.log, self.tokens = database, f"{folder}/server.log", tokens
+        self.settings = SETTINGS | (settings or {})
         self.process = self.port = None
 
     def start(self):
         with open(self.log, "wb") as log:
-            self.process = start_program([f"{BIN}/sb-server", "serve"], SETTINGS | {"DATABASE_URL": self.database.url}, stdout=log, stderr=log)
+            self.process = start_program([f"{BIN}/sb-server", "serve"], self.settings | {"DATABASE_URL": self.database.url}, stdout=log, stderr=log)
         self.port = wait_for(self.port_in_log, "the server listens")
         wait_for(lambda: self.send("GET", "/readyz")[0] == 200, "the server is ready")
 

@@ -1,0 +1,251 @@
+"""Steps that give roles and take them away."""
+
+import json
+from dataclasses import dataclass
+
+from access import judges
+from access.model import APPROVE, BILLING, FOLDER_ROLE, OWN_ROLE, REQUEST, SCOPES, SHOP, Grant, address
+from access.scene import APPROVALS, execute
+from access.steps import Step, repeated
+
+END = "2097-01-10T18:00:00Z"
+
+
+def apply(scene, **sections):
+    return scene.sbctl("apply", "--yes", "--prune", "-f", "-", typed=json.dumps(sections))
+
+
+def apply_grants(scene):
+    grants = [{"role": grant.role, "users": [address(grant.holder)], "scope": SCOPES[grant.scope], "until": END if has_end else "never"}
+              for grant, has_end in scene.model.grants.items()]
+    return apply(scene, grants=[{"role": "admin", "users": [address("admin")]}, *grants])
+
+
+def apply_group_roles(scene):
+    return apply(scene, group_roles=[{"role": grant.role, "groups": [grant.holder], "scope": SCOPES[grant.scope]}
+                                     for grant in sorted(scene.model.group_roles)])
+
+
+def forget_role(model, role):
+    model.grants = {grant: has_end for grant, has_end in model.grants.items() if grant.role != role}
+    model.group_roles = {grant for grant in model.group_roles if grant.role != role}
+
+
+@dataclass
+class GrantStep(Step):
+    holder: str
+    role: str
+    scope: str = "everywhere"
+
+    @property
+    def grant(self):
+        return Grant(self.holder, self.role, self.scope)
+
+    def may_come_from_group(self, model):
+        return any((other.role, other.scope) == (self.role, self.scope) for other in model.excused(model.people[self.holder]) - {self.grant})
+
+
+@dataclass
+class AddGrant(GrantStep):
+    # "end", "never", or None, which keeps an end.
+    until: str = None
+    by_file: bool = False
+    weight = 6
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(*dice.grant(dice.account()), dice.one_of(None, None, None, "end", "end", "never"), dice.chance(0.2))
+
+    def is_possible(self, model):
+        is_plain = self.grant not in model.grants and self.until is None
+        return self.role in model.roles and model.people[self.holder].has_account and (is_plain or not self.by_file)
+
+    def run(self, scene):
+        model = scene.model
+        if self.by_file:
+            model.grants[self.grant] = False
+            # The file also lists the grants that stay, so a further one is not meant to limit them.
+            judges.folder_role_answered(model, self.grant, apply_grants(scene))
+            return
+        answer = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
+                             *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until],
+                             may_refuse=self.until == "end" and self.may_come_from_group(model))
+        if answer.is_done:
+            model.grants[self.grant] = self.until == "end" if self.until else model.grants.get(self.grant, False)
+            judges.grant_answered(model, self.grant, answer)
+
+
+@dataclass
+class RemoveGrant(GrantStep):
+    """Also tries to remove what only a group gives."""
+    by_file: bool = False
+    weight = 5
+
+    @classmethod
+    def draw(cls, dice):
+        if dice.chance(0.8):
+            return cls(*dice.among(dice.model.grants), dice.chance(0.3))
+        return cls(dice.somebody(), *dice.among(dice.model.group_roles)[1:])
+
+    def is_possible(self, model):
+        held = [grant[1:] for grant in model.due(model.people[self.holder])]
+        return self.grant in model.grants or (not self.by_file and (self.role, self.scope) in held)
+
+    def run(self, scene):
+        model = scene.model
+        was_by_hand = model.grants.pop(self.grant, None) is not None
+        if self.by_file:
+            answer = apply_grants(scene)
+        else:
+            rows = {key: row for key, row in judges.read_report(scene).items() if (row.person, row.role) == (self.holder, self.role)}
+            # A grant with an end can stand beside an equal one from a group.
+            key = max(rows, key=lambda each: (rows[each].scope == self.scope, rows[each].has_end))
+            answer = scene.sbctl("grant", "remove", *([address(self.holder), self.role] if len(rows) == 1 else [key]), may_refuse=not was_by_hand)
+        if answer.is_done:
+            judges.removal_answered(model, self.grant, answer)
+
+
+@dataclass
+class ReachEnd(Step):
+    weight = 2
+
+    def is_possible(self, model):
+        return any(model.grants.values())
+
+    def run(self, scene):
+        scene.tell("The end of the grants has come.")
+        execute(scene.server.database, "UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL")
+        scene.model.grants = {grant: False for grant, has_end in scene.model.grants.items() if not has_end}
+
+
+class MapGroup(GrantStep):
+    weight = 3
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(*dice.grant(dice.group_label()))
+
+    def is_possible(self, model):
+        return model.has_provider and self.role in model.roles and self.grant not in model.group_roles
+
+    def run(self, scene):
+        scene.model.group_roles.add(self.grant)
+        judges.folder_role_answered(scene.model, self.grant, apply_group_roles(scene))
+
+
+class UnmapGroup(GrantStep):
+    @classmethod
+    def draw(cls, dice):
+        return cls(*dice.among(dice.model.group_roles))
+
+    def is_possible(self, model):
+        return self.grant in model.group_roles
+
+    def run(self, scene):
+        scene.model.group_roles.remove(self.grant)
+        apply_group_roles(scene)
+
+
+@dataclass
+class Protect(Step):
+    person: str
+    group: str = None
+    weight = 3
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(*dice.one_of((dice.somebody(), None), (dice.somebody(), dice.group_label()), (None, dice.group_label())))
+
+    def is_possible(self, model):
+        person = model.people.get(self.person)
+        return (not person or (person.has_account and not person.disabled_by)) and (not self.group or model.has_provider)
+
+    def run(self, scene):
+        model, own, groups = scene.model, Grant(self.person, FOLDER_ROLE, "folder"), Grant(self.group, FOLDER_ROLE, "folder")
+        dropped = [grant for grant in [*model.grants, *model.group_roles] if grant.role == FOLDER_ROLE and grant not in (own, groups)]
+        answer = scene.sbctl("protect", SHOP, *(["--approver", address(self.person)] if self.person else []),
+                             *(["--approver-group", self.group] if self.group else []), "--approvals", str(APPROVALS), "--anyway", "--weaken",
+                             may_refuse=bool(dropped))
+        if not answer.is_done:
+            return
+        has_end = model.grants.get(own, False)
+        forget_role(model, FOLDER_ROLE)
+        model.roles[FOLDER_ROLE] = {APPROVE}
+        if self.person:
+            model.grants[own] = has_end
+        if self.group:
+            model.group_roles.add(groups)
+        judges.require(not has_end or judges.says(answer, self.person, END[:4]), "given", f"The answer does not say that {own} ends.")
+        for grant in dropped:
+            if grant.holder in model.people:
+                judges.removal_answered(model, grant, answer)
+
+
+@dataclass
+class SetRole(Step):
+    """Creates or edits OWN_ROLE."""
+    permissions: list
+    by_file: bool = False
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.one_of([], [REQUEST], [APPROVE], [REQUEST, APPROVE]), dice.chance(0.4))
+
+    def run(self, scene):
+        permissions = ["secret.list", *self.permissions]
+        if self.by_file:
+            role = {"name": OWN_ROLE, "description": " and ".join(permissions), "permissions": permissions}
+            scene.sbctl("apply", "--yes", "-f", "-", typed=json.dumps({"roles": [role]}))
+        else:
+            scene.sbctl("role", "set-permissions" if OWN_ROLE in scene.model.roles else "create", OWN_ROLE, *repeated("--permission", permissions))
+        scene.model.roles[OWN_ROLE] = set(self.permissions)
+
+
+@dataclass
+class DeleteRole(Step):
+    by_file: bool = False
+    weight = 0.6
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.chance(0.5))
+
+    def is_possible(self, model):
+        return OWN_ROLE in model.roles
+
+    def run(self, scene):
+        model = scene.model
+        if self.by_file:
+            answer = apply(scene, roles=[{key: role[key] for key in ("name", "description", "permissions")}
+                                         for role in scene.admin("GET /roles") if role["name"] == FOLDER_ROLE])
+            losers = [name for name, each in model.people.items()
+                      if not each.disabled_by and any(grant.role == OWN_ROLE for grant in model.due(each))]
+            judges.require(not losers or judges.says(answer, r"\bloses?\b"), "removal", f"The plan does not say that {losers} lose the role.")
+        else:
+            scene.sbctl("role", "delete", OWN_ROLE)
+        forget_role(model, OWN_ROLE)
+        del model.roles[OWN_ROLE]
+
+
+@dataclass
+class MoveBilling(Step):
+    """Gives the folder's environment a type, or takes the folder out of it. That changes what two scopes cover."""
+    type: str
+    weight = 0.6
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.one_of("prod", "staging", None))
+
+    def is_possible(self, model):
+        return self.type != model.billing_type
+
+    def run(self, scene):
+        scene.sbctl("environment", "set-targets", "billing/prod", "--target",
+                    f"provider_type=file,secret_ref_prefix={BILLING if self.type else 'elsewhere/'}")
+        if self.type:
+            scene.sbctl("environment", "set-type", "billing/prod", "--type", self.type)
+        scene.model.billing_type = self.type
+
+
+KINDS = [AddGrant, RemoveGrant, ReachEnd, MapGroup, UnmapGroup, Protect, SetRole, DeleteRole, MoveBilling]

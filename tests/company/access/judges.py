@@ -1,0 +1,188 @@
+"""The three judges. `look` runs after each step, and steps show their answers to the functions `…_answered`."""
+
+import re
+from typing import NamedTuple
+
+from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, SCOPES, SERVICE, SHOP, Credential,
+                          address)
+from access.scene import bearer
+from server import Trouble
+
+PROMISES = {
+    "login": "Said is done: a person can log in if the account is enabled and has that way in, and not otherwise.",
+    "report": "Said is done: each credential can request and vote exactly where the access report says.",
+    "explain": "Said is done: “request explain” names exactly those who can vote.",
+    "source": "Said is done: the access report names the groups that give a role, and the time at which it ends.",
+    "repeat": "Repeating changes nothing: a login or a push without news leaves all rights equal.",
+    "taken": "The intent holds: access that was taken away is gone, and nobody has access that was never given.",
+    "given": "The intent holds: access that was given stays until somebody takes it away.",
+    "limit": "The intent holds: an end or a scope limits a role, or the answer warns.",
+    "removal": "The intent holds: the answer to a removal says who loses a role, and who still holds it.",
+}
+
+# The words by which an answer says that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
+HOLDS_OTHERWISE = r"(still|also|already) holds?"
+BEYOND_FOLDER = rf"Warning:.* meant for .*{SHOP}"
+
+
+class Violation(Exception):
+    def __init__(self, promise, text):
+        super().__init__(f"Seen: {text}\nPromised: {PROMISES[promise]}")
+        self.promise = promise
+
+
+def require(condition, promise, text):
+    if not condition:
+        raise Violation(promise, text)
+
+
+class Row(NamedTuple):
+    """A row of the access report, in the model's words."""
+    person: str
+    role: str
+    scope: str
+    permissions: frozenset
+    groups: frozenset
+    has_end: bool
+    is_enabled: bool
+
+
+def scope_in(text):
+    parts = {} if text == "everywhere" else dict(part.split("=") for part in text.split(", "))
+    require(parts in SCOPES.values(), "taken", f"The report has the scope “{text}”, which nobody has given.")
+    return next(name for name, scope in SCOPES.items() if scope == parts)
+
+
+def read_report(scene):
+    """Returns the rows by the ID of their grant."""
+    return {row["id"]: Row(row["email"].split("@")[0], row["role"], scope_in(row["scope"]), frozenset(row["permissions"]) & {REQUEST, APPROVE},
+                           frozenset(row.get("from_groups", ())), "ends_at" in row, row["enabled"])
+            for row in scene.admin("GET /reports/access?limit=1000")["items"] if row["email"] != address("admin")}
+
+
+def look(scene):
+    rows = set(read_report(scene).values())
+    said_is_done(scene, rows)
+    repeating_changes_nothing(scene, rows)
+    for person in scene.model.people.values():
+        intent_holds(scene.model, person, [row for row in rows if row.person == person.name])
+
+
+def said_is_done(scene, rows):
+    people = scene.model.people.values()
+    users = {user["email"].split("@")[0]: user for user in scene.admin("GET /users")}
+    for person in people:
+        if person.has_account:
+            try_ways_in(scene, person, users[person.name]["id"])
+    for folder in FOLDERS:
+        read = {"target_provider_type": "file", "target_secret_ref": f"{folder}db", "justification": "a try"}
+        request = scene.admin("POST /requests/read", read)["id"]
+        named = {each["user_id"] for each in scene.admin(f"GET /requests/{request}/explain")["eligible_approvers"]}
+        for person in people:
+            said = rights_in_report(scene.model, rows, person, folder)
+            for kind, credential in person.credentials.items():
+                for right, route, body in ((REQUEST, "POST /requests/read", read), (APPROVE, f"POST /requests/{request}/approve", {})):
+                    status, answer = scene.server.call(bearer(credential.secret), route, body)
+                    require(status != 401, "given", f"{person.name}'s {kind} has ended.")
+                    # A person has one vote. Only a credential that may vote learns that it is cast.
+                    can = status < 300 or answer["error"] == "already_voted"
+                    if not can and status not in (403, 404):
+                        raise Trouble(f"{route} has answered: {answer}")
+                    require(can == (right in said and right in credential.permissions), "report",
+                            f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(said)}.")
+            is_named = person.has_account and users[person.name]["id"] in named
+            require(is_named == (APPROVE in said), "explain", f"For {folder}, it {'names' if is_named else 'leaves out'} {person.name}.")
+
+
+def rights_in_report(model, rows, person, folder):
+    """Reads the report as an auditor would."""
+    covering = [row for row in rows if row.person == person.name and row.is_enabled and folder in model.folders_in(row.scope)]
+    rights = {permission for row in covering for permission in row.permissions}
+    lacks_role = folder == SHOP and FOLDER_ROLE in model.roles and all(row.role != FOLDER_ROLE for row in covering)
+    return rights - {APPROVE} if lacks_role or person.name == SERVICE else rights
+
+
+def try_ways_in(scene, person, user_id):
+    for kind, credential in person.ended.items():
+        require(scene.server.call(bearer(credential.secret), "GET /roles")[0] == 401, "taken", f"{person.name}'s former {kind} still works.")
+    if person.has_password:
+        login_answered(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
+        if person.disabled_by:
+            # Otherwise the tries would lock the person out.
+            scene.admin(f"POST /users/{user_id}/unlock")
+    if person.trust is not None or PIPELINE_LOGIN in person.ended:
+        login_answered(person, PIPELINE_LOGIN, scene.log_in_as_pipeline(), has_way=person.trust is not None)
+
+
+def login_answered(person, kind, outcome, has_way=True):
+    """Keeps the older of two logins, because that one must follow the changes."""
+    token, refusal = outcome
+    require(bool(token) == (has_way and not person.disabled_by), "login",
+            f"{person.name}'s {kind} " + ("works." if token else f"is refused: {refusal}"))
+    if token:
+        person.credentials.setdefault(kind, Credential(token, person.trust) if kind == PIPELINE_LOGIN else Credential(token))
+
+
+def repeating_changes_nothing(scene, rows):
+    """Logins and pushes with news are left to the steps, so that the server can be out of date for a while."""
+    model, repeated = scene.model, []
+    for person in model.people.values():
+        claim = model.claim_of(person)
+        if person.is_linked and (person.disabled_by or person.reported.after_login(claim, model.scim_token) == person.reported):
+            login_answered(person, PROVIDER_LOGIN, scene.log_in_by_provider(person, claim))
+            repeated.append(f"{person.name}'s login")
+    for group, group_id in model.scim_groups.items():
+        if model.scim_token and all(each.reported.after_push(group, group in each.groups) == each.reported for each in model.scim_users):
+            scene.scim("PUT", f"Groups/{group_id}", scene.scim_group(group))
+            repeated.append(f"the push of {group}")
+    if repeated:
+        after = set(read_report(scene).values())
+        require(after == rows, "repeat", f"After {' and '.join(repeated)}, the report gains {list(after - rows)} and loses {list(rows - after)}.")
+
+
+def intent_holds(model, person, rows):
+    """The first judge has shown that the rows are what the person can do."""
+    due, excused = model.due(person), model.excused(person)
+    for row in rows:
+        held = f"{person.name} holds “{row.role}” ({row.scope})"
+        reasons = [grant for grant in excused if (grant.role, grant.scope) == (row.role, row.scope)]
+        require(reasons, "taken", f"{held}. The true groups are {sorted(person.groups)}.")
+        require(row.permissions == model.roles[row.role], "taken", f"{held} with {sorted(row.permissions)}.")
+        require(row.is_enabled != bool(person.disabled_by), "login", f"{held}, and counts as {'enabled' if row.is_enabled else 'disabled'}.")
+        require(row.groups <= {grant.holder for grant in reasons}, "source", f"{held} through {sorted(row.groups)}.")
+        require(row.has_end or not all(map(model.grants.get, reasons)), "source", f"{held} without an end.")
+    for grant in sorted(due):
+        same = [row for row in rows if (row.role, row.scope) == (grant.role, grant.scope)]
+        require(same, "given", f"{person.name} lacks {grant}.")
+        require(grant in model.grants or any(grant.holder in row.groups for row in same), "source", f"No row of {person.name} names {grant}.")
+        require(model.grants.get(grant) or not all(row.has_end for row in same), "source", f"{person.name} has an end for {grant}.")
+
+
+def says(answer, *patterns):
+    return any(all(re.search(pattern, line) for pattern in patterns) for line in answer.text.splitlines())
+
+
+def grant_answered(model, grant, answer):
+    """Somebody who gives an end or a narrower scope to a holder means to limit the role."""
+    folders = model.folders_in(grant.scope)
+    for other in sorted(model.due(model.people[grant.holder]) - {grant}):
+        reach = model.folders_in(other.scope)
+        outlasts = model.grants[grant] and not model.grants.get(other) and reach & folders
+        if other.role == grant.role and (outlasts or folders < reach):
+            require(says(answer, HOLDS_OTHERWISE), "limit", f"The answer is silent about {other}, which stays.")
+    folder_role_answered(model, grant, answer)
+
+
+def folder_role_answered(model, grant, answer):
+    if grant.role == FOLDER_ROLE and model.folders_in(grant.scope) - {SHOP}:
+        require(says(answer, BEYOND_FOLDER), "limit", f"The role of {SHOP} now lets {grant.holder} approve elsewhere, without a warning.")
+
+
+def removal_answered(model, grant, answer):
+    person = model.people[grant.holder]
+    has_warned = says(answer, HOLDS_OTHERWISE, person.name)
+    for other in sorted(model.due(person)):
+        if other.role == grant.role:
+            require(has_warned, "removal", f"The answer does not say that {person.name} keeps {other}.")
+    require(not has_warned or any(other.role == grant.role for other in model.excused(person)), "removal",
+            f"Nothing gives {person.name} the role any more, but the answer says so.")

@@ -1,0 +1,164 @@
+"""One run's server, and the ways in which steps and judges act on it."""
+
+import contextlib
+import json
+import os
+import shlex
+import subprocess
+import tempfile
+from typing import NamedTuple
+
+from access.model import APPROVE, FOLDERS, NAMES, OWN_ROLE, REQUEST, SERVICE, WITH_PASSWORD, Model, address
+from access.provider import Provider
+from deadline import DEADLINE_SECONDS
+from server import BIN, PASSWORD, Database, Server, Trouble
+
+# Nothing calls these two addresses. They only stand in links and tokens.
+PUBLIC_URL, PIPELINE_ISSUER = "https://broker.invalid", "https://ci.invalid"
+SETTINGS = {"SB_PUBLIC_URL": PUBLIC_URL, "SB_LOGIN_RATE": "1000000", "SB_WORKER_DISCOVER_INTERVAL": "1h", "DATABASE_MAX_CONNS": "10",
+            "SB_WORKER_NOTIFICATIONS_INTERVAL": "1h", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL": "1h"}
+# More than there are people, so that everybody can vote on the same request.
+APPROVALS = 5
+# PASSWORD with the least work that Argon2 allows. The judges log in after every step.
+CHEAP_HASH = "$argon2id$v=19$m=8,t=1,p=1$teDyir7NoySoAwW2xu+Jng$mw/fmyxy0S0igl8iP0jCi4pVnPoSlFxlvwQnfuWvEbk"
+
+
+def execute(database, statement):
+    subprocess.run(["psql", "-Xq", database.url, "-c", statement], check=True)
+
+
+def cheapen_passwords(database):
+    """Makes PASSWORD the password of all who have one."""
+    execute(database, f"UPDATE users SET password_hash = '{CHEAP_HASH}' WHERE password_hash <> ''")
+
+
+def bearer(secret):
+    return {"Authorization": f"Bearer {secret}"}
+
+
+class Foundation:
+    """The provider, and the database from which each run starts: accounts without roles, one store, and an environment for each folder."""
+
+    def __init__(self):
+        self.provider, self.database, self.tokens = Provider(), Database(), {}
+        self.database.run_command("migrate")
+        for name in ("admin", *WITH_PASSWORD):
+            self.database.run_command("user", "add", "--email", address(name), "--password-stdin", "--role", "admin", typed=PASSWORD + "\n")
+        cheapen_passwords(self.database)
+        with tempfile.TemporaryDirectory() as folder:
+            server = Server(self.database, folder, self.tokens, SETTINGS)
+            try:
+                server.start()
+                login = server.call({}, "POST /auth/login", {"email": address("admin"), "password": PASSWORD})[1]
+                self.tokens["admin"] = login["token"]
+                self.furnish(server, login["user"]["id"])
+            finally:
+                server.kill()
+
+    @staticmethod
+    def furnish(server, admin_id):
+        def ask(route, body=None):
+            return server.ask("admin", route, body)
+        for grant in ask("GET /user-roles"):
+            if grant["user_id"] != admin_id:
+                ask(f"DELETE /user-roles/{grant['id']}")
+        ask("POST /users", {"email": address(SERVICE), "kind": "service"})
+        ask("POST /roles", {"name": OWN_ROLE, "permissions": [REQUEST, APPROVE]})
+        for workflow in ask("GET /workflows"):
+            ask(f"PUT /workflows/{workflow['id']}", workflow | {"min_approvers": APPROVALS})
+        # One heartbeat makes the store known, which `protect` needs.
+        agent = ask("POST /agents", {"name": "files"})
+        server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/heartbeat", {"stores": [{"provider_type": "file"}]})
+        for folder, kind in zip(FOLDERS, ("other", "prod")):
+            project = ask("POST /projects", {"name": folder.split("/")[0]})
+            environment = ask("POST /environments", {"project_id": project["id"], "name": "prod", "type": kind})
+            ask(f"PUT /environments/{environment['id']}/targets", {"targets": [{"provider_type": "file", "secret_ref_prefix": folder}]})
+
+
+class Answer(NamedTuple):
+    is_done: bool
+    output: str
+    # Standard output and standard error.
+    text: str
+
+
+class Scene(contextlib.ExitStack):
+    """Adds all that the steps do and hear to `story`."""
+
+    def __init__(self, foundation, style, story):
+        super().__init__()
+        self.foundation, self.provider, self.model, self.story = foundation, foundation.provider, Model(style), story
+        self.folder = self.server = None
+
+    def open(self):
+        self.folder = self.enter_context(tempfile.TemporaryDirectory())
+        database = Database(self.foundation.database)
+        self.callback(database.drop)
+        self.server = Server(database, self.folder, self.foundation.tokens, SETTINGS | (self.provider.settings if self.model.has_provider else {}))
+        self.callback(self.server.kill)
+        self.server.start()
+
+    def tell(self, text):
+        self.story.append(f"# {text}")
+
+    def admin(self, route, body=None):
+        return self.server.ask("admin", route, body)
+
+    def write(self, name, text):
+        with open(os.open(f"{self.folder}/{name}", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as file:
+            file.write(text)
+        return name
+
+    def sbctl(self, *arguments, person=None, typed="", may_refuse=False):
+        """Runs the command as the administrator, or with the login of `person`. With `may_refuse`, it may find an object in the wrong state."""
+        settings = {"SB_SERVER": f"http://127.0.0.1:{self.server.port}", "HOME": self.folder, "XDG_RUNTIME_DIR": self.folder, "LC_ALL": "C.UTF-8",
+                    "SB_TOKEN_FILE": self.write("login", person.login if person else self.server.tokens["admin"])}
+        self.story.append(f"{person.name if person else 'admin'}$ sbctl {shlex.join(arguments)}" + (f" <<< {shlex.quote(typed)}" if typed else ""))
+        try:
+            ended = subprocess.run([f"{BIN}/sbctl", *arguments], env=settings, cwd=self.folder, input=typed, capture_output=True, encoding="utf-8",
+                                   timeout=DEADLINE_SECONDS, check=False)
+        except subprocess.TimeoutExpired as error:
+            raise Trouble("sbctl hangs.") from error
+        text = ended.stdout + ended.stderr
+        self.story.extend(f"    {line}" for line in (ended.stderr if "json" in arguments else text).splitlines())
+        if ended.returncode not in ((0, 6) if may_refuse else (0,)):
+            raise Trouble(f"sbctl has exited with {ended.returncode}: {text}")
+        return Answer(ended.returncode == 0, ended.stdout, text)
+
+    def sbctl_json(self, *arguments, **options):
+        return json.loads(self.sbctl(*arguments, "-o", "json", **options).output)
+
+    def call(self, headers, route, body=None):
+        status, answer = self.server.call(headers, route, body)
+        if status >= 300:
+            raise Trouble(f"{route} was refused: {answer}")
+        return answer
+
+    def scim(self, method, path, body=None):
+        return self.call(bearer(self.model.scim_token), f"{method} /scim/v2/{path}", body)
+
+    def scim_patch(self, path, operation):
+        self.scim("PATCH", path, {"schemas": ["urn:ietf:params:scim:api:messages:2.0:PatchOp"], "Operations": [operation]})
+
+    def scim_group(self, group):
+        """Returns the group as it truly is, in SCIM's words."""
+        model = self.model
+        return ({"schemas": ["urn:ietf:params:scim:schemas:core:2.0:Group"], "displayName": model.group_names[group],
+                 "members": [{"value": person.scim_id} for person in model.scim_users if group in person.groups]}
+                | ({} if model.style == NAMES else {"externalId": model.label_in_scim(group)}))
+
+    def log_in_by_password(self, person):
+        """Like the other logins, returns the token and the reason for a refusal, one of which is None."""
+        return self.log_in("login", {"email": address(person.name), "password": PASSWORD})
+
+    def log_in_as_pipeline(self):
+        token = self.provider.sign({"iss": PIPELINE_ISSUER, "aud": PUBLIC_URL, "sub": "deploy"})
+        return self.log_in("trust-login", {"email": address(SERVICE), "token": token})
+
+    def log_in_by_provider(self, person, labels):
+        claims = {"sub": person.name, "email": address(person.name)} | ({} if labels is None else {"groups": labels})
+        return self.provider.log_in(self.server, claims, PASSWORD if person.has_password and not person.is_linked else None)
+
+    def log_in(self, route, body):
+        status, answer = self.server.call({}, f"POST /auth/{route}", body)
+        return (answer["token"], None) if status == 200 else (None, str(answer))

@@ -1,0 +1,35 @@
+"""Runs that must break no promise: each a style of provider and steps, below the fault that it has shown."""
+
+from access.accounts import CreateToken, Enable, Invite, LogIn
+from access.directory import Join, Leave, PushGroup, PushMember, PushUser, RenameGroup, StartScim, StopScim
+from access.grants import AddGrant, DeleteRole, MapGroup, Protect, ReachEnd, RemoveGrant
+
+MEMBER = [Join("ana"), LogIn("ana"), MapGroup("leads", "approver")]
+SCIM = [StartScim(), PushUser("ana"), PushGroup()]
+
+STORIES = [
+    # A scope narrowed nothing, without a warning.
+    ("ids", [AddGrant("ben", "approver", until="end"), AddGrant("ben", "approver", scope="folder", until="end")]),
+    # An end gave a folder's role everywhere, and ended nothing.
+    ("names", [Protect("ben"), AddGrant("ben", "shop/prod approvers", until="end"), ReachEnd()]),
+    # An invitation gave a folder's role everywhere, without a warning.
+    ("no provider", [Protect("ben"), Invite("kim", "shop/prod approvers")]),
+    # Once SCIM was stopped, nothing ended its memberships. The rest of the story brings one back in both ways.
+    ("names", [Join("kim"), StartScim(), PushUser("kim"), PushGroup(), Leave("kim"), StopScim(), LogIn("kim"), Protect("ben", group="leads"),
+               Join("kim"), LogIn("kim"), LogIn("kim", has_claim=False), Leave("kim"), LogIn("kim"), Join("kim"), StartScim(), PushMember("kim")]),
+    # SCIM removed a member from a group with an externalId, and her login and token kept its role.
+    ("mixed", [*MEMBER, *SCIM, CreateToken("ana"), Leave("ana"), PushGroup()]),
+    # The same happened if only a login had reported the membership, and after a rename.
+    ("names", [*MEMBER, Leave("ana"), *SCIM, PushMember("ana")]),
+    ("mixed", [*MEMBER, Leave("ana"), *SCIM, RenameGroup(), PushMember("ana")]),
+    # A role that was removed, or had ended, came back from a group at the next login.
+    ("names", [AddGrant("ana", "approver"), *MEMBER, RemoveGrant("ana", "approver"), AddGrant("ana", "approver"),
+               AddGrant("ana", "approver", until="end"), ReachEnd()]),
+    # So did one that a file or `protect` had removed.
+    ("ids", [Join("ben"), LogIn("ben"), Protect("ben", group="leads-id"), RemoveGrant("ben", "shop/prod approvers", scope="folder", by_file=True),
+             Protect("ben", group="leads-id"), Protect(None, group="leads-id")]),
+    # An administrator “enabled” somebody whom the provider had deactivated.
+    ("names", [LogIn("ana"), StartScim(), PushUser("ana", is_active=False), Enable("ana")]),
+    # A plan deleted a role without a word about its holders.
+    ("no provider", [AddGrant("ben", "helpers"), DeleteRole(by_file=True)]),
+]
