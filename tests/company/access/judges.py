@@ -21,7 +21,7 @@ PROMISES = {
 }
 
 # The words by which an answer says that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
-HOLDS_OTHERWISE = r"(still|also|already) holds?"
+HOLDS_OTHERWISE = r"(still|also|already) holds?|no effect while a group gives"
 BEYOND_FOLDER = rf"Warning:.* meant for .*{SHOP}"
 
 
@@ -45,6 +45,9 @@ class Row(NamedTuple):
     groups: frozenset
     has_end: bool
     is_enabled: bool
+
+    def __str__(self):
+        return f"{self.person} holds “{self.role}” ({self.scope})" + "".join(f" through {group}" for group in sorted(self.groups))
 
 
 def scope_in(text):
@@ -137,20 +140,20 @@ def repeating_changes_nothing(scene, rows):
             repeated.append(f"the push of {group}")
     if repeated:
         after = set(read_report(scene).values())
-        require(after == rows, "repeat", f"After {' and '.join(repeated)}, the report gains {list(after - rows)} and loses {list(rows - after)}.")
+        require(after == rows, "repeat", f"After {' and '.join(repeated)}, the report gains {sorted(map(str, after - rows))} "
+                                         f"and loses {sorted(map(str, rows - after))}.")
 
 
 def intent_holds(model, person, rows):
     """The first judge has shown that the rows are what the person can do."""
     due, excused = model.due(person), model.excused(person)
     for row in rows:
-        held = f"{person.name} holds “{row.role}” ({row.scope})"
         reasons = [grant for grant in excused if (grant.role, grant.scope) == (row.role, row.scope)]
-        require(reasons, "taken", f"{held}. The true groups are {sorted(person.groups)}.")
-        require(row.permissions == model.roles[row.role], "taken", f"{held} with {sorted(row.permissions)}.")
-        require(row.is_enabled != bool(person.disabled_by), "login", f"{held}, and counts as {'enabled' if row.is_enabled else 'disabled'}.")
-        require(row.groups <= {grant.holder for grant in reasons}, "source", f"{held} through {sorted(row.groups)}.")
-        require(row.has_end or not all(map(model.grants.get, reasons)), "source", f"{held} without an end.")
+        require(reasons, "taken", f"{row}. The true groups are {sorted(person.groups)}.")
+        require(row.permissions == model.roles[row.role], "taken", f"{row} with {sorted(row.permissions)}.")
+        require(row.is_enabled != bool(person.disabled_by), "login", f"{row}, and counts as {'enabled' if row.is_enabled else 'disabled'}.")
+        require(row.groups <= {grant.holder for grant in reasons}, "source", f"{row}, but not all of these give it.")
+        require(row.has_end or not all(map(model.grants.get, reasons)), "source", f"{row} without an end.")
     for grant in sorted(due):
         same = [row for row in rows if (row.role, row.scope) == (grant.role, grant.scope)]
         require(same, "given", f"{person.name} lacks {grant}.")
@@ -182,7 +185,8 @@ def removal_answered(model, grant, answer):
     person = model.people[grant.holder]
     has_warned = says(answer, HOLDS_OTHERWISE, person.name)
     for other in sorted(model.due(person)):
-        if other.role == grant.role:
+        overlaps = model.folders_in(other.scope) & model.folders_in(grant.scope)
+        if other.role == grant.role and (overlaps or says(answer, "no longer holds")):
             require(has_warned, "removal", f"The answer does not say that {person.name} keeps {other}.")
     require(not has_warned or any(other.role == grant.role for other in model.excused(person)), "removal",
             f"Nothing gives {person.name} the role any more, but the answer says so.")

@@ -1,8 +1,8 @@
 """Runs that must break no promise: each a style of provider and steps, below the fault that it has shown."""
 
-from access.accounts import CreateToken, Enable, Invite, LogIn
-from access.directory import Join, Leave, PushGroup, PushMember, PushUser, RenameGroup, StartScim, StopScim
-from access.grants import AddGrant, DeleteRole, MapGroup, Protect, ReachEnd, RemoveGrant
+from access.accounts import CreateToken, Disable, Enable, EndLogins, Invite, Link, LogIn, RevokeToken, SetPassword, ToggleTrust, Unlink
+from access.directory import DeleteGroup, DeleteUser, Join, Leave, PushGroup, PushMember, PushUser, RenameGroup, StartScim, StopScim
+from access.grants import AddGrant, DeleteRole, MapGroup, MoveBilling, Protect, ReachEnd, RemoveGrant, SetRole, UnmapGroup
 
 MEMBER = [Join("ana"), LogIn("ana"), MapGroup("leads", "approver")]
 SCIM = [StartScim(), PushUser("ana"), PushGroup()]
@@ -32,4 +32,9 @@ STORIES = [
     ("names", [LogIn("ana"), StartScim(), PushUser("ana", is_active=False), Enable("ana")]),
     # A plan deleted a role without a word about its holders.
     ("no provider", [AddGrant("ben", "helpers"), DeleteRole(by_file=True)]),
+    # These two have shown no fault. They take access away in the ways that a few seeds would miss.
+    ("no provider", [AddGrant("ci", "helpers", scope="production"), CreateToken("ci"), ToggleTrust(), SetRole([], by_file=True),
+                     SetRole(["secret.request"]), MoveBilling("staging"), ToggleTrust(), RevokeToken("ci"), SetPassword("ben"), Disable("ben")]),
+    ("names", [Link("ana"), *MEMBER, *SCIM, EndLogins("ana", "provider"), Unlink("ana"), UnmapGroup("leads", "approver"),
+               MapGroup("leads", "helpers"), DeleteGroup(), DeleteUser("ana")]),
 ]
