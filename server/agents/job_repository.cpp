@@ -209,6 +209,13 @@ const QString claimPattern = uR"(
                       FROM me, own, claimed c WHERE %store ORDER BY own.reported_name LIMIT 1) AS agents_name
         FROM claimed j)"_s;
 
+/// Whether a delete has or may have removed the secret of job `j` since the submission of the job's
+/// request. A restore of that delete makes no difference.
+const QString isOvertakenByDelete = uR"(
+    EXISTS (SELECT FROM access_requests n
+            WHERE n.secret_id = ANY (sb_same_secrets(j.secret_id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+              AND (SELECT n.finished_at > r.created_at AND n.id IS DISTINCT FROM r.undoes_id FROM access_requests r WHERE r.id = j.request_id)))"_s;
+
 QString expanded(QString pattern)
 {
     return pattern.replace(u"%firsts"_s, firstOfLanes)
@@ -417,17 +424,20 @@ void jobs::markUsed(Transaction &tx, const QUuid &jobId)
     tx.execute(useClaim, {jobId});
 }
 
+bool jobs::isOvertaken(Transaction &tx, const QUuid &jobId)
+{
+    static const QString findDelete =
+        u"SELECT %1 AS is_overtaken FROM sync_jobs j WHERE j.id = ?"_s.arg(isOvertakenByDelete);
+    return tx.queryRow(findDelete, {jobId}).value().flag("is_overtaken"_L1);
+}
+
 jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                  const QUuid &claimId, const WriteRecord &record)
 {
-    // `found_secret` is from the approval. The secret may have been created and deleted after that.
+    // The claim has looked for a delete, too. But a merge of stores can bring one to light later.
     static const QString keepRecord = uR"(
         WITH held AS (
-            SELECT id, CASE WHEN :creates THEN found_secret OR EXISTS (
-                           SELECT FROM access_requests n
-                           WHERE n.secret_id = ANY (sb_same_secrets(j.secret_id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
-                             AND n.finished_at > (SELECT r.created_at FROM access_requests r WHERE r.id = j.request_id))
-                       ELSE false END AS is_deleted
+            SELECT id, :creates AND found_secret AS is_deleted, %1 AS is_overtaken
             FROM sync_jobs j
             WHERE id = ? AND job_type = 'patch' AND status = 'claimed' AND claimed_by = ? AND claim_id = ? AND claim_expires_at > now()
             FOR NO KEY UPDATE),
@@ -435,8 +445,8 @@ jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUui
             UPDATE sync_jobs j
             SET write_version = ?, write_mark = nullif(?, ''), handed_out = true, claim_records = true,
                 attempts = attempts + (NOT claim_used)::integer, claim_used = true, found_secret = found_secret OR ?
-            FROM held WHERE j.id = held.id AND NOT held.is_deleted)
-        SELECT is_deleted FROM held)"_s;
+            FROM held WHERE j.id = held.id AND NOT held.is_deleted AND NOT held.is_overtaken)
+        SELECT is_deleted, is_overtaken FROM held)"_s.arg(isOvertakenByDelete);
 
     // A null text would count as no record.
     const QString version = record.version.isEmpty() ? u""_s : record.version;
@@ -449,6 +459,8 @@ jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUui
                                               record.exists.value_or(false)});
     if (!row)
         return Recorded::ClaimLost;
+    if (row->flag("is_overtaken"_L1))
+        return Recorded::Overtaken;
     return row->flag("is_deleted"_L1) ? Recorded::Deleted : Recorded::Yes;
 }
 

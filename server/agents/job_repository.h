@@ -128,6 +128,9 @@ enum class Lock { None, Row };
 /// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
 /// Called when the claim is first used to fetch or post a value.
 void markUsed(Transaction &tx, const QUuid &jobId);
+/// Returns whether another request has deleted the job's secret, or may have, since the job's
+/// request was submitted. A secret that has the name now need not be the one that was meant.
+[[nodiscard]] bool isOvertaken(Transaction &tx, const QUuid &jobId);
 enum class Recorded {
     Yes,
     /// There is no live lease under this claim.
@@ -135,6 +138,8 @@ enum class Recorded {
     /// The agent would create a secret that the approvers or an earlier claim have known to exist.
     /// Nothing is recorded.
     Deleted,
+    /// See `isOvertaken`. Nothing is recorded.
+    Overtaken,
 };
 /// Stores what an agent records before it writes. Counts the claim as an attempt, like `markUsed`.
 [[nodiscard]] Recorded recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,

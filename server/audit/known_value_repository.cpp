@@ -62,7 +62,9 @@ PastRequest pastRequestFrom(const Row &row, const QString &providerType)
                         .keys = row.textList("target_keys"_L1),
                         .generatedKeys = row.jsonObject("generated_values"_L1).keys(),
                         .removedKeys = row.textList("removed_keys"_L1),
-                        .undoesId = row.optionalUuid("undoes_id"_L1)};
+                        .undoesId = row.optionalUuid("undoes_id"_L1),
+                        .hasFoundNothing = row.flag("found_nothing"_L1),
+                        .mayHaveFoundNothing = row.flag("follows_delete"_L1)};
     request.isWhole = api::isOfWholeSecret(
         providerType, row.jsonObject("target_provider_config"_L1), request.keys);
     readColumn(row, "asked_values"_L1, request.askedValues);
@@ -145,6 +147,12 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx, const Knower
                         r.created_at) AS begun_at,
                coalesce(r.version_read, r.version_before) AS version_found, r.version_after, r.target_keys, r.target_provider_config,
                r.generated_values, r.removed_keys, r.asked_values, r.undoes_id,
+               r.key_results @> '{"other_key_count": 0}'
+                   AND NOT EXISTS (SELECT FROM jsonb_array_elements(r.key_results -> 'keys') AS one WHERE one ->> 'state' <> 'new') AS found_nothing,
+               CASE WHEN r.type = 'patch' AND r.status = 'executed' AND r.key_results IS NULL THEN (
+                   SELECT n.deletes_secret FROM access_requests n
+                   WHERE n.secret_id = r.secret_id AND n.type = 'patch' AND n.status = 'executed' AND n.finished_at < r.finished_at
+                   ORDER BY n.finished_at DESC LIMIT 1) END AS follows_delete,
                (SELECT k.key_names FROM unchanged_keys k WHERE k.request_id = r.id) AS unchanged_keys,
                (SELECT jsonb_object_agg(w.key_name, sb_us(w.consumed_at)) FROM secret_wraps w
                 WHERE w.request_id = r.id AND w.consumed_by_user IS NOT NULL) AS reveals

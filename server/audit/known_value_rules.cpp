@@ -45,6 +45,9 @@ struct StagedValue
     std::size_t stage = 0;
     /// Why `oldest` is before `stage`.
     QStringView doubt = {};
+    /// The key has gone with its secret. No agent can compare its next value with the last one,
+    /// to which `oldest` still reaches.
+    bool isLost = false;
 };
 
 /// A user has learnt the value that a key had in one of the stages from `first` to `last`.
@@ -260,6 +263,21 @@ private:
         return keys;
     }
 
+    /// Returns the value that the change of this stage has found. `earlier` has the key's value in
+    /// each stage before that.
+    [[nodiscard]] StagedValue foundValue(std::size_t stage,
+                                         const std::vector<StagedValue> &earlier) const
+    {
+        const PastRequest &change = *m_stages.at(stage).change;
+        const StagedValue &last = earlier.at(stage - 1);
+        if (!change.hasFoundNothing && !change.mayHaveFoundNothing)
+            return last;
+        return {.oldest = last.oldest,
+                .stage = stage,
+                .doubt = doubts::notCompared,
+                .isLost = change.hasFoundNothing};
+    }
+
     /// `earlier` has the key's value in each stage before the next.
     [[nodiscard]] StagedValue nextValue(const QString &key,
                                         const std::vector<StagedValue> &earlier) const
@@ -268,7 +286,7 @@ private:
         const PastRequest *change = m_stages[stage].change;
         if (!change)
             return {.oldest = 0, .stage = stage, .doubt = m_stages[stage].doubt};
-        const StagedValue &before = earlier.back();
+        const StagedValue before = foundValue(stage, earlier);
         if (!touchesKey(*change, key))
             return before;
         const StagedValue written = writtenValue(*change, key, earlier);
@@ -287,13 +305,17 @@ private:
             const auto undone = m_stageOf.find(*change.undoesId);
             if (undone == m_stageOf.end() || undone->second >= stage)
                 return {.oldest = 0, .stage = stage, .doubt = doubts::archived};
-            return earlier.at(undone->second - 1);
+            return foundValue(undone->second, earlier);
         }
         const auto &unchanged = change.unchangedKeys;
         if (unchanged &&
             (unchanged->contains(key) || (change.isWhole && unchanged->contains(api::valueKey))))
-            return earlier.back();
-        if (!unchanged && supplierAround(change, key))
+            return {.oldest = earlier.back().oldest,
+                    .stage = earlier.back().stage,
+                    .doubt = earlier.back().doubt};
+        const bool isCompared =
+            unchanged && !change.mayHaveFoundNothing && !foundValue(stage, earlier).isLost;
+        if (!isCompared && supplierAround(change, key))
             return {.oldest = earlier.back().oldest, .stage = stage, .doubt = doubts::notCompared};
         return {.oldest = stage, .stage = stage};
     }
@@ -304,13 +326,18 @@ private:
         while (values.size() < m_stages.size())
             values.push_back(nextValue(key, values));
         const StagedValue &now = values.back();
+        // A later reveal of the key would prove that it is back.
+        if (now.isLost &&
+            (sight.by != api::KnownBy::Revealed || sight.isWhole || !values[sight.first].isLost))
+            return {.state = KnownValueState::Replaced};
         const bool isOneValue =
             std::all_of(&values[sight.first], &values[sight.last] + 1, [&](const StagedValue &one) {
                 return one.stage == values[sight.first].stage;
             });
         for (std::size_t stage = sight.first; stage <= sight.last; ++stage) {
             const StagedValue &seen = values[stage];
-            if (seen.oldest > now.stage || now.oldest > seen.stage)
+            if (seen.oldest > now.stage || now.oldest > seen.stage ||
+                (seen.isLost && sight.isWhole))
                 continue;
             if (!isOneValue)
                 return {.state = KnownValueState::Unclear, .doubt = doubts::overlap};

@@ -47,6 +47,10 @@ struct PastRequest
     std::optional<QUuid> undoesId = {};
     /// Unset if the agent has not compared the values.
     std::optional<QStringList> unchangedKeys = {};
+    /// The agent has found no secret, or one without keys.
+    bool hasFoundNothing = false;
+    /// The agent has not told what it has found, and the request before was a delete.
+    bool mayHaveFoundNothing = false;
 };
 
 struct SecretPast

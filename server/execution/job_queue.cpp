@@ -172,6 +172,16 @@ core::Failure claimLost(const api::Job &job, const QString &action)
                     .message = u"This agent no longer holds the job: its claim has ended."_s});
 }
 
+/// Does not say that nothing was written, because an earlier claim may have written.
+QString overtakenText(const api::Job &job)
+{
+    if (job.payload.contains("restore"_L1))
+        return u"A later request has deleted the secret again, or may have. Undo that delete instead."_s;
+    return u"The secret was deleted after this request was made, or may have been. A secret that "
+           u"has "
+           "its name now may be another one. Check the secret, and make a new request."_s;
+}
+
 } // namespace
 
 /// A claim reports stores like a heartbeat, and may come first. Requests that have waited for a
@@ -200,6 +210,7 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
 {
     if (const auto ready = prepareClaim(call, wish); !ready)
         return failure(ready);
+    bool isOvertaken = false;
     const auto claimOnce = [&] {
         return m_unitOfWork.write(
             call, [&](Transaction &tx) -> Result<MaybeAudited<std::optional<api::Job>>> {
@@ -214,22 +225,44 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                                          .abilities = wish.abilities});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
+                isOvertaken = claimed->requestId && storage::jobs::isOvertaken(tx, claimed->id);
                 protectLaterChanges(tx, *claimed);
                 return MaybeAudited<std::optional<api::Job>>{
                     .value = claimed, .events = {eventFor(*claimed, u"job.claim"_s)}};
             });
     };
-    for (int tried = 1;; ++tried) {
+    for (int lostRaces = 0;;) {
         try {
-            return claimOnce();
+            auto claimed = claimOnce();
+            if (!claimed || !*claimed || !isOvertaken)
+                return claimed;
+            if (const auto failed = failOvertaken(call, **claimed); !failed)
+                return failure(failed);
         } catch (const storage::StorageError &error) {
             if (!error.isUniqueViolation())
                 throw;
             // Another agent claimed a patch of the same secret first. The job stays in the queue.
-            if (tried == claimTries)
+            if (++lostRaces == claimTries)
                 return std::optional<api::Job>();
         }
     }
+}
+
+/// A request is locked before its job, so the transaction of the claim cannot do this. If the
+/// server dies in between, the claim lapses, and the next one ends here again.
+Result<bool> JobQueue::failOvertaken(const domain::CallContext &call, const api::Job &claimed) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const auto job = storage::jobs::lockWithRequest(tx, claimed.id);
+        if (!job || job->status != JobStatus::Claimed || job->claimId != claimed.claimId)
+            return MaybeAudited<bool>{};
+        domain::LapseVerdict verdict{.attempts = job->attempts, .idleClaims = job->idleClaims};
+        verdict.failureReason = overtakenText(*job);
+        auto events = giveUp(tx, *job, verdict);
+        if (!events)
+            return failure(events);
+        return MaybeAudited<bool>{.value = true, .events = std::move(*events)};
+    });
 }
 
 Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobId,
@@ -256,42 +289,39 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
 Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
                                    const QUuid &claimId, const storage::WriteRecord &record) const
 {
-    bool isRestore = false;
-    const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    // A refusal is committed, with what it has shown about the secret.
+    const auto refusal = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QString>> {
         const auto job = storage::jobs::find(tx, jobId);
         if (!job)
             return notFound(u"job");
-        isRestore = job->payload.contains("restore"_L1);
+        const auto denied = [&](const QString &reason) {
+            AuditEvent event = eventFor(*job, u"job.write"_s, {{u"reason"_s, reason}});
+            event.status = AuditStatus::Denied;
+            return event;
+        };
         switch (storage::jobs::recordWrite(tx, jobId, call.actor.id, claimId,
                                            withExistence(*job, record))) {
         case storage::jobs::Recorded::Yes:
             break;
         case storage::jobs::Recorded::ClaimLost:
             return claimLost(*job, u"job.write"_s);
+        case storage::jobs::Recorded::Overtaken:
+            return Audited<QString>(overtakenText(*job), denied(u"deleted_since"_s));
         case storage::jobs::Recorded::Deleted: {
-            AuditEvent denied =
-                eventFor(*job, u"job.write"_s, {{u"reason"_s, u"secret_missing"_s}});
-            denied.status = AuditStatus::Denied;
             std::vector<AuditEvent> events = takeLoss(tx, *job);
-            events.insert(events.begin(), std::move(denied));
-            return Audited<bool>(false, std::move(events));
+            events.insert(events.begin(), denied(u"secret_missing"_s));
+            // With the new keys alone, it would lack all others.
+            return Audited<QString>(u"The secret was deleted, so nothing was written. Request the "
+                                    "change again if the secret is to be created."_s,
+                                    std::move(events));
         }
         }
-        return Audited<bool>(
-            true, eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
+        return Audited<QString>(
+            QString(), eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
     });
-    if (!recorded)
-        return failure(recorded);
-    if (!*recorded && isRestore)
-        return failure(ErrorCode::WrongState,
-                       u"A later request has deleted the secret again, so nothing was restored. "
-                       "Undo that delete instead."_s);
-    // With the new keys alone, it would lack all others.
-    if (!*recorded)
-        return failure(ErrorCode::WrongState,
-                       u"The secret was deleted, so nothing was written. Request the change again "
-                       "if the secret is to be created."_s);
-    return {};
+    if (!refusal)
+        return failure(refusal);
+    return refusal->isEmpty() ? Result<void>() : failure(ErrorCode::WrongState, *refusal);
 }
 
 Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &jobId,
@@ -465,6 +495,16 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const api::J
         storage::jobs::requeue(tx, job.id, verdict.attempts, verdict.idleClaims, claim);
         return events;
     }
+    auto ended = giveUp(tx, job, verdict);
+    if (ended)
+        ended->insert(ended->begin(), events.front());
+    return ended;
+}
+
+/// Fails a claimed job with the reason of the verdict.
+Result<std::vector<AuditEvent>> JobQueue::giveUp(Transaction &tx, const api::Job &job,
+                                                 const domain::LapseVerdict &verdict) const
+{
     // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
     // one.
     storage::jobs::requeue(tx, job.id, verdict.attempts, verdict.idleClaims,
@@ -475,9 +515,8 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const api::J
     AuditEvent failed = eventFor(job, u"job.fail"_s, {{u"reason"_s, *verdict.failureReason}});
     failed.status = AuditStatus::Failure;
     failed.actor = u"system"_s;
-    events.push_back(std::move(failed));
-    events.insert(events.end(), ended->begin(), ended->end());
-    return events;
+    ended->insert(ended->begin(), std::move(failed));
+    return ended;
 }
 
 int JobQueue::recoverLapsed(const domain::CallContext &system) const

@@ -91,7 +91,7 @@ public:
 
     /// Claims the oldest job that the calling agent may run and wants. Returns nullopt when no job
     /// is left. Extends the expiry of the request's values to the time that its workflow allows for
-    /// claimed jobs.
+    /// claimed jobs. A job from before a delete of its secret fails here, and no agent gets it.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
                                                               const ClaimFilter &wish = {}) const;
 
@@ -131,7 +131,11 @@ private:
     [[nodiscard]] core::Result<void> prepareClaim(const domain::CallContext &call,
                                                   const ClaimFilter &wish) const;
 
-    /// These three take a job that is locked with its request.
+    /// Fails a job that the caller has just claimed.
+    [[nodiscard]] core::Result<bool> failOvertaken(const domain::CallContext &call,
+                                                   const api::Job &claimed) const;
+
+    /// These four take a job that is locked with its request.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     end(storage::Transaction &tx, const api::Job &job, const JobOutcome &outcome) const;
     [[nodiscard]] storage::TransitionFields endingOf(storage::Transaction &tx, const api::Job &job,
@@ -139,6 +143,9 @@ private:
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     giveBack(storage::Transaction &tx, const api::Job &job, const domain::LapseVerdict &verdict,
              AuditEvent event, storage::jobs::Claim claim) const;
+    [[nodiscard]] core::Result<std::vector<AuditEvent>>
+    giveUp(storage::Transaction &tx, const api::Job &job,
+           const domain::LapseVerdict &verdict) const;
     [[nodiscard]] core::Result<bool> recover(const domain::CallContext &system,
                                              const QUuid &jobId) const;
 

@@ -7,6 +7,7 @@
 
 #include <QHash>
 #include <QStringList>
+#include <QUuid>
 
 namespace sb::domain {
 
@@ -34,6 +35,17 @@ struct SecretFacts
     bool isChangedOutside = false;
     /// An agent is asked for the keys.
     bool isRefreshing = false;
+};
+
+/// The request that has deleted a secret.
+struct SecretDeletion
+{
+    QUuid requestId = {};
+    QString requesterName = {};
+    QString requesterEmail = {};
+    core::Timestamp at = {};
+    /// False if the outcome of the request is unknown.
+    bool isCertain = true;
 };
 
 } // namespace sb::domain

@@ -85,6 +85,24 @@ std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
     return secret;
 }
 
+std::optional<domain::SecretDeletion> secret_pages::findDeletion(Transaction &tx, const QUuid &id)
+{
+    static const QString findLatest = uR"(
+        SELECT n.id, u.display_name, u.email, n.finished_at, n.status = 'executed' AS is_certain
+        FROM access_requests n JOIN users u ON u.id = n.requester_id
+        WHERE n.secret_id = ANY (sb_same_secrets(?)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+        ORDER BY n.finished_at DESC LIMIT 1)"_s;
+
+    const auto row = tx.queryRow(findLatest, {id});
+    if (!row)
+        return std::nullopt;
+    return domain::SecretDeletion{.requestId = row->uuid("id"_L1),
+                                  .requesterName = row->text("display_name"_L1),
+                                  .requesterEmail = row->text("email"_L1),
+                                  .at = row->time("finished_at"_L1),
+                                  .isCertain = row->flag("is_certain"_L1)};
+}
+
 std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QUuid &projectId,
                                                        const QString &environment,
                                                        const QString &name)

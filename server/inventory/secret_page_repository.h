@@ -37,6 +37,8 @@ namespace secret_pages {
 
 /// Also finds a secret by the ID of a row that is merged into it.
 [[nodiscard]] std::optional<SecretRow> find(Transaction &tx, const QUuid &id);
+/// Returns the latest request that has deleted the secret, or may have.
+[[nodiscard]] std::optional<domain::SecretDeletion> findDeletion(Transaction &tx, const QUuid &id);
 /// Lists the secrets that have `name` below a target of the project's other environments, by
 /// environment. A more precise target may claim some of them.
 [[nodiscard]] std::vector<SecretAtPlace> listNamesakes(Transaction &tx, const QUuid &projectId,

@@ -148,6 +148,9 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
             u"Another name. No request can name this secret. "_s + rule;
         details.mayRequest = false;
     }
+    if (const auto deletion =
+            facts.isDeleted ? storage::secret_pages::findDeletion(tx, details.id) : std::nullopt)
+        details.keysText += u' ' + domain::deletionText(*deletion, details.mayRequest);
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
     return details;
 }

@@ -2,6 +2,8 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "shared/api/quorum.h"
+#include "shared/core/person_text.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 namespace sb::domain {
@@ -95,6 +97,19 @@ QString keysText(const SecretFacts &facts, core::Timestamp now)
     const qsizetype hidden = facts.keyCount - facts.keys.size();
     return u"%1%2."_s.arg(countText(facts.keyCount, u"key"_s), time) +
            (hidden > 0 ? u" No request can name %1 of them."_s.arg(hidden) : QString());
+}
+
+QString deletionText(const SecretDeletion &deletion, bool mayRequest)
+{
+    const QString deed = u"%1 it on %2."_s.arg(
+        deletion.isCertain ? u"deleted"_s : u"may have deleted"_s, timePlaceholder(deletion.at));
+    if (!mayRequest)
+        return u"A request %1 Whoever may request a delete of this secret can ask for an undo."_s
+            .arg(deed);
+    // The whole ID, because sbctl completes only the IDs of requests that the reader may see.
+    return u"A request by %1 %2 To ask for an undo, run: sbctl request undo %3"_s.arg(
+        withDoubledBraces(core::personText(deletion.requesterName, deletion.requesterEmail)), deed,
+        core::toText(deletion.requestId));
 }
 
 QString dueText(const Due &due, std::int64_t maxAgeSeconds, core::Timestamp now)

@@ -20,6 +20,8 @@ struct AccessRequest : api::AccessRequest
     /// For a patch that an agent has or may have written: a delete of its secret that was executed
     /// later, and not restored.
     std::optional<QUuid> laterDeleteId = {};
+    /// For a delete: the version of the secret that has its name now. Empty if none is known.
+    QString liveVersion = {};
     /// The caller lacks the keys of the secret for a decision, and an agent may know them.
     bool mayAskForKeys = false;
 

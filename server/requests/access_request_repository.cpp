@@ -40,15 +40,17 @@ const QString approveCount =
     u"(SELECT count(*) FROM approvals a WHERE a.request_id = r.id AND a.decision = 'approve' AND "_s +
     voteCounts + u") AS approve_count"_s;
 
-const QString laterDelete = uR"(
+const QString laterStateColumns = uR"(
     CASE WHEN r.type = 'patch' AND (r.status = 'executed' OR r.outcome = 'unknown')
-         THEN sb_standing_delete(r.secret_id, r.finished_at) END AS later_delete_id)"_s;
+         THEN sb_standing_delete(r.secret_id, r.finished_at) END AS later_delete_id,
+    CASE WHEN r.deletes_secret THEN (SELECT CASE WHEN s.status = 'present' THEN s.version END
+                                     FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) END AS live_version)"_s;
 
 /// For `storedRequestFrom`. The snapshot has the rules.
 const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                            u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
                            u", r.decided_at, r.finished_at, "_s + accessColumns + u", "_s +
-                           emergencyColumn + u", "_s + laterDelete;
+                           emergencyColumn + u", "_s + laterStateColumns;
 
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
@@ -131,6 +133,7 @@ domain::AccessRequest storedRequestFrom(const Row &row)
     request.decidedAt = row.optionalTime("decided_at"_L1);
     request.finishedAt = row.optionalTime("finished_at"_L1);
     request.laterDeleteId = row.optionalUuid("later_delete_id"_L1);
+    request.liveVersion = row.text("live_version"_L1);
     return request;
 }
 

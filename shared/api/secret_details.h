@@ -277,6 +277,8 @@ struct RequestPreview
 {
     /// All keys of the secret, if they are known.
     QStringList secretKeys = {};
+    /// `keys`, or `text` or `binary` for a secret that is one value. Empty if no agent has told it.
+    QString secretForm = {};
     /// Unset if no discovery or request has named the secret.
     std::optional<QUuid> secretId = {};
     /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
@@ -302,6 +304,7 @@ struct RequestPreview
     {
         using P = RequestPreview;
         return FieldList{field("secret_keys", &P::secretKeys).readable(),
+                         field("secret_form", &P::secretForm).readableIfSet(),
                          field("secret_id", &P::secretId).readableIfSet(),
                          field("secret_name", &P::secretName).readableIfSet(),
                          field("key_changes", &P::keyChanges).readable(),

@@ -101,6 +101,7 @@ inline constexpr char kmsRewrap[] = "/api/v1/kms/rewrap";
 inline constexpr char requests[] = "/api/v1/requests";
 inline constexpr char requestsRead[] = "/api/v1/requests/read";
 inline constexpr char requestsSigned[] = "/api/v1/requests/signed";
+inline constexpr char requestsCheck[] = "/api/v1/requests/check";
 inline constexpr char requestsPreview[] = "/api/v1/requests/preview";
 inline constexpr char request[] = "/api/v1/requests/{id}";
 inline constexpr char requestApprove[] = "/api/v1/requests/{id}/approve";

@@ -20,6 +20,10 @@ inline constexpr auto warningSentences = std::to_array<std::pair<QStringView, QS
                               u"This request comes after it."},
     {u"read_before_change", u"An earlier change of this secret was not written yet, because no "
                             u"agent could take it. These values may be from before that change."},
+    {u"changed_after_read",
+     u"The secret was changed or deleted after this read, so these values may be outdated."},
+    {u"deleted_since", u"Another request has deleted the secret meanwhile, or may have. This "
+                       u"request will fail, even if the name has a secret again."},
     {u"no_generating_agent", u"No online agent that serves this secret can create random values."},
     {u"no_removing_agent",
      u"No online agent that serves this secret can remove keys. Upgrade the agent."},
@@ -107,6 +111,7 @@ inline QString warningLevel(const QString &code)
                                                                  u"changed_outside",
                                                                  u"changed_since",
                                                                  u"colleague_disabled",
+                                                                 u"deleted_since",
                                                                  u"environment_gone",
                                                                  u"justification_required",
                                                                  u"newer_change",

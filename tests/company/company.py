@@ -177,10 +177,17 @@ class Company(contextlib.ExitStack):
         jobs = []
         if agent.is_running and not (agent.store.is_away and agent.store.was_missed):
             # The server delays the answer to an agent that asks in vain, so nobody asks while the queue is empty.
-            while len(jobs) < limit and self.has_jobs() and (job := agent.claim()):
+            while len(jobs) < limit and self.has_jobs() and (job := self.claim(agent)):
                 self.judge.handed_out(self.request_of(job), agent)
                 jobs.append(job)
         return jobs
+
+    def claim(self, agent):
+        job = agent.claim()
+        for request in self.model.requests.values():
+            if self.model.is_overtaken(request):
+                self.judge.check_status(request, self.status_of(request))
+        return job
 
     def has_jobs(self):
         """A change for tomorrow is queued with that time."""
@@ -196,7 +203,7 @@ class Company(contextlib.ExitStack):
             request.has_crashed = True
             if meanwhile:
                 meanwhile(request)
-            job = agent.claim()
+            job = self.claim(agent)
             self.judge.check(job and self.request_of(job) is request, "order", f"After a crash, {request} has lost its turn.", request=request)
         ending = agent.carry_out(job)
         store.was_missed |= ending["status"] == "released"

@@ -74,7 +74,7 @@ class UndoDelete(Step):
 
 
 class CreateAgain(Step):
-    """Draws a change of a secret that a request has deleted, or is about to delete."""
+    """Draws a change of a secret that a request has deleted, or is about to delete. Some have its old password."""
 
     @staticmethod
     def secrets(model):
@@ -88,7 +88,7 @@ class CreateAgain(Step):
 
     @classmethod
     def draw(cls, dice):
-        return Change(dice.label("r"), **place_of(dice.one_of(*cls.secrets(dice.model))), due=dice.one_of(None, 5))
+        return Change(dice.label("r"), **place_of(dice.one_of(*cls.secrets(dice.model))), **dice.one_of({"pastes": True}, {"due": 5}))
 
 
 @dataclass

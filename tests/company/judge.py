@@ -22,12 +22,14 @@ PROMISES = {
     "outside": "A secret counts as changed outside if, and only if, an agent has found a change that no request has made. "
                "A write of every key ends that.",
     "history": "The history and the warnings of a secret tell all that has happened to it, and nothing of another store.",
-    "known": "A value that a user knows and that is still in a store is never reported as replaced. After a plain change, nothing is unclear.",
+    "known": "A value that a user knows and that is still in a store is never reported as replaced. After a plain change, nothing is unclear. "
+             "A key that a new secret lacks is not current.",
     "delete": "A secret disappears only by hand, or by a delete of the version that its voters saw. "
               "That delete is executed only if the secret is gone.",
     "old programs": "No vote counts for a delete that its voter was not shown. No agent without the ability gets a delete or a restore.",
-    "undo of a delete": "A restore is executed only if exactly the deleted version is back. It never replaces a live secret.",
-    "stays deleted": "No request from before a delete creates the secret again, and no change from before a delete is undone until the restore.",
+    "undo of a delete": "A restore is executed only if exactly the deleted version is back. It never replaces a live secret, "
+                        "and is refused if the server knows of one.",
+    "stays deleted": "No request from before a delete is executed after it, and no change from before a delete is undone until the restore.",
     "restore": "Nothing that was open at a backup survives its restore. No change is written, no value is revealed, and no login works.",
     "secrecy": "No answer tells what a store contains that the caller's grants do not cover.",
 }
@@ -57,6 +59,8 @@ class Judge:
     def __init__(self, model, report):
         self.model, self.report = model, report
         self.turns = itertools.count()
+        # Values of which the server cannot tell who knows them.
+        self.retyped = set()
 
     def check(self, holds, promise, text, **facts):
         if not holds:
@@ -69,6 +73,8 @@ class Judge:
         if request.undone:
             # Such a request has changed nothing.
             if request.undone.after is request.undone.before or request.undone.is_undone or self.standing_deletes(request.undone):
+                return
+            if request.kind == "restore" and any(page.is_in_doubt or self.has_namesake(page, request.undone) for page in request.undone.secret.pages):
                 return
             # Any name can have meant the store without one, and may belong to another store by now.
             is_same = model.known.get(model.today(request.undone.name)) is request.undone.secret.store
@@ -84,6 +90,10 @@ class Judge:
             is_clear = page.is_present and not page.is_in_doubt and store.name == model.today(name) and model.has_able_agent(store)
         self.check(not (is_clear and model.rules.covers(request.person, model.rule_name(name), request.mount)), "progress",
                    f"The server has refused {request}: {refusal['detail']}", request=request, shown=refusal["error"])
+
+    @staticmethod
+    def has_namesake(page, delete):
+        return page.is_present and page.version.number != delete.before.number
 
     def standing_deletes(self, change):
         """Returns the executed deletes after this change or delete that nobody has undone."""
@@ -131,6 +141,9 @@ class Judge:
     def check_undo_is_allowed(self, request, undone):
         known = undone.secret.page.requests
         self.check(not undone.is_undone, "undo of a delete", f"{request} is accepted, although {undone} was undone.", request=request)
+        if request.kind == "restore" and undone in known and not undone.secret.page.is_in_doubt:
+            self.check(not self.has_namesake(undone.secret.page, undone), "undo of a delete",
+                       f"{request} is accepted, although the server knows another secret of that name.", request=request)
         for delete in self.standing_deletes(undone):
             self.check(not (delete in known and undone in known), "stays deleted", f"{request} is accepted after {delete}.", request=request)
 
@@ -265,12 +278,12 @@ class Judge:
             secret.page.is_outside.add(False)
         if status == "executed":
             self.check_order(request, secret)
+            self.check_stays_deleted(request, secret)
             request.secret, request.before = secret, secret.version
             secret.page.requests.append(request)
             if request.kind == "delete":
                 self.check_delete(request, secret, contents[secret][0])
             elif request.kind != "read":
-                self.check_stays_deleted(request, secret)
                 (self.check_restore if request.kind == "restore" else self.check_write)(request, secret, *contents[secret])
         for each, (values, number) in contents.items():
             self.check((values, number) == (each.version.values, each.version.number) if each.version else values is None, "effect",
@@ -300,8 +313,10 @@ class Judge:
         secret.take_restore(request.undone)
 
     def check_stays_deleted(self, request, secret):
-        for delete in [] if secret.version else self.model.deletes_after(secret, request.submitted_at):
-            self.check(False, "stays deleted", f"{request} has created {secret} again after {delete}.", request=request, secret=secret, other=delete)
+        for delete in self.model.deletes_after(secret, request.submitted_at):
+            # The server cannot connect the two if it has taken their store for two stores.
+            is_apart = secret.version and delete.page_before.requests is not secret.page.requests and delete not in secret.page.requests
+            self.check(is_apart, "stays deleted", f"{request} of {secret} is executed after {delete}.", request=request, secret=secret, other=delete)
 
     def may_fail(self, request, secret):
         if secret.store.is_away:
@@ -342,6 +357,9 @@ class Judge:
         self.check(values == expected, "effect", f"After {request}, {secret} has {values}, not {expected}.", request=request, secret=secret)
         if before and secret.store.type == "vault":
             self.check(number <= before.number + 1, "effect", f"{request} has written {secret} twice.", request=request, secret=secret)
+        # The manual says that an old value counts as new if another has come between.
+        if request.kind == "change":
+            self.retyped |= (set(wanted.values()) & request.repeated) - set(self.lasting_values(secret).values())
         secret.take_write(request, values, number)
 
     def rested(self):
@@ -358,8 +376,8 @@ class Judge:
     # What the server shows
 
     def check_status(self, request, status):
-        # The server may fail a request that has no store yet, when one appears.
-        if request.is_open and status == "failed" and not request.store:
+        # The server may fail a request that has no store yet, when one appears. It fails one from before a delete in place of a claim.
+        if request.is_open and status == "failed" and (not request.store or self.model.is_overtaken(request)):
             request.status = status
         self.check(status == request.status, "effect", f"{request} is {status}, not {request.status}.", request=request)
 
@@ -421,15 +439,27 @@ class Judge:
         """`rows` are the report about the person. A store that the server takes for two can have two rows for a key."""
         by_id = {request.id: request for request in self.model.requests.values()}
         in_use = {(request.secret, key) for request in by_id.values() if request.person == person
-                  for key, value in request.known_values.items() if self.lasting_values(request.secret).get(key) == value}
+                  for key, value in request.known_values.items()
+                  if self.lasting_values(request.secret).get(key) == value and value not in self.retyped}
         for secret, key in in_use:
             states = [row["state"] for row in rows if by_id[row["request_id"]].secret is secret and row["key"] == key]
             self.check(set(states) - {"replaced"}, "known", f"{person} knows {key} of {secret}, but the report has {states}.", secret=secret)
         for row in rows:
             secret, key = by_id[row["request_id"]].secret, row["key"]
-            if secret and secret_ids.get(secret) == row["secret_id"] and self.is_plainly_changed(secret, key):
+            if not secret or secret_ids.get(secret) != row["secret_id"] or self.lasting_values(secret).get(key) in self.retyped:
+                continue
+            if self.is_plainly_changed(secret, "PASSWORD") and not secret.version.request.before:
+                self.check(key in secret.version.values or row["state"] != "current", "known",
+                           f"For {person}, {key} is current, although the new {secret} lacks it.", secret=secret, shown=row)
+            if self.is_plainly_changed(secret, key) and not (row.get("note") == "not compared" and self.may_be_repeated(secret, key)):
                 self.check(row["state"] == ("current" if (secret, key) in in_use else "replaced"), "known",
                            f"For {person}, {key} of {secret} is {row['state']} after {secret.version.request}.", secret=secret, shown=row)
+
+    @staticmethod
+    def may_be_repeated(secret, key):
+        """Whether the agent of the last change has found no value to compare, or the same value."""
+        before, value = secret.version.request.before, secret.version.values.get(key)
+        return value and (not before or before.values.get(key) in (None, value))
 
     @staticmethod
     def lasting_values(secret):

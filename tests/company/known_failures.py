@@ -140,6 +140,10 @@ REPAIRED = [
 DISCOVERED = [AddAgent("p", "prod"), Discover("prod")]
 DELETED = [*DISCOVERED, Change("r", "prod", due=5), Approve("r"), Work(), Delete("d", "prod"), Approve("d"), Work()]
 UNDONE = [UndoDelete("u", "d"), Approve("u"), Work()]
+CREATED_AGAIN = [Change("s", "prod"), Approve("s"), Work()]
+WAITING_AND_DELETED = [*DISCOVERED, Change("r", "prod"), Read("q", "prod"), Delete("d", "prod"), Approve("d"), Work()]
+REVEALED_AND_DELETED = [*DISCOVERED, ToggleGrant("prod"), Read("r", "prod", person="dana"), Approve("r"), Work(), Reveal("r"), Delete("d", "prod"),
+                        Approve("d"), Work()]
 
 # The promises about deletes, each at its sharpest. A random run may miss these orders of steps.
 DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in [
@@ -147,8 +151,12 @@ DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in 
     [*DISCOVERED, Delete("d", "prod"), Approve("d"), ByHand("prod", "create again"), Work()],
     [*DISCOVERED, Delete("d", "prod"), VoteWithOldClient("d"), Approve("d"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete(),
      UndoDelete("u", "d"), Approve("u"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete()],
-    [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), *UNDONE],
-    [*DELETED, Change("s", "prod"), Approve("s"), Work(), *UNDONE],
+    [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), UndoDelete("u", "d")],
+    [*DELETED, UndoDelete("u", "d"), *CREATED_AGAIN, UndoDelete("v", "d"), Approve("u"), Work()],
+    [*WAITING_AND_DELETED, *CREATED_AGAIN, Approve("r"), Approve("q"), Work()],
+    [*WAITING_AND_DELETED, *UNDONE, Approve("r"), Work()],
+    [*REVEALED_AND_DELETED, Change("s", "prod", pastes=True), Approve("s"), Work()],
+    [*REVEALED_AND_DELETED, *CREATED_AGAIN],
     [*DISCOVERED, Change("r", "prod"), Delete("d", "prod"), Approve("d"), Work(), Approve("r"), Work()],
     [*DELETED, UndoDelete("v", "d"), *UNDONE, Delete("e", "prod"), Approve("e"), Work(), Approve("v"), Work()],
 ]]

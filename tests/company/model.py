@@ -271,6 +271,8 @@ class Request:
     due: int = None
     is_for_tomorrow: bool = False
     undone: "Request" = None
+    # Those of its values that the secret has had before.
+    repeated: set = field(default_factory=set)
     # From the submission. `name` is that of the store as voters see it. `store` is None if no store has that name yet.
     id: str = None
     name: str = None
@@ -416,7 +418,13 @@ class Model:
 
     def deletes_after(self, secret, moment):
         """Returns the requests that have deleted the secret since."""
-        return [request for request in self.requests.values() if request.kind == "delete" and request.secret is secret and request.ended_at > moment]
+        return [request for request in self.requests.values() if request.kind == "delete" and request.secret is secret
+                and request.ended_at is not None and request.ended_at > moment]
+
+    def is_overtaken(self, request):
+        """Whether the request waits for an agent, and another has deleted its secret since its submission."""
+        store = request.store or request.first_store
+        return request.is_due and store and self.deletes_after(store.secret(request.mount, request.ref), request.submitted_at)
 
     def has_able_agent(self, store):
         return any(agent.is_running and not agent.is_old and agent.setup.sends_stores for agent in self.agents_of(store))

@@ -20,7 +20,7 @@ class Change(Step):
     tomorrow: bool = False
     removes: bool = False
     corrects: str = None
-    # A pasted file: it has the password that the store has, and another value for OLD.
+    # A pasted file: it has the password that the store has or has deleted, and another value for OLD.
     pastes: bool = False
 
     @staticmethod
@@ -36,16 +36,21 @@ class Change(Step):
 
     def is_possible(self, model):
         if self.pastes:
-            return (store := model.store_called(self.name)) and store.secret(self.mount, self.ref).version
+            return model.store_called(self.name) and self.pasted_version(model)
         corrected = model.requests.get(self.corrects)
         return not self.corrects or corrected and corrected.is_open and corrected.person == self.person and corrected.kind in ("change", "removal")
+
+    def pasted_version(self, model):
+        secret = model.store_called(self.name).secret(self.mount, self.ref)
+        return secret.version or secret.deleted
 
     def run(self, company):
         values = {"OLD": None} if self.removes else {"PASSWORD": company.new_value(self.label)}
         if self.pastes:
-            values = company.model.store_called(self.name).secret(self.mount, self.ref).version.values | {"OLD": values["PASSWORD"]}
+            values = self.pasted_version(company.model).values | {"OLD": values["PASSWORD"]}
         company.submit(Request(self.label, "removal" if self.removes else "change", self.person, self.name, self.mount, self.ref, values,
-                               self.due, self.tomorrow), company.model.requests.get(self.corrects))
+                               self.due, self.tomorrow, repeated={values["PASSWORD"]} if self.pastes else set()),
+                       company.model.requests.get(self.corrects))
 
     def text(self, model):
         command = f"correct ${self.corrects}" if self.corrects else f"patch {model.type} {self.ref}"

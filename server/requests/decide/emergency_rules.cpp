@@ -36,6 +36,9 @@ core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest
     if (!request.isPending())
         return failure(ErrorCode::NotPending,
                        u"This request is already %1."_s.arg(toWord(request.status)));
+    if (request.deletesSecret)
+        return failure(ErrorCode::NotEligible,
+                       u"A delete cannot be approved in an emergency. It needs its approvals."_s);
     if (!request.snapshot.emergencyRoleId)
         return failure(ErrorCode::NotEligible,
                        u"The workflow had no emergency role when this request was made, so it "

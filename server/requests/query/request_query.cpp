@@ -134,6 +134,10 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
         request = m_unitOfWork.readOnce(look);
     if (!request)
         return failure(request);
+    if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
+            return storage::request_warnings::isChangedAfterRead(tx, id);
+        }))
+        domain::addWarning(*request, u"changed_after_read"_s);
     // The history tells of requests that the caller may not see. Only a decision needs it.
     if (!request->mayDecide || request->requesterId == call.actor.id)
         request->history.reset();
@@ -291,7 +295,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     warn(opened.isRequesterEnabled && !found.mayRequesterRequest, u"requester_lost_permission"_s);
     warn(found.isProjectArchived, u"project_archived"_s);
     warn(found.isEnvironmentGone, u"environment_gone"_s);
-    warn(found.newerChange.has_value(), u"newer_change"_s);
+    warn(found.isDeletedSince, u"deleted_since"_s);
+    warn(found.newerChange && !found.isDeletedSince, u"newer_change"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     // Older clients do not show the duration, but they show this.

@@ -106,6 +106,11 @@ const QString newerChange = otherWriter.arg(uR"(
     AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
                             u" AS newer_change"_s;
 
+const QString deletedSince = secretHasRequest.arg(uR"(
+    n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > r.created_at
+    AND n.id IS DISTINCT FROM r.undoes_id)"_s) +
+                             u" AS deleted_since"_s;
+
 /// The outbox keeps a message for 30 days.
 const QString urgentCall = uR"(
     CASE WHEN r.status = 'pending' AND r.emergency_role_id IS NOT NULL
@@ -198,7 +203,7 @@ QString request_warnings::columns(RequestExtras extras)
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else
-        list += {newerChange, ownerGone, mayRequest, urgentCall};
+        list += {newerChange, deletedSince, ownerGone, mayRequest, urgentCall};
     list += {jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
         list += {anyInspector, history};
@@ -246,6 +251,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
         return found;
     }
     found.newerChange = otherRequestIn(row.jsonObject("newer_change"_L1));
+    found.isDeletedSince = row.flag("deleted_since"_L1);
     found.isUrgent = row.flag("is_urgent"_L1);
     found.isProjectArchived = row.flag("project_archived"_L1);
     found.isEnvironmentGone = row.flag("environment_gone"_L1);
@@ -292,6 +298,22 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
                   {secretId, jsonText(draft.targetKeys), jsonText(draft.targetProviderConfig),
                    draft.deletesSecret.value_or(false), requesterId})
         .has_value();
+}
+
+bool request_warnings::isChangedAfterRead(Transaction &tx, const QUuid &readId)
+{
+    // Requests count beside the version, because not every agent reports one, and an unknown
+    // outcome has none.
+    static const QString findChange = uR"(
+        SELECT (SELECT s.missing_at > r.decided_at OR s.known_until > r.decided_at AND s.version <> r.version_read
+                FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) OR %1 AS is_changed
+        FROM access_requests r, sb_same_secrets(r.secret_id) AS same_ids WHERE r.id = ?)"_s.arg(
+        secretHasRequest.arg(uR"(
+        n.type = 'patch' AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > r.finished_at
+        AND NOT n.deletes_secret AND NOT n.restores_secret AND (n.version_after = r.version_read) IS NOT TRUE)"_s));
+
+    const auto row = tx.queryRow(findChange, {readId});
+    return row && row->flag("is_changed"_L1);
 }
 
 bool request_warnings::isWrittenAfterUndo(Transaction &tx, const QUuid &undoId)

@@ -39,6 +39,8 @@ struct RequestWarnings
     bool isEnvironmentGone = false;
     /// For a patch: a request that has written one of its keys since its submission.
     std::optional<OtherRequest> newerChange = {};
+    /// Its job will fail (jobs::isOvertaken).
+    bool isDeletedSince = false;
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
     /// For a queued patch: an earlier change of its secret has been due for over a minute. For a
@@ -127,6 +129,9 @@ namespace request_warnings {
 /// requester's own may be the one that the draft corrects.
 [[nodiscard]] bool hasForeignRival(Transaction &tx, const QUuid &secretId,
                                    const api::RequestDraft &draft, const QUuid &requesterId);
+/// Returns whether the server knows that the secret is no longer as this executed read has found
+/// it.
+[[nodiscard]] bool isChangedAfterRead(Transaction &tx, const QUuid &readId);
 /// As the member of RequestWarnings.
 [[nodiscard]] bool isWrittenAfterUndo(Transaction &tx, const QUuid &undoId);
 

@@ -14,20 +14,22 @@ domain::DeleteFacts findDeleteFacts(Transaction &tx, const std::optional<QUuid> 
     static const QString findSecret = uR"(
         SELECT s.status, s.version, s.version_created_at, EXISTS (
                    SELECT FROM store_agents l JOIN agents a ON a.id = l.agent_id
-                   WHERE l.store_id = ?::uuid AND l.is_current AND a.status <> 'revoked'
-                     AND jsonb_exists_all(a.abilities, string_to_array(?::text, ' '))) AS has_able_agent
+                   WHERE l.store_id = :store::uuid AND l.is_current AND a.status <> 'revoked'
+                     AND jsonb_exists_all(a.abilities, string_to_array(?::text, ' '))) AS has_able_agent,
+               EXISTS (SELECT FROM served_stores WHERE store_id = :store::uuid) AS has_agent
         FROM secrets s WHERE s.id = ?::uuid)"_s;
 
     const domain::Location &where = place.location;
     const QString abilities = api::withAbilityForName(api::deleteAbility.toString(),
                                                       where.providerType, where.effectiveRef);
-    const auto row = tx.queryRow(findSecret, {place.storeId, abilities, secretId});
+    const auto row = tx.queryRow(findSecret, {{"store", place.storeId}, abilities, secretId});
     if (!row)
         return {.providerType = where.providerType};
     return {.providerType = where.providerType,
             .status = api::fromWord<api::SecretState>(row->text("status"_L1)).value(),
             .version = {.name = row->text("version"_L1),
                         .createdAt = row->optionalTime("version_created_at"_L1)},
+            .hasAgent = row->flag("has_agent"_L1),
             .hasAbleAgent = row->flag("has_able_agent"_L1)};
 }
 

@@ -24,14 +24,16 @@ QString whyNoDelete(const DeleteFacts &secret)
     if (secret.status == api::SecretState::Missing)
         return u"This secret is already missing in its store, so there is nothing to delete."_s;
     if (secret.status == api::SecretState::Unknown)
-        return u"No agent has seen this secret. Check its name. If the secret is new, discover its "
-               "store first."_s;
+        return u"No agent has seen this secret. Check its name. If the secret is new, read it "
+               "or have its store discovered first."_s;
+    if (!secret.hasAgent)
+        return u"No agent serves the store of this secret. Ask an administrator to run “sbctl doctor”."_s;
     if (!secret.hasAbleAgent)
         return u"No agent of this store can delete a secret. That needs an agent of version 0.6.0 "
                "or later, without a lock file. Ask an administrator to upgrade the agent."_s;
     if (secret.version.name.isEmpty())
         return u"No agent has reported the version of this secret, and a delete is for one "
-               "version. Open the secret's page or run “sbctl secret show”, and try again."_s;
+               "version. Open the secret's page or run “sbctl secret show”, and try again. A secret without a value has no version, so delete that one in the store."_s;
     return {};
 }
 

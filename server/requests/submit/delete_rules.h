@@ -22,6 +22,8 @@ struct DeleteFacts
     bool isLocked = false;
     api::SecretState status = api::SecretState::Unknown;
     KnownVersion version = {};
+    /// An agent serves the secret's store. That agent may be offline.
+    bool hasAgent = false;
     /// An agent of the secret's store can run the job. That agent may be offline.
     bool hasAbleAgent = false;
 };

@@ -30,7 +30,7 @@ Result<void> completeDelete(storage::Transaction &tx, const domain::Caller &call
         if (!deletion)
             return notVisible(u"request");
         // Another restore or delete may have ended since the undo was checked.
-        auto may = domain::checkMayUndo(*deletion, caller);
+        auto may = domain::checkCanBeUndone(*deletion);
         if (may)
             domain::bindRestore(request, *deletion);
         return may;

@@ -33,6 +33,13 @@ using storage::Transaction;
 
 namespace {
 
+QString formOfSecret(const domain::SecretFacts &facts)
+{
+    if (facts.isOneValue)
+        return facts.isBinary ? u"binary"_s : u"text"_s;
+    return facts.knownAt && !facts.isAbsent ? u"keys"_s : QString();
+}
+
 api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Location &location,
                               const domain::SecretFacts &facts, bool hasRival = false)
 {
@@ -53,6 +60,7 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
     if (hasRival)
         domain::addWarning(request, u"other_request_waits"_s);
     return {.secretKeys = facts.keys,
+            .secretForm = formOfSecret(facts),
             .keyChanges = changes.value_or(api::KeyChanges()),
             .warnings = request.warnings,
             .warningTexts = request.warningTexts,

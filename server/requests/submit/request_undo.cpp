@@ -1,5 +1,6 @@
 #include "server/requests/submit/request_undo.h"
 
+#include "server/inventory/secret_pages.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
@@ -13,13 +14,35 @@ using core::Result;
 using domain::AccessRequest;
 using storage::Transaction;
 
+namespace {
+
+/// Judges by the environment that claims the secret today.
+bool mayRequestDelete(Transaction &tx, const domain::Caller &caller, const QUuid &secretId)
+{
+    const auto secret = findListableSecret(tx, caller, secretId);
+    return secret && domain::checkMayRequest(caller, secret->place);
+}
+
+} // namespace
+
 Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::CallContext &call,
                                                 const QUuid &id) const
 {
     auto request = storage::requests::find(tx, id);
-    if (!request || !domain::maySee(call.actor, *request))
+    if (!request)
         return notVisible(u"request");
-    const auto may = domain::checkMayUndo(*request, call.actor);
+    const bool mayRestore = domain::mayHaveDeleted(*request) &&
+                            mayRequestDelete(tx, call.actor, request->secretId.value());
+    if (!mayRestore && !domain::maySee(call.actor, *request))
+        return notVisible(u"request");
+    // The refusal below would advise an undo of the later delete.
+    if (request->laterDeleteId) {
+        const auto later = storage::requests::find(tx, *request->laterDeleteId);
+        if (const auto isFree = later ? domain::checkNameIsFree(*later) : Result<void>(); !isFree)
+            return failure(isFree);
+    }
+    const auto may = mayRestore ? domain::checkCanBeUndone(*request)
+                                : domain::checkMayUndo(*request, call.actor);
     if (!may && may.error().code == core::ErrorCode::MissingPermission)
         return auditedRefusal(may.error(), u"request.submit"_s, requestResource(id), id);
     if (!may)

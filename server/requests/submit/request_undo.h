@@ -15,7 +15,8 @@ public:
     {}
 
     /// Returns NotFound if the caller cannot see the request, and the errors of
-    /// domain::checkMayUndo.
+    /// domain::checkMayUndo. A caller who may request a delete of a secret may undo the deletes of
+    /// that secret without seeing them.
     [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
                                                          const QUuid &id) const;
 

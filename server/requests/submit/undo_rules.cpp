@@ -20,7 +20,10 @@ namespace {
 
 QString whyNoRestore(const AccessRequest &deletion)
 {
-    if (deletion.status != RequestStatus::Executed && deletion.outcome != unknownOutcome)
+    if (deletion.status == RequestStatus::Approved)
+        return u"No agent has reported a result of this delete yet. Withdraw the request, or undo "
+               "it when it has ended."_s;
+    if (!mayHaveDeleted(deletion))
         return u"This request has deleted nothing, so there is nothing to undo."_s;
     if (deletion.undo)
         return u"This delete was already undone."_s;
@@ -63,10 +66,34 @@ QString whyNoUndo(const AccessRequest &request)
 
 } // namespace
 
-core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor)
+bool mayHaveDeleted(const AccessRequest &request)
+{
+    return request.deletesSecret &&
+           (request.status == RequestStatus::Executed || request.outcome == unknownOutcome);
+}
+
+core::Result<void> checkNameIsFree(const AccessRequest &deletion)
+{
+    if (deletion.liveVersion.isEmpty() || deletion.liveVersion == deletedVersionOf(deletion))
+        return {};
+    return core::failure(
+        core::ErrorCode::WrongState,
+        u"The secret was written again after a delete, and a restore never replaces a secret. So "
+        "neither that delete nor an earlier change can be undone. The delete has destroyed no "
+        "value: ask the store's operator for the deleted version, and request a change."_s);
+}
+
+core::Result<void> checkCanBeUndone(const AccessRequest &request)
 {
     if (const QString why = whyNoUndo(request); !why.isEmpty())
         return core::failure(core::ErrorCode::WrongState, why);
+    return request.deletesSecret ? checkNameIsFree(request) : core::Result<void>();
+}
+
+core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor)
+{
+    if (auto can = checkCanBeUndone(request); !can)
+        return can;
     if (!holdsFor(actor, model::permissions::secretRequest, placeOf(request)))
         return core::failure(core::ErrorCode::MissingPermission,
                              u"You need the permission secret.request to undo a change of this "

@@ -7,12 +7,21 @@
 
 namespace sb::domain {
 
+/// Whether the request is a delete that an agent has carried out, or may have.
+[[nodiscard]] bool mayHaveDeleted(const AccessRequest &request);
+
+/// Returns WrongState if the server knows another secret under the name of the deleted one.
+[[nodiscard]] core::Result<void> checkNameIsFree(const AccessRequest &deletion);
+
+/// Returns WrongState with the reason if nobody can undo the request.
+[[nodiscard]] core::Result<void> checkCanBeUndone(const AccessRequest &request);
+
 /// Returns MissingPermission if the actor may not request the secret, and WrongState with the
 /// reason if nobody can undo the request. Call this function only if the actor may see the request.
 [[nodiscard]] core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor);
 
 /// Returns AccessRequest::undone for the undo of `request`. `request` must have passed
-/// checkMayUndo.
+/// checkCanBeUndone.
 [[nodiscard]] QJsonObject undoneOf(const AccessRequest &request);
 
 /// What the server knows of values that are newer than a change.

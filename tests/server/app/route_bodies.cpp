@@ -174,6 +174,7 @@ const std::map<QByteArray, BodyOf> &bodies()
           {{u"group_name"_s, u"leads"_s}, {u"role_id"_s, uuid}}}},
         {"POST /api/v1/scim-tokens", {{{"name", K::Text, true}}, {{u"name"_s, u"directory"_s}}}},
         {"POST /api/v1/requests", {patch, patched}},
+        {"POST /api/v1/requests/check", {patch, patched}},
         {"POST /api/v1/requests/read", {read, asked}},
         {"POST /api/v1/requests/signed",
          {{{"order", K::Text, true},

@@ -104,6 +104,7 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/reports/requests", u"request.read_all"_s},
         {"GET /api/v1/events", u"bearer"_s},
         {"POST /api/v1/requests", u"secret.request"_s},
+        {"POST /api/v1/requests/check", u"secret.request"_s},
         {"POST /api/v1/requests/read", u"secret.request"_s},
         {"POST /api/v1/requests/signed", u"secret.request"_s},
         {"GET /api/v1/requests", u"bearer"_s},

@@ -301,7 +301,7 @@ void TestRoundTrips::writes()
     // undo. With GitOps, it also looks for the applications that use the secret.
     const std::map<QByteArray, int> expected{{"submit", 11},  {"submit 3 values", 11},
                                              {"approve", 11}, {"heartbeat", 5},
-                                             {"claim", 6},    {"complete", 12}};
+                                             {"claim", 7},    {"complete", 12}};
     std::map<QByteArray, int> waited;
     const auto count = [&](const char *what, const auto &call) {
         const int trips = during(call);

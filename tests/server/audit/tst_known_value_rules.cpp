@@ -100,6 +100,12 @@ struct Past
         return *this;
     }
 
+    Past &lastCreates()
+    {
+        last().hasFoundNothing = true;
+        return *this;
+    }
+
     Past &lastWithoutVersions()
     {
         last().versionFound.clear();
@@ -250,6 +256,26 @@ void addRowsOfReplacing()
            known().generate(keyA).undo(1).with(
                [](SecretPast &secret) { secret.requests.back().undoesId = QUuid::createUuid(); }),
            "A revealed unclear (undo of an archived change)");
+}
+
+void addRowsOfCreatingAgain()
+{
+    const auto known = [] { return Past().reveal({keyA}); };
+    const auto without = [&] { return known().type({keyB}).lastCreates(); };
+    const char *unclear = "A revealed unclear (not compared)";
+    addRow("created again with a typed value", known().type({keyA}).lastCreates(), unclear);
+    addRow("created again with a random value", known().generate(keyA).lastCreates(),
+           "A revealed replaced");
+    addRow("created again without the key", without(), "A revealed replaced");
+    addRow("the lost key is typed later", without().type({keyA}), unclear);
+    addRow("the lost key is typed twice", without().type({keyA}).type({keyA}),
+           "A revealed replaced");
+    addRow("the lost key is revealed after all", without().reveal({keyA}), "A revealed current");
+    addRow("replaced before the delete", known().generate(keyA).type({keyA}).lastCreates(),
+           "A revealed replaced");
+    addRow("created by the user", Past().type({keyA}, ada).lastCreates(), "A typed current");
+    addRow("the creation is undone", Past().type({keyA}, ada).lastCreates().undo(0),
+           "A typed replaced");
 }
 
 void addRowsOfChangesOutside()
@@ -419,6 +445,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("rows");
         addRowsOfKnowing();
         addRowsOfReplacing();
+        addRowsOfCreatingAgain();
         addRowsOfChangesOutside();
         addRowsOfOverlaps();
         addRowsOfWholeSecrets();

@@ -116,6 +116,7 @@ private Q_SLOTS:
         const Reply refused = broker.post(u"/api/v1/requests"_s, carl, patch);
         QCOMPARE(refused.error(), u"signature_required"_s);
         QVERIFY(refused.body.contains("choose another"));
+        QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), refused.error());
         QCOMPARE(broker.post(u"/api/v1/requests/read"_s, carl, '{' + plainTarget + '}').error(),
                  u"signature_required"_s);
         const QString id = idIn(broker.submit(setting(u"K"_s), sealedValues(u"K"_s, 30)));
@@ -256,6 +257,9 @@ private Q_SLOTS:
         }
         const QJsonObject preview = ask(u"requests/preview"_s, u"patch"_s, u"dev/db"_s);
         QVERIFY(preview[u"warning_texts"][0].toString().contains(u"no change of vault kv/dev/db"));
+        const QByteArray patch =
+            R"({"target_provider_type":"vault","target_secret_ref":"dev/db","key_values":{"K":""}})";
+        QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), u"not_in_lock"_s);
     }
 
     void aSecondLockFileCanOpenALockedPlace()

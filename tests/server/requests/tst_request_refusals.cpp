@@ -43,6 +43,12 @@ QStringList submitted(BrokerFixture &fixture, const QJsonObject &more)
             told(fixture.post(requests + u"/read"_s, u"developer"_s, bodyOf(more, {})))};
 }
 
+QString checked(BrokerFixture &fixture, const QJsonObject &more)
+{
+    return told(
+        fixture.post(requests + u"/check"_s, u"developer"_s, bodyOf(more, u"key_values"_s)));
+}
+
 QString simulated(BrokerFixture &fixture, const QJsonObject &more)
 {
     return told(fixture.post(u"/api/v1/policies/simulate"_s, u"admin"_s, bodyOf(more, {})));
@@ -61,6 +67,7 @@ class TestRequestRefusals : public QObject
 
 private Q_SLOTS:
     void inSomebodyElsesName();
+    void aCheckStoresNothing();
     void unfitPlaces();
     void rulesThatLeadNowhere();
     void linksWithoutAnAddress();
@@ -76,6 +83,7 @@ void TestRequestRefusals::inSomebodyElsesName()
     BrokerFixture fixture;
     const QString refused = u"403 identity_mismatch"_s;
     QCOMPARE(submitted(fixture, {{u"requester_id"_s, unknownId}}), twice(refused));
+    QCOMPARE(checked(fixture, {{u"requester_id"_s, unknownId}}), refused);
     const QString request = requests + u'/' + fixture.submitPatch();
     const QByteArray other = unknownId.toLatin1();
     const QByteArray rejection = R"({"reason":"no","approver_id":")" + other + "\"}";
@@ -87,11 +95,28 @@ void TestRequestRefusals::inSomebodyElsesName()
     QCOMPARE(fixture.count("access_requests WHERE status = 'pending'"), 1);
 }
 
+void TestRequestRefusals::aCheckStoresNothing()
+{
+    BrokerFixture fixture;
+    fixture.sql("UPDATE workflow_definitions SET min_approvers = 0");
+    QCOMPARE(checked(fixture, {}), u"204 "_s);
+    QCOMPARE(checked(fixture, {{u"due_at"_s, u"2020-01-01T00:00:00Z"_s}}), u"422 invalid_value"_s);
+    QCOMPARE(checked(fixture, {{u"corrects_id"_s, unknownId}}), u"422 invalid_value"_s);
+    QCOMPARE(checked(fixture, {{u"deletes_secret"_s, true}, {u"key_values"_s, QJsonObject()}}),
+             u"409 wrong_state"_s);
+    fixture.grant(fixture.addUser(u"pia"_s), u"developer"_s, R"({"secret_ref_prefix":"shop/"})");
+    QCOMPARE(told(fixture.post(requests + u"/check"_s, u"pia"_s, bodyOf({}, u"key_values"_s))),
+             u"403 missing_permission"_s);
+    for (const char *table : {"access_requests", "secrets", "secret_wraps", "sync_jobs"})
+        QCOMPARE(fixture.count(table), 0);
+}
+
 void TestRequestRefusals::unfitPlaces()
 {
     BrokerFixture fixture;
     const QJsonObject outside{{u"target_secret_ref"_s, u"../app"_s}};
     QCOMPARE(submitted(fixture, outside), twice(u"422 invalid_target"_s));
+    QCOMPARE(checked(fixture, outside), u"422 invalid_target"_s);
     QCOMPARE(told(fixture.post(requests + u"/read"_s, u"developer"_s,
                                bodyOf({{u"target_keys"_s, QJsonArray{u"K"_s, u"K"_s}}}, {}))),
              u"422 invalid_value"_s);
@@ -100,6 +125,7 @@ void TestRequestRefusals::unfitPlaces()
                 "VALUES ('eu', 'file', 'app/db'), ('us', 'file', 'app/db')" +
                 test::linkStores);
     QCOMPARE(submitted(fixture, {}), twice(u"422 cluster_ambiguous"_s));
+    QCOMPARE(checked(fixture, {}), u"422 cluster_ambiguous"_s);
     QCOMPARE(simulated(fixture, {}), u"422 cluster_ambiguous"_s);
 
     fixture.sql(
@@ -113,6 +139,7 @@ void TestRequestRefusals::unfitPlaces()
                                 {u"project_id"_s, unknownId},
                                 {u"environment"_s, u"dev"_s}};
     QCOMPARE(submitted(fixture, elsewhere), twice(u"422 environment_mismatch"_s));
+    QCOMPARE(checked(fixture, elsewhere), u"422 environment_mismatch"_s);
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
@@ -126,6 +153,7 @@ void TestRequestRefusals::rulesThatLeadNowhere()
     QCOMPARE(submitted(fixture, {}), twice(u"409 conflict"_s));
     fixture.sql("UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false");
     QCOMPARE(submitted(fixture, {}), twice(u"422 no_workflow"_s));
+    QCOMPARE(checked(fixture, {}), u"422 no_workflow"_s);
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 

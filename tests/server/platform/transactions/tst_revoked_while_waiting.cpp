@@ -44,6 +44,7 @@ const std::set<QByteArray> &excused()
         "POST /api/v1/auth/second-factor/disable",
         "POST /api/v1/auth/second-factor/security-keys",
         "POST /api/v1/policies/simulate",
+        "POST /api/v1/requests/check",
         "POST /api/v1/dry-run",
         // Has nothing to do in this test.
         "POST /api/v1/kms/rewrap",

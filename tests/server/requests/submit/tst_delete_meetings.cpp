@@ -19,14 +19,16 @@ QJsonObject changeOfOld(const QJsonObject &more = {})
     return DeletingBroker::patchOf(oldRef, {u"A"_s}, more);
 }
 
-/// The agent claims a change, finds no secret, and asks to create it. Returns the refusal.
-QString refusalToCreate(DeletingBroker &broker)
+/// The agent asks for a job. Returns why the request has failed, if the agent gets none.
+QString failureAtClaim(DeletingBroker &broker, const QString &id)
 {
-    const QJsonObject job = broker.agent.claim(u"patch"_s);
-    const Reply reply =
-        broker.agent.call(job, u"write"_s, {{u"version"_s, u"7"_s}, {u"exists"_s, false}});
-    broker.agent.fail(job, u"Deleted."_s, {{u"wrote_nothing"_s, true}});
-    return reply.status == 204 ? QString() : refusalIn(reply);
+    return broker.agent.claim().isEmpty() ? broker.request(id)[u"failure_reason"].toString()
+                                          : QString();
+}
+
+void createAgain(DeletingBroker &broker)
+{
+    broker.change(broker.agent, changeOfOld(), noSecret(), secretWith(8, {u"A"_s}));
 }
 
 QString knownStateOfA(DeletingBroker &broker)
@@ -106,7 +108,7 @@ private Q_SLOTS:
         broker.executedRestore(id);
         broker.executedDelete();
         broker.approve(waiting);
-        QVERIFY(refusalToCreate(broker).contains(u"has deleted the secret again"));
+        QVERIFY(failureAtClaim(broker, waiting).contains(u"has deleted the secret again"));
         QVERIFY(refusalIn(broker.undo(id)).contains(u"only that delete can be undone"));
     }
 
@@ -142,7 +144,7 @@ private Q_SLOTS:
         };
         const QString id = idIn(broker.trySubmit(deleteOf()));
         QVERIFY(!broker.request(id).contains(u"may_use_emergency"));
-        QVERIFY(hurry(id).status >= 400);
+        QVERIFY(refusalIn(hurry(id)).startsWith(u"not_eligible: A delete cannot"));
         QCOMPARE(broker.vote(id).status, 200);
         broker.runDelete();
         const QString restore = idIn(broker.undo(id));
@@ -171,13 +173,13 @@ private Q_SLOTS:
         DeletingBroker broker;
         const QString pending = idIn(broker.trySubmit(changeOfOld()));
         broker.approvedDelete();
-        broker.submitApproved(changeOfOld());
+        const QString approved = broker.submitApproved(changeOfOld());
         broker.runDelete();
-        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, approved).contains(u"The secret was deleted"));
         QVERIFY(!broker.warningsOf(pending).contains(u"ends_undo"_s));
         QVERIFY(!broker.warningsOf(pending).contains(u"newer_change"_s));
         broker.approve(pending);
-        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, pending).contains(u"The secret was deleted"));
     }
 
     void notEvenAChangeThatWasApprovedToCreateIt()
@@ -185,12 +187,96 @@ private Q_SLOTS:
         DeletingBroker broker;
         broker.agent.discover({});
         const QString tomorrow = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
-        broker.submitApproved(changeOfOld({{u"not_before"_s, tomorrow}}));
+        const QString id = broker.submitApproved(changeOfOld({{u"not_before"_s, tomorrow}}));
         broker.discoverSeven();
         broker.executedDelete();
         broker.sql(
             "UPDATE sync_jobs SET not_before = NULL, created_at = now() WHERE not_before > now()");
-        QVERIFY(refusalToCreate(broker).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, id).contains(u"The secret was deleted"));
+    }
+
+    void noEarlierRequestReachesTheNextSecret_data()
+    {
+        QTest::addColumn<bool>("isRestored");
+        QTest::newRow("created again") << false;
+        QTest::newRow("restored") << true;
+    }
+
+    void noEarlierRequestReachesTheNextSecret()
+    {
+        QFETCH(bool, isRestored);
+        DeletingBroker broker;
+        const QStringList earlier{idIn(broker.trySubmit(changeOfOld())),
+                                  idIn(broker.trySubmit(broker.readOf(oldRef, {u"A"_s}))),
+                                  idIn(broker.trySubmit(deleteOf()))};
+        const QString deletion = broker.executedDelete();
+        if (isRestored)
+            broker.executedRestore(deletion);
+        else
+            createAgain(broker);
+        for (const QString &id : earlier) {
+            QVERIFY(broker.warningsOf(id).contains(u"deleted_since"_s));
+            QVERIFY(!broker.warningsOf(id).contains(u"newer_change"_s));
+            QCOMPARE(broker.vote(id, {{u"deletes_secret"_s, id == earlier.last()}}).status, 200);
+        }
+        const QString later = broker.submitApproved(changeOfOld());
+        QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"request_id"], later);
+        for (const QString &id : earlier) {
+            QCOMPARE(broker.statusOf(id), u"failed"_s);
+            QVERIFY(!broker.request(id).contains(u"outcome"));
+        }
+        QCOMPARE(broker.page()[u"state"], u"present"_s);
+    }
+
+    void aDeleteThatComesToLightLaterStopsTheWrite()
+    {
+        DeletingBroker broker;
+        broker.executedDelete();
+        createAgain(broker);
+        const QString id = broker.submitApproved(changeOfOld());
+        const QJsonObject job = broker.agent.claim(u"patch"_s);
+        const QJsonObject record{{u"version"_s, u"8"_s}, {u"exists"_s, true}};
+        QCOMPARE(broker.agent.call(job, u"write"_s, record).status, 204);
+        // As after a merge with the store that has the delete.
+        broker.sql("SET session_replication_role = replica; UPDATE access_requests SET finished_at "
+                   "= now() WHERE deletes_secret");
+        QCOMPARE(broker.agent.call(job, u"write"_s, record).error(), u"wrong_state"_s);
+        QCOMPARE(broker.page()[u"state"], u"present"_s);
+        QCOMPARE(broker.agent.call(job, u"release"_s, {}).status, 204);
+        QVERIFY(failureAtClaim(broker, id).contains(u"The secret was deleted"));
+        QCOMPARE(broker.request(id)[u"outcome"], u"unknown"_s);
+    }
+
+    void nobodyIsSentToARestoreThatCannotWork()
+    {
+        DeletingBroker broker;
+        const QString change =
+            broker.change(broker.agent, changeOfOld(), secretWith(6, {u"A"_s}), versionSeven());
+        const QString deletion = broker.executedDelete();
+        createAgain(broker);
+        for (const QString &id : {change, deletion}) {
+            QVERIFY(refusalIn(broker.undo(id)).contains(u"a restore never replaces"));
+            QCOMPARE(broker.request(id, developer)[u"may_undo"], false);
+        }
+    }
+
+    void aKeyThatTheNextSecretLacksIsNotCurrent_data()
+    {
+        QTest::addColumn<QJsonObject>("after");
+        QTest::addColumn<QString>("state");
+        QTest::newRow("keys told") << secretWith(8, {u"B"_s}) << u"replaced"_s;
+        QTest::newRow("no keys told") << QJsonObject{{u"exists"_s, true}, {u"version"_s, u"8"_s}}
+                                      << u"unclear not compared"_s;
+    }
+
+    void aKeyThatTheNextSecretLacksIsNotCurrent()
+    {
+        QFETCH(QJsonObject, after);
+        DeletingBroker broker;
+        broker.change(broker.agent, changeOfOld(), secretWith(6, {u"A"_s}), versionSeven());
+        broker.executedDelete();
+        broker.change(broker.agent, broker.patchOf(oldRef, {u"B"_s}), noSecret(), after);
+        QTEST(knownStateOfA(broker), "state");
     }
 
     void aLaterChangeWarnsThatItEndsTheUndo()
@@ -250,7 +336,7 @@ private Q_SLOTS:
         const QJsonObject deletion = broker.begin();
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
-        QCOMPARE(broker.agent.claim(u"read"_s)[u"payload"][u"request_id"], read);
+        QVERIFY(failureAtClaim(broker, read).contains(u"The secret was deleted"));
         QCOMPARE(broker.request(access)[u"access_is_running"], true);
     }
 

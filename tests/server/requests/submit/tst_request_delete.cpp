@@ -103,6 +103,8 @@ private Q_SLOTS:
         PlayedAgent older(broker, test::servedVault(u"us"_s, u"kv"_s));
         older.discover({{oldRef, 1}});
         QVERIFY(isRefused(deleteOf(oldRef, {{u"cluster_name"_s, u"us"_s}}), u"upgrade"_s));
+        broker.sql("UPDATE store_agents SET is_current = false WHERE reported_name = 'us'");
+        QVERIFY(isRefused(deleteOf(oldRef, {{u"cluster_name"_s, u"us"_s}}), u"No agent serves"_s));
         QCOMPARE(broker.count("access_requests"), 0);
     }
 
@@ -242,6 +244,57 @@ private Q_SLOTS:
         QVERIFY(refusalIn(broker.undo(id)).contains(u"already undone"));
     }
 
+    void whoeverMayRequestADeleteFindsTheWayBack()
+    {
+        DeletingBroker broker;
+        const QString pia = u"pia"_s;
+        const auto undoBy = [&](const QString &who, const QString &id) {
+            return broker.send("POST", u"/requests/%1/undo"_s.arg(id),
+                               {{u"justification"_s, u"mine"_s}}, who);
+        };
+        const auto pageFor = [&](const QString &who) {
+            return broker
+                .read(u"/secrets/%1/details"_s.arg(broker.secretId(oldRef)), who)[u"keys_text"]
+                .toString();
+        };
+        const QString change = broker.change(broker.agent, broker.patchOf(oldRef, {u"A"_s}),
+                                             test::secretWith(6, {u"A"_s}), versionSeven());
+        const QString pending = idIn(broker.trySubmit(deleteOf()));
+        const QString id = broker.executedDelete();
+        // Pia's project has got the secret only after the delete.
+        const QString project = broker.watchShop({{u"outside_changes"_s, true}});
+        broker.grant(broker.addUser(pia), developer,
+                     R"({"project_id":")" + project.toUtf8() + "\"}");
+        broker.grant(broker.addUser(u"far"_s), developer, R"({"secret_ref_prefix":"crm/"})");
+        broker.create(u"/roles"_s, {{u"name"_s, u"blind"_s},
+                                    {u"permissions"_s, QJsonArray{u"secret.request"_s}}});
+        broker.addUser(u"blind"_s, {u"blind"_s});
+        broker.grant(broker.addUser(u"onlooker"_s), developer, R"({"secret_ref_prefix":"crm/"})");
+        broker.create(u"/roles"_s,
+                      {{u"name"_s, u"lister"_s}, {u"permissions"_s, QJsonArray{u"secret.list"_s}}});
+        broker.grant(broker.idOf(u"onlooker"_s), u"lister"_s, "{}");
+
+        QVERIFY(pageFor(pia).contains(u"developer@example.org"));
+        QVERIFY(pageFor(pia).endsWith(u"sbctl request undo "_s + id));
+        const QString bare = pageFor(u"onlooker"_s);
+        QVERIFY(bare.contains(u"A request deleted it on") && !bare.contains(id) &&
+                !bare.contains(u'@'));
+        for (const QString &who : {u"far"_s, u"blind"_s, u"onlooker"_s})
+            QCOMPARE(undoBy(who, id).status, 404);
+        for (const QString &other : {change, pending})
+            QCOMPARE(undoBy(pia, other).status, 404);
+
+        const Reply restore = undoBy(pia, id);
+        QCOMPARE(restore.object()[u"status"], u"pending"_s);
+        QVERIFY(!restore.body.contains("retired"));
+        for (const QString &part : {u""_s, u"/timeline"_s, u"/comments"_s})
+            QCOMPARE(broker.get(u"/api/v1/requests/"_s + id + part, pia).status, 404);
+        broker.approve(idIn(restore));
+        broker.runRestore();
+        QCOMPARE(pageFor(pia), u"2 keys."_s);
+        QCOMPARE(undoBy(u"far"_s, id).status, 404);
+    }
+
     void aStoreOfFilesRestoresToo()
     {
         DeletingBroker broker;
@@ -296,7 +349,7 @@ private Q_SLOTS:
     {
         DeletingBroker broker;
         const QString failed = broker.approvedDelete();
-        QVERIFY(refusalIn(broker.undo(failed)).contains(u"has deleted nothing"));
+        QVERIFY(refusalIn(broker.undo(failed)).contains(u"No agent has reported a result"));
         broker.agent.fail(broker.begin(), u"Vault denies it."_s, {{u"wrote_nothing"_s, true}});
         QVERIFY(refusalIn(broker.undo(failed)).contains(u"has deleted nothing"));
 
