@@ -129,6 +129,8 @@ QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColu
         if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
             if (width)
                 cells[members.indexOf("secret"_L1)] = row.shownName();
+            if (width && (row.deletesSecret || row.restoresSecret))
+                cells[members.indexOf("type"_L1)] = row.deletesSecret ? u"delete"_s : u"restore"_s;
         }
         QStringList &line = lines.emplace_back();
         for (const TableColumn &column : columns)

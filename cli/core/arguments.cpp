@@ -73,6 +73,8 @@ QString guessedCommand(const QStringList &plain)
          {u"request read"_s, u"secret read"_s, u"secret get"_s, u"secrets get"_s, u"get"_s}},
         {u"delete NAME"_s, {u"secret delete"_s, u"secrets delete"_s, u"request delete"_s, u"rm"_s}},
         {u"copy FROM TO [KEY...]"_s, {u"secret copy"_s, u"secrets copy"_s, u"cp"_s}},
+        {u"request undo REQUEST"_s,
+         {u"undo"_s, u"undelete"_s, u"restore"_s, u"secret undelete"_s, u"secret restore"_s}},
         {u"secrets [TEXT]"_s,
          {u"secret list"_s, u"secrets list"_s, u"secret search"_s, u"secret find"_s, u"list"_s,
           u"ls"_s, u"search"_s, u"find"_s}},

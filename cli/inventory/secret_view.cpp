@@ -229,6 +229,8 @@ int showSecret(Session &session, const QString &id)
         print(u"\nHistory"_s);
         (void)showHistory(session, history.value);
     }
+    if (!terminalWidth() && secret.state == api::SecretState::Missing)
+        printNote(harmless(api::withLocalTimes(secret.keysText)));
     if (!secret.historyNote.isEmpty())
         printNote(harmless(secret.historyNote));
     if (!history.nextCursor.isEmpty())

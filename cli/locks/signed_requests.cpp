@@ -95,10 +95,12 @@ void confirmOrder(const Invocation &given, const QStringList &lines, const QStri
 
 /// Returns nullopt if the change was made without an order.
 std::optional<lock::Order> confirmUndone(Session &session, const Invocation &given,
-                                         const QUuid &undoneId, const RequestDraft &draft)
+                                         const QUuid &undoneId, const RequestDraft &draft,
+                                         bool isRestore)
 {
     const auto kept = keptOrderOf(undoneId);
-    if (!kept && !draft.isSigned() && ownLocks().empty())
+    // No delete has an order, and the requester of its restore may not be allowed to see it.
+    if (!kept && !draft.isSigned() && (isRestore || ownLocks().empty()))
         return std::nullopt;
     const AccessRequest undone =
         kept ? lock::requestOf(kept->order) : session.orStop(fetchRequest(session, undoneId));
@@ -175,24 +177,25 @@ ApiResult<AccessRequest> sendRequest(Session &session, const RequestDraft &draft
                             : session.tryCall(requests.submitRead, draft, wish.keys, key));
 }
 
-AccessRequest sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
-                       const api::UndoPreview &accepted, RequestDraft draft)
+ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
+                                  const api::UndoPreview &accepted, RequestDraft draft)
 {
-    const auto undone = confirmUndone(session, given, undoneId, draft);
+    const auto undone = confirmUndone(session, given, undoneId, draft,
+                                      accepted.warnings.contains("restores_secret"_L1));
     if (!undone) {
         refuseOrderOption(given);
         const client::UndoDraft undo{.justification = draft.justification,
                                      .notBefore = draft.notBefore,
                                      .correctsId = draft.correctsId,
                                      .overwriteNewer = accepted.overwriteNewer};
-        return session.orStop(withoutOrder(session.tryCall(session.requests().undo, undoneId, undo,
-                                                           client::makeIdempotencyKey())));
+        return withoutOrder(
+            session.tryCall(session.requests().undo, undoneId, undo, client::makeIdempotencyKey()));
     }
     const auto locked = orRefuse(lock::findLockAt(ownLocks(), undone->secret));
     if (!locked)
         stop(u"None of your lock files has the secret of this order."_s, exit_codes::refused);
     draft.undoesId = undoneId;
-    return session.orStop(sendOrder(session, *locked, draft, {.undo = lock::idOf(*undone)}));
+    return sendOrder(session, *locked, draft, {.undo = lock::idOf(*undone)});
 }
 
 QString signVote(Session &session, const Invocation &given, const AccessRequest &request,

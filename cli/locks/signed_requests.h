@@ -30,9 +30,9 @@ void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft
                                                                 const lock::OrderWish &wish,
                                                                 const lock::Secrets &meant);
 /// The same for an undo. `draft` has the justification, the time and the corrected request.
-[[nodiscard]] api::AccessRequest sendUndo(Session &session, const Invocation &given,
-                                          const QUuid &undoneId, const api::UndoPreview &accepted,
-                                          client::RequestDraft draft);
+[[nodiscard]] client::ApiResult<api::AccessRequest>
+sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
+         const api::UndoPreview &accepted, client::RequestDraft draft);
 
 /// Shows the order of the request, asks, and returns the signature of what it has shown. Returns
 /// nothing for a secret that is not locked.

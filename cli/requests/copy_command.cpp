@@ -1,6 +1,7 @@
 // `sbctl copy`: an ordinary read, whose values stay in memory, and then an ordinary change. A value
 // opens only once, so all that could refuse the change is checked before the reveal.
 #include "cli/core/command_groups.h"
+#include "cli/core/near_secrets.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
@@ -15,13 +16,14 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
-#include "shared/client/inventory_api.h"
 #include "shared/codec/json_reader.h"
+#include "shared/codec/value_hints.h"
 #include "shared/contract/limits.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace sb::cli {
 
@@ -33,6 +35,10 @@ const QString copyAs = u"--as"_s;
 const QString copyAnyway = u"--anyway"_s;
 const QString copyReason = u"--reason"_s;
 const QString copyRequest = u"--request"_s;
+const QStringList onlyValueKey{api::valueKey.toString()};
+
+/// What an application finds under a name: all of the secret, or one of its keys.
+enum class CopyForm { Whole, Key, Unknown };
 
 struct CopySide
 {
@@ -41,6 +47,30 @@ struct CopySide
     api::RequestPreview preview = {};
 
     [[nodiscard]] bool isHidden() const { return preview.secretName.isEmpty(); }
+
+    [[nodiscard]] const QString &type() const { return target.draft.targetProviderType; }
+
+    [[nodiscard]] bool isInAws() const { return type() == api::typeWithWholeValues; }
+
+    [[nodiscard]] bool isOneValue() const
+    {
+        return preview.secretForm == "text"_L1 || preview.secretForm == "binary"_L1;
+    }
+
+    [[nodiscard]] bool isNew() const
+    {
+        return preview.secretForm.isEmpty() && target.state == api::SecretState::Missing;
+    }
+
+    /// Returns what `keys` stand for in a request that names `named`.
+    [[nodiscard]] CopyForm formOf(const QStringList &keys, const QStringList &named) const
+    {
+        if (keys != onlyValueKey || !(isInAws() || api::factsOf(type()).hasValueKey))
+            return CopyForm::Key;
+        if (isOneValue() || api::isOfWholeSecret(type(), target.draft.targetProviderConfig, named))
+            return CopyForm::Whole;
+        return preview.secretForm.isEmpty() && !isNew() ? CopyForm::Unknown : CopyForm::Key;
+    }
 };
 
 struct Copy
@@ -51,10 +81,33 @@ struct Copy
     QStringList keys = {};
     /// The name that the only key gets. Empty: each key keeps its name.
     QString newName = {};
+    /// The keys that the read names. An earlier read can differ from `keys`.
+    QStringList keysOfRead = {};
+    /// The keys of the source that are copied. Before the read, they may not be known.
+    QStringList foundKeys = {};
+    /// The warning about the form that the person has seen.
+    QString toldForm = {};
 
     [[nodiscard]] QStringList renamed(const QStringList &names) const
     {
         return newName.isEmpty() ? names : QStringList{newName};
+    }
+
+    [[nodiscard]] QStringList newKeys() const { return renamed(foundKeys); }
+
+    [[nodiscard]] CopyForm sourceForm() const { return source.formOf(foundKeys, keysOfRead); }
+
+    [[nodiscard]] CopyForm destinationForm() const
+    {
+        return destination.formOf(newKeys(), newKeys());
+    }
+
+    /// Returns the draft of the change with its whole reason.
+    [[nodiscard]] client::RequestDraft withOrigin(client::RequestDraft draft) const
+    {
+        draft.justification =
+            u"%1 (copy from %2)"_s.arg(draft.justification, source.target.name).trimmed();
+        return draft;
     }
 };
 
@@ -96,15 +149,72 @@ void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduc
                 copyAnyway)));
 }
 
-void checkWholeValue(const Copy &copy, const QStringList &newKeys)
+void checkWholeValue(const Copy &copy)
 {
-    const client::RequestDraft &draft = copy.destination.target.draft;
-    if (api::isWholeValue(draft.targetProviderConfig) &&
-        (draft.targetProviderType != api::typeWithWholeValues ||
-         newKeys != QStringList{u"value"_s}))
+    if (api::isWholeValue(copy.destination.target.draft.targetProviderConfig) &&
+        (!copy.destination.isInAws() ||
+         (!copy.foundKeys.isEmpty() && copy.newKeys() != onlyValueKey)))
         stop(
             u"--whole-value needs a destination in %1, and only the key “value”. Name one key, and "
             "add --as value."_s.arg(api::typeWithWholeValues));
+}
+
+/// Returns a warning if one value may become a key, or the other way round. Ends the command if
+/// the change would fail, or if an option can keep the form.
+QString checkedForm(const Copy &copy)
+{
+    const CopySide &destination = copy.destination;
+    const QString from = core::quoted(copy.source.target.name);
+    const QString to = core::quoted(destination.target.name);
+    if (copy.foundKeys.isEmpty())
+        return {};
+    if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
+        stop(harmless(
+            u"%1 is one value, and takes no keys. To replace that value, name one key, and add --as value."_s
+                .arg(to)));
+    // With these options, the person has chosen the form.
+    if (!copy.newName.isEmpty() || api::isWholeValue(destination.target.draft.targetProviderConfig))
+        return {};
+    const CopyForm before = copy.sourceForm();
+    const CopyForm after = copy.destinationForm();
+    if (before == CopyForm::Unknown || after == CopyForm::Unknown)
+        return u"sbctl cannot see whether %1 is one value or has keys, so “value” may arrive in another form."_s
+            .arg(before == CopyForm::Unknown ? from : to);
+    if (before == CopyForm::Whole && after == before && !destination.isNew() &&
+        !destination.isOneValue())
+        return u"The key “value” is the whole secret, so %1 loses any keys that it has."_s.arg(to);
+    if (before == after)
+        return {};
+    if (after == CopyForm::Whole)
+        return u"The key “value” of %1 becomes the whole secret %2."_s.arg(from, to);
+    // sbctl does not add the option itself, because somebody may have given the secret keys since
+    // an agent last looked.
+    if (destination.isInAws())
+        stop(harmless(
+            u"%1 is one value, and would become the key “value” of a JSON object. To make it the whole secret %2, add --whole-value. To make it a key, add --key value --as KEY."_s
+                .arg(from, to)));
+    return u"%1 is one value, and becomes the key “value” of %2."_s.arg(from, to);
+}
+
+void confirmForm(Session &session, const Invocation &given, Copy &copy)
+{
+    const QString warning = checkedForm(copy);
+    if (std::exchange(copy.toldForm, warning) != warning && !warning.isEmpty())
+        confirmWarnings(session, given, QStringList{u"Warning: "_s + harmless(warning)});
+}
+
+/// Ends the command if the server would refuse the change, whatever its values are.
+void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
+{
+    // Every store takes this key, so it stands in for those that are not known yet.
+    const QStringList keys = copy.foundKeys.isEmpty() ? onlyValueKey : copy.newKeys();
+    RequestTarget &target = copy.destination.target;
+    for (;;) {
+        auto answer =
+            session.tryCall(session.requests().checkPatch, copy.withOrigin(target.draft), keys);
+        if (answer || !asksForOtherReason(session, given, answer.error(), target.draft))
+            return session.orStop(std::move(answer));
+    }
 }
 
 /// Ends the command if the copy cannot work, before anybody is asked for an approval.
@@ -121,25 +231,23 @@ Copy checkedCopy(Session &session, const Invocation &given)
     const RequestTarget &destination = copy.destination.target;
     copy.keys = withKeyArguments(session, given, source).options.value(u"--key"_s);
     copy.keys.removeDuplicates();
-    if (source.state == api::SecretState::Missing)
-        stop(harmless(u"There is no secret %1."_s.arg(core::quoted(source.name))),
-             exit_codes::notFound);
+    copy.keysOfRead = copy.foundKeys = copy.keys;
     if (given.has(copyAs) && (copy.keys.size() != 1 || copy.newName.isEmpty()))
         stop(copyAs + u" needs exactly one key, and its new name."_s);
     if (source.name == destination.name && copy.renamed(copy.keys) == copy.keys)
         stop(u"Source and destination are the same secret. To copy a key inside it, add %1."_s.arg(
             copyAs));
     checkTypedKeys(session, given, destination, copy.renamed({}));
-    checkWholeValue(copy, copy.renamed(copy.keys));
-    if (destination.draft.dueAt)
-        session.requireFeature(u"/due_at"_s);
+    // Where a secret can be one value, its form is worth a short wait for an agent.
+    for (const CopySide *side : {&copy.source, &copy.destination}) {
+        if (side->formOf(onlyValueKey, {}) == CopyForm::Unknown)
+            (void)previewWithKeys(session, side->target, {});
+    }
     previewSide(session, copy.source, api::RequestType::Read, copy.keys);
-    previewSide(session, copy.destination, api::RequestType::Patch,
-                copy.renamed(copy.keys.isEmpty() ? copy.source.preview.secretKeys : copy.keys));
-    if (const auto id = copy.destination.preview.secretId;
-        id && !session.call(client::InventoryApi(session.api()).details, *id).mayRequest)
-        stop(harmless(u"You may not request a change of %1."_s.arg(core::quoted(destination.name))),
-             exit_codes::forbidden);
+    if (copy.keys.isEmpty())
+        copy.foundKeys = copy.source.preview.secretKeys;
+    checkWholeValue(copy);
+    previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
     checkDirection(given, copy, copy.source.preview.isProduction);
     copy.destination.target.typed =
         confirmPlain({lock::typedLocationOf(destination.draft)}, destination.typed);
@@ -153,11 +261,18 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
     Invocation withReason = given;
     withReason.options.insert(copyReason, QStringList{given.value(copyReason)});
     RequestTargets sources{copy.source.target};
-    if (!given.has(copyRequest))
+    if (!given.has(copyRequest)) {
+        if (const QString &name = sources.front().name; copy.source.isNew())
+            confirmWarnings(
+                session, given,
+                QStringList{
+                    harmless(u"Warning: There was no secret %1 when an agent last looked.%2"_s.arg(
+                        core::quoted(name), nearSecretsText(session, name)))});
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
+        confirmForm(session, given, copy);
+    }
     RequestTargets destinations{copy.destination.target};
-    confirmTargets(session, given, destinations, api::RequestType::Patch,
-                   copy.renamed(copy.keys.isEmpty() ? copy.source.preview.secretKeys : copy.keys));
+    confirmTargets(session, given, destinations, api::RequestType::Patch, copy.newKeys());
     copy.destination.target = destinations.front();
     const QString reason = destinations.front().draft.justification.trimmed();
     // The server would take the name that sbctl appends for a reason.
@@ -166,7 +281,8 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
     };
     if (reason.isEmpty() && (needsReason(copy.source) || needsReason(copy.destination)))
         stop(u"Give the reason with --reason. The approvers read it."_s);
-    return reason;
+    checkCopiedChange(session, given, copy);
+    return copy.destination.target.draft.justification.trimmed();
 }
 
 void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
@@ -182,6 +298,14 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
             core::enumeration(request.targetKeys))));
 }
 
+/// Once the read is approved, a person can replace even a refused --reason.
+Invocation askingAgainForReason(Invocation given)
+{
+    if (!given.has(withoutQuestionOption().name))
+        given.options.remove(copyReason);
+    return given;
+}
+
 /// The approval of the read may have taken hours, so the destination is checked again.
 void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
                        const AwaitedRead &read)
@@ -189,6 +313,9 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     const api::AccessRequest &request = read.current();
     if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
         stop(harmless(api::warningLines(request).at(at)) + u" Copy the values after that change."_s,
+             exit_codes::conflict);
+    if (const qsizetype at = request.warnings.indexOf("changed_after_read"_L1); at >= 0)
+        stop(harmless(api::warningLines(request).at(at)) + u" Copy them with a new read."_s,
              exit_codes::conflict);
     // The agent leaves out keys whose names no request can have.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
@@ -198,45 +325,77 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         keys.append(wrap.keyName);
     if (keys.isEmpty())
         stop(u"The agent found no keys in the secret."_s, exit_codes::notFound);
-    previewSide(session, copy.destination, api::RequestType::Patch, copy.renamed(keys));
+    copy.foundKeys = keys;
+    copy.keysOfRead = request.targetKeys;
+    // The read has shown that the source exists, and its form.
+    copy.source.target.state = api::SecretState::Present;
+    previewSide(session, copy.source, api::RequestType::Read, {});
+    checkWholeValue(copy);
+    previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
     checkDirection(given, copy, request.isProduction());
     if (const auto time = copy.destination.target.draft.notBefore;
         time && *time <= core::SystemClock().now())
         stop(u"The time of --not-before has passed."_s, exit_codes::conflict);
+    confirmForm(session, given, copy);
+    checkCopiedChange(session, askingAgainForReason(given), copy);
 }
 
-/// A reveal gives text. Only a key that the destination already has can keep another type.
-void warnOfType(const CopySide &destination, const client::PatchValue &value)
+bool looksLikeOtherType(const core::SecretBytes &value)
 {
-    const client::RequestDraft &draft = destination.target.draft;
-    if (destination.preview.secretKeys.contains(value.keyName) ||
-        api::isOfWholeSecret(draft.targetProviderType, draft.targetProviderConfig,
-                             QStringList{value.keyName}))
-        return;
-    const auto json = codec::JsonDocument::parse(viewOf(value.value));
-    if (json && !json->root().isString() && !json->root().isNull())
-        printError(harmless(
-            u"Warning: The value of %1 looks like a number, boolean, list or object. A new key is written as text."_s
-                .arg(core::quoted(value.keyName))));
+    // Stores take lists and objects that are beyond the limits of the parser.
+    const std::string_view text = value.view();
+    if ((text.starts_with('[') && text.ends_with(']')) ||
+        (text.starts_with('{') && text.ends_with('}')))
+        return true;
+    const auto json = codec::JsonDocument::parse(viewOf(value));
+    return json && !json->root().isString();
 }
 
-int revealAndSubmit(Session &session, Invocation given, const Copy &copy, AwaitedRead &read)
+/// A reveal gives only bytes, so sbctl cannot tell the number 1 from the text "1". Returns an empty
+/// text if the value keeps its type.
+QString typeWarning(const Copy &copy, const client::PatchValue &value)
+{
+    const CopySide &destination = copy.destination;
+    const QString key = core::quoted(value.keyName);
+    if (destination.isInAws() && copy.newKeys() == onlyValueKey) {
+        const bool isBinary = destination.preview.secretForm == "binary"_L1 ||
+                              !codec::isPlainText(value.value.view());
+        if (isBinary != (copy.source.preview.secretForm == "binary"_L1))
+            return u"The value of %1 arrives as %2, unlike in the source."_s.arg(
+                key, isBinary ? u"SecretBinary"_s : u"SecretString"_s);
+    }
+    if (copy.destinationForm() == CopyForm::Whole || !looksLikeOtherType(value.value))
+        return {};
+    const bool wasText =
+        copy.source.type() == "kubernetes"_L1 || copy.sourceForm() == CopyForm::Whole;
+    const bool becomesText = destination.type() == "kubernetes"_L1 || destination.isNew() ||
+                             (!destination.preview.secretForm.isEmpty() &&
+                              !destination.preview.secretKeys.contains(value.keyName));
+    if (wasText && becomesText)
+        return {};
+    return u"The value of %1 looks like a number, boolean, null, list or object. %2"_s.arg(
+        key,
+        becomesText
+            ? u"It is written as text."_s
+            : u"It gets that type if the destination's key has it now, and is text otherwise."_s);
+}
+
+int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy, AwaitedRead &read)
 {
     std::vector<client::PatchValue> values;
+    QStringList warnings;
     for (const api::WrapInfo &wrap : read.wraps()) {
         values.push_back({.keyName = copy.renamed(QStringList{wrap.keyName}).first(),
                           .value = read.reveal(wrap)});
-        warnOfType(copy.destination, values.back());
+        if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
+            warnings.append(u"Warning: "_s + harmless(warning));
     }
-    // After a refused reason, submitEach() then asks a person for another one.
-    if (!given.has(withoutQuestionOption().name))
-        given.options.remove(copyReason);
-    const QString origin = u"(copy from %1)"_s.arg(copy.source.target.name);
+    confirmWarnings(session, given, warnings);
     const RequestTarget &target = copy.destination.target;
-    return submitEach(session, given, {target}, [&](client::RequestDraft draft) {
-        draft.justification = QString(draft.justification + u' ' + origin).trimmed();
-        return sendRequest(session, draft, {.values = &values}, target.typed);
-    });
+    return submitEach(
+        session, askingAgainForReason(given), {target}, [&](const client::RequestDraft &draft) {
+            return sendRequest(session, copy.withOrigin(draft), {.values = &values}, target.typed);
+        });
 }
 
 int copyValues(Session &session, const Invocation &given)
@@ -296,7 +455,7 @@ std::vector<Command> copyCommands()
          .repeatsLast = true,
          .options = std::move(options),
          .help =
-             u"Copy values from one secret to another\n\nsbctl requests a read of the source and waits for its approval. Then it reveals the values into memory, and requests a change of the destination. It prints and stores no value. Still, a copy counts as a reveal. Other keys of the destination stay. Locked secrets cannot be copied."_s,
+             u"Copy values from one secret to another\n\nsbctl requests a read of the source and waits for its approval. Then it reveals the values into memory, and requests a change of the destination. It prints and stores no value. Still, a copy counts as a reveal. Other keys of the destination stay. sbctl names each key whose value may arrive in another form or type. Locked secrets cannot be copied."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,
                       u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s},
          .run = copyValues}};

@@ -12,6 +12,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
+#include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
 
 namespace sb::cli {
@@ -36,10 +37,6 @@ int requestDelete(Session &session, const Invocation &given)
     RequestTarget target =
         namedTargets(session, given, QStringList{given.argument(u"name"_s)}).front();
     const QString name = harmless(core::quoted(target.name));
-    if (target.state == api::SecretState::Missing)
-        stop(u"There is no secret %1."_s.arg(name) +
-                 harmless(nearSecretsText(session, target.name)),
-             exit_codes::notFound);
     if (lockOf(target.draft))
         stop(u"%1 is locked, and agents delete no locked secret. Delete it in the store."_s.arg(
                  name),
@@ -47,9 +44,17 @@ int requestDelete(Session &session, const Invocation &given)
     api::RequestDraft draft = previewDraftOf(target.draft, api::RequestType::Patch, {});
     draft.deletesSecret = true;
     const api::RequestPreview preview = session.call(session.requests().preview, draft);
+    const bool isMissing = target.state == api::SecretState::Missing;
+    const QString others = isMissing ? harmless(nearSecretsText(session, target.name)) : QString();
+    // A name that only the last discovery lacks may have a secret by now.
+    if (isMissing && preview.secretId &&
+        session.call(client::InventoryApi(session.api()).details, *preview.secretId).state ==
+            api::SecretState::Missing)
+        stop(u"There is no secret %1."_s.arg(name) + others, exit_codes::notFound);
     stopAtRefusedPath(preview);
     if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
-        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))), exit_codes::conflict);
+        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + others,
+             exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
     const bool asks = asksAboutDelete(given);
     QStringList lines = secretWarnings(preview);

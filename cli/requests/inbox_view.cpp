@@ -71,8 +71,9 @@ void sayRequestRows(const api::AccessRequest &request, const QStringList &tagLis
     const int room = width - cellsOf(indent);
     QString what = requestTitle(request);
     if (request.summary)
-        what = harmless(u"%1: %2 of %3"_s.arg(shortenedId(core::toText(request.id)),
-                                              request.summary->action, request.summary->place));
+        what = harmless((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 of %3"_s)
+                            .arg(shortenedId(core::toText(request.id)), request.summary->action,
+                                 request.summary->place));
     const QString who = harmless(core::personText(request.requesterName, request.requesterEmail)) +
                         u", "_s + relativeTime(request.createdAt, core::SystemClock().now());
     QStringList details;

@@ -50,8 +50,11 @@ Result<void> PatchValues::checkKey(const QString &key) const
 {
     if (key.isEmpty())
         return failure(ErrorCode::InvalidValue, u"A key needs a name."_s);
+    // What follows a `=` may be a value.
     if (has(key))
-        return failure(ErrorCode::InvalidValue, u"The key “%1” is given twice."_s.arg(key));
+        return failure(ErrorCode::InvalidValue,
+                       u"The key “%1%2” is given twice."_s.arg(
+                           key.section(u'=', 0, 0), key.contains(u'=') ? u"=…"_s : QString()));
     return {};
 }
 

@@ -20,10 +20,15 @@ namespace {
 
 /// While a pipe or a file takes the output, a script may be running. So sbctl then asks only for a
 /// reason without which the request would fail.
+bool canAskForReason(const Invocation &given, bool isRequired)
+{
+    return !given.has(u"--reason"_s) &&
+           (canAsk() || (isRequired && canAskAside() && !given.has(withoutQuestionOption().name)));
+}
+
 bool asksForReason(const Invocation &given, const RequestTarget &target, bool isRequired = true)
 {
-    return target.state && !given.has(u"--reason"_s) &&
-           (canAsk() || (isRequired && canAskAside() && !given.has(withoutQuestionOption().name)));
+    return target.state && canAskForReason(given, isRequired);
 }
 
 QString typedReason(const QString &hint)
@@ -37,16 +42,20 @@ QString typedReason(const QString &hint)
 }
 
 /// Returns the warnings of a change about its secret. Tells if the secret may be a new one.
-QStringList changeWarnings(const RequestTarget &target, const api::RequestPreview &preview)
+QStringList changeWarnings(const RequestTarget &target, const api::RequestPreview &preview,
+                           bool removesKeys)
 {
     QStringList warnings = secretWarnings(preview);
     if (target.state && *target.state == api::SecretState::Present)
         return warnings;
     if (preview.warnings.contains("unseen_secret"_L1) ||
         (target.state && *target.state == api::SecretState::Missing))
-        warnings.append(
-            harmless(u"Warning: This change creates the secret “%1”."_s.arg(target.name)));
-    else if (target.state || (canAsk() && !preview.secretName.isEmpty() && !preview.secretId))
+        warnings.append(harmless(
+            (removesKeys ? u"Warning: Removing a key fails unless the secret “%1” exists."_s
+                         : u"Warning: This change creates the secret “%1”."_s)
+                .arg(target.name)));
+    else if (!removesKeys &&
+             (target.state || (canAsk() && !preview.secretName.isEmpty() && !preview.secretId)))
         printError(
             harmless(u"If “%1” does not exist yet, this change creates it."_s.arg(target.name)));
     return warnings;
@@ -122,7 +131,8 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         // Also with --yes, because the reason and the values are still asked for.
         if (isForPerson)
             stopAtRefusedPath(preview);
-        QStringList warnings = isPatch ? changeWarnings(target, preview) : secretWarnings(preview);
+        QStringList warnings = isPatch ? changeWarnings(target, preview, given.has(u"--remove"_s))
+                                       : secretWarnings(preview);
         if (asks) {
             checkHasLock(preview, target.draft);
             warnings += keyDoubts(preview.keyChanges);
@@ -138,6 +148,12 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);
+}
+
+void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)
+{
+    showWarnings(lines,
+                 canAsk() && !isForPrograms(session) && !given.has(withoutQuestionOption().name));
 }
 
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
@@ -157,6 +173,16 @@ bool isAboutReason(const client::ApiError &error)
     });
 }
 
+bool asksForOtherReason(Session &session, const Invocation &given, const client::ApiError &refusal,
+                        client::RequestDraft &draft)
+{
+    if (!isAboutReason(refusal) || !canAskForReason(given, true))
+        return false;
+    (void)session.complain(refusal);
+    draft.justification = typedReason({});
+    return true;
+}
+
 int submitEach(Session &session, const Invocation &given, RequestTargets targets,
                const SendDraft &send)
 {
@@ -169,11 +195,8 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     RequestTarget &only = targets.front();
     auto made = sendTarget(send, only);
     // Otherwise all values would have to be typed again.
-    while (!made && isAboutReason(made.error()) && asksForReason(given, only)) {
-        (void)session.complain(made.error());
-        only.draft.justification = typedReason({});
+    while (!made && only.state && asksForOtherReason(session, given, made.error(), only.draft))
         made = sendTarget(send, only);
-    }
     return showSubmitted(session, session.orStop(std::move(made)));
 }
 

@@ -41,11 +41,18 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
+/// Prints the warnings, if any. At a terminal, ends the command unless the person goes on.
+void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines);
+
 /// Asks for the reason of all targets, unless it is given or nobody can answer.
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
                   bool isRequired);
 
 [[nodiscard]] bool isAboutReason(const client::ApiError &error);
+
+/// If the server has refused the draft's reason and a person can give another, asks for it.
+[[nodiscard]] bool asksForOtherReason(Session &session, const Invocation &given,
+                                      const client::ApiError &refusal, client::RequestDraft &draft);
 
 using SendDraft =
     std::function<client::ApiResult<api::AccessRequest>(const client::RequestDraft &)>;

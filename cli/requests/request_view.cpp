@@ -394,8 +394,10 @@ QString undoneText(const api::Undo &undo)
 
 void warnOfValues(const AccessRequest &request)
 {
-    if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
-        printError(u"Warning: "_s + harmless(api::warningLines(request).at(at)));
+    for (const QLatin1StringView code : {"read_before_change"_L1, "changed_after_read"_L1}) {
+        if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
+            printError(u"Warning: "_s + harmless(api::warningLines(request).at(at)));
+    }
 }
 
 void warnOfKeys(const AccessRequest &request)

@@ -206,7 +206,10 @@ void addEntered(PatchValues &values, const Invocation &given)
         addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
     for (const QString &pair : given.options.value(valueFile)) {
         const auto [key, path] = keyAndPath(pair);
-        addValue(values, given, key, readSecretFromFile(path));
+        // People type the value itself in place of the path.
+        addValue(
+            values, given, key,
+            readSecretFromFile(path, u"the file that %1 names for “%2”"_s.arg(valueFile, key)));
     }
     if (given.has(valueStdin))
         addValue(values, given, given.value(valueStdin), readValueFromStdin());
@@ -355,15 +358,17 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
 }
 
 /// `draft` has the justification, the time and the corrected request.
-int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
-               const RequestDraft &draft)
+int submitUndo(Session &session, const Invocation &given, const QUuid &undone, RequestDraft draft)
 {
     // A workflow without approvers would write before anybody reads the warning.
     const api::UndoPreview preview = session.call(session.requests().previewUndo, undone);
     if (preview.warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
              u" If that is intended, add %1."_s.arg(anywayOption));
-    return showSubmitted(session, sendUndo(session, given, undone, preview, draft));
+    auto made = sendUndo(session, given, undone, preview, draft);
+    while (!made && canAsk() && asksForOtherReason(session, given, made.error(), draft))
+        made = sendUndo(session, given, undone, preview, draft);
+    return showSubmitted(session, session.orStop(std::move(made)));
 }
 
 int requestUndo(Session &session, const Invocation &given)

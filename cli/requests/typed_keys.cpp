@@ -37,9 +37,8 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
     QString cause;
     if (target.state == api::SecretState::Missing) {
         const QString others = nearSecretsText(session, target.name);
-        cause =
-            u"There is no secret %1."_s.arg(name) +
-            (others.isEmpty() ? u" To create it, use “sbctl change” with --key KEY."_s : others);
+        cause = u"Agents have seen no secret %1."_s.arg(name) +
+                (others.isEmpty() ? u" If it is new, name its keys with --key KEY."_s : others);
     } else if (hidesKeys(preview)) {
         cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
     } else if (known.isEmpty() && !preview.keyChanges.knownAt) {

@@ -99,7 +99,9 @@ int enterValue(Session &session, const Invocation &given)
     constexpr int keyCells = 60;
     const QString prompt = u"Value of "_s + cutAtEnd(harmless(wanted.keyName), keyCells);
     const core::SecretBytes value =
-        orStop(given.has(enteredFileOption)    ? readSecretFromFile(given.value(enteredFileOption))
+        orStop(given.has(enteredFileOption)
+                   ? readSecretFromFile(given.value(enteredFileOption),
+                                        u"the file that %1 names"_s.arg(enteredFileOption))
                : given.has(enteredStdinOption) ? readValueFromStdin()
                                                : promptTwice(prompt, enteredFileOption));
     if (const QStringList hints = codec::valueHints(value); !hints.isEmpty() && !value.isEmpty())

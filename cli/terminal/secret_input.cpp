@@ -134,11 +134,11 @@ Result<SecretBytes> readLineFromStdin()
     return std::move(lines->front());
 }
 
-Result<SecretBytes> readSecretFromFile(const QString &path)
+Result<SecretBytes> readSecretFromFile(const QString &path, const QString &description)
 {
     const int descriptor = openForReading(path);
     if (descriptor < 0)
-        return systemFailure(u"Cannot open "_s + path);
+        return systemFailure(u"Cannot open "_s + (description.isEmpty() ? path : description));
     auto secret = readAll(descriptor);
     ::close(descriptor);
     return secret;

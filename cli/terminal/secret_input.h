@@ -28,8 +28,9 @@ using process::promptTwice;
 [[nodiscard]] core::Result<std::vector<core::SecretBytes>> readOneOrTwoLinesFromStdin();
 /// Reads a password or token.
 [[nodiscard]] core::Result<core::SecretBytes> readLineFromStdin();
-/// Reads a whole file, byte for byte.
-[[nodiscard]] core::Result<core::SecretBytes> readSecretFromFile(const QString &path);
+/// Reads a whole file, byte for byte. An error has `description` in place of the path, if given.
+[[nodiscard]] core::Result<core::SecretBytes> readSecretFromFile(const QString &path,
+                                                                 const QString &description = {});
 
 /// Extracts a token from a file or from typed input. Removes white space around it and accepts any
 /// text encoding. Returns InvalidValue for text that cannot be a token or a header value.

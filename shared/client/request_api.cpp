@@ -155,6 +155,18 @@ ApiCall patchCall(const RequestDraft &draft, const std::vector<PatchValue> &valu
     return creation(contract::pathOf(routes::requests), key, json.take());
 }
 
+ApiCall patchCheckCall(const RequestDraft &draft, const QStringList &keys)
+{
+    JsonWriter json;
+    json.beginObject();
+    writeDraft(json, draft);
+    json.key(u"key_values").beginObject();
+    for (const QString &key : keys)
+        json.field(key, u""_s);
+    json.endObject().endObject();
+    return {.method = "POST", .path = contract::pathOf(routes::requestsCheck), .body = json.take()};
+}
+
 ApiCall secretDeleteCall(const RequestDraft &draft, const KeyText &key)
 {
     JsonWriter json;
@@ -257,8 +269,9 @@ RequestApi::RequestApi(const PeopleApi &people)
                                  .path = contract::pathOf(routes::requestsPreview),
                                  .body = api::creationBody(draft)};
               }),
-      submitPatch(people, patchCall), submitDelete(people, secretDeleteCall),
-      submitRead(people, readCall), submitSigned(people, signedCall),
+      submitPatch(people, patchCall), checkPatch(people, patchCheckCall),
+      submitDelete(people, secretDeleteCall), submitRead(people, readCall),
+      submitSigned(people, signedCall),
       reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
              [](const QUuid &id, const KeyText &key) {

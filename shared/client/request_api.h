@@ -106,6 +106,8 @@ public:
     /// Creates no request.
     const Method<api::RequestPreview, api::RequestDraft> preview;
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
+    /// Fails as `submitPatch` would with empty values for these keys. Creates no request.
+    const Method<void, RequestDraft, QStringList> checkPatch;
     /// An older server refuses the call, see isMissingFeature().
     const Method<api::AccessRequest, RequestDraft, KeyText> submitDelete;
     /// Without keys, the request covers the whole secret.

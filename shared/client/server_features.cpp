@@ -95,6 +95,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.6.0", "changing the description of a role", {"PUT "_ba + role}},
         {"0.6.0", "listing the holders of a role", {"role_id"}},
         {"0.7.0", "warnings about accounts", {"only_warnings"}},
+        {"0.7.0", "checking a change before a copy", {requestsCheck}},
     };
     return features;
 }

@@ -51,9 +51,9 @@ class Delete:
         self.discover()
         return ref
 
-    def ask_to_delete(self, ref):
+    def ask_to_delete(self, ref, role="developer"):
         body = {"target_provider_type": self.provider, "target_secret_ref": ref, "justification": "retired", "deletes_secret": True}
-        return self.call("developer", "POST /requests", body)
+        return self.call(role, "POST /requests", body)
 
     def carry_out(self, request, status="executed"):
         self.call("approver", f"POST /requests/{request['id']}/approve", {"deletes_secret": True} if request.get("deletes_secret") else {})
@@ -80,6 +80,16 @@ class Delete:
         last, before, *_ = self.call("developer", f"GET /secrets/{delete['secret_id']}/history")
         self.assertTrue(last.get("restores_secret") and before.get("deletes_secret"), (last, before))
 
+    def test_another_developer_finds_the_delete_and_undoes_it(self):
+        ref = self.known("shop/needed")
+        delete = self.ask_to_delete(ref, "admin")
+        self.call("approver", f"POST /requests/{delete['id']}/approve", {"deletes_secret": True})
+        until(lambda: self.call("admin", f"GET /requests/{delete['id']}")["status"] == "executed", "the secret is deleted")
+        self.call("developer", f"GET /requests/{delete['id']}", status=404)
+        command = json.loads(self.broker.sbctl("developer", "show", ref))["keys_text"].partition("run: sbctl ")[2]
+        self.carry_out(json.loads(self.broker.sbctl("developer", *command.split(), "--reason", "still in use")))
+        self.assertEqual(self.read(ref), VALUES)
+
     def test_a_write_after_the_request_fails_the_delete(self):
         ref = self.known("shop/busy")
         request = self.ask_to_delete(ref)
@@ -97,7 +107,8 @@ class Delete:
             self.assertEqual(self.read(ref), VALUES)
         else:
             self.assertEqual(change["status"], "executed")
-            self.assertIn("Another secret has this name", self.undo(delete, "failed")["failure_reason"])
+            refusal = self.call("developer", f"POST /requests/{delete['id']}/undo", {"justification": "still in use"}, 409)
+            self.assertIn("a restore never replaces a secret", refusal["detail"])
             self.assertEqual(self.read(ref), {"K": "new"})
 
 
@@ -170,6 +181,13 @@ class InOpenBao(Delete, unittest.TestCase):
         self.undo(self.carry_out(self.ask_to_delete(ref)))
         self.assertEqual(self.bao.secret(ref), (VALUES, 2))
         self.assertIsNone(self.read(f"{ref}?version=1"))
+
+    def test_a_restore_replaces_no_secret_that_the_server_has_not_seen(self):
+        ref = self.known("shop/taken")
+        restore = self.call("developer", f"POST /requests/{self.carry_out(self.ask_to_delete(ref))['id']}/undo", {"justification": "back"})
+        self.put(ref, {"K": "new"})
+        self.assertIn("Another secret has this name", self.carry_out(restore, "failed")["failure_reason"])
+        self.assertEqual(self.read(ref), {"K": "new"})
 
     def test_a_destroyed_version_cannot_come_back(self):
         ref = self.known("shop/destroyed")

@@ -117,6 +117,8 @@ private Q_SLOTS:
              u"environment create shop live --type prod"_s,
              u"environment set-targets shop/live --target provider_type=file,secret_ref_prefix=live/"_s,
              u"workflow create strict --require-justification yes"_s,
+             u"workflow create ticket --justification-pattern OPS-[0-9]+ --justification-hint OPS-1"_s,
+             u"policy create ticket --workflow ticket --match secret_ref_prefix=ticket/"_s,
              u"policy create strict --workflow strict --match secret_ref_prefix=strict/"_s})
             VERIFY_MATCH(admin(line).ending(), u"^0 "_s);
         for (const char *name :
@@ -161,7 +163,7 @@ private Q_SLOTS:
     void namedKeysAreCopiedAndOthersStay()
     {
         VERIFY_MATCH(copy(u"shop/db shop/cache PORT --not-before \"in 2h\" --due 90d"_s).ending(),
-                     u"(?s)^0 (?!.*looks like)"_s);
+                     u"(?s)^0 .*“PORT” looks like.*if the destination's key has it"_s);
         QVERIFY(newest()[u"not_before"].isString() && newest()[u"due_at"].isString());
         QCOMPARE(developer(u"request cancel "_s + newestId()).exitCode, 0);
         VERIFY_MATCH(copy(u"shop/db shop/cache USER --as DB_USER"_s).ending(), u"^0 "_s);
@@ -174,7 +176,10 @@ private Q_SLOTS:
     {
         const QString before = count("access_requests");
         for (const auto &[words, said] :
-             {std::pair("shop/none shop/new", "^5 .*no secret “shop/none”"),
+             {std::pair("shop/db shop/new --reason x --not-before \"in 60d\"",
+                        "^1 .*at most 30 days"),
+              std::pair("shop/db shop/new --reason x --due 2020-01-01", "^1 .*due date"),
+              std::pair("shop/db ticket/db --reason x", "^1 .*OPS"),
               std::pair("shop/db shop/db", "^2 .*the same secret"),
               std::pair("shop/db shop/new --as A", "^2 .*exactly one key"),
               std::pair("shop/db shop/new USER PORT --as A", "^2 .*exactly one key"),
@@ -188,7 +193,7 @@ private Q_SLOTS:
             VERIFY_MATCH(developer(u"copy --timeout 1s "_s + QString::fromUtf8(words)).ending(),
                          u"(?s)"_s + QString::fromUtf8(said));
         VERIFY_MATCH(approver(u"copy shop/db shop/cache --reason x"_s).ending(),
-                     u"^4 .*may not request a change of “shop/cache”"_s);
+                     u"^4 .*secret.request"_s);
         QCOMPARE(count("access_requests"), before);
         VERIFY_MATCH(copy(u"live/db shop/test --key USER --anyway"_s).ending(), u"^0 "_s);
     }
@@ -230,12 +235,67 @@ private Q_SLOTS:
         QCOMPARE(stored(u"shop/other"_s), QJsonObject({{u"USER"_s, u"shop"_s}}));
     }
 
-    void aRefusedChangeSaysThatTheRevealIsUsedUp()
+    void aReplacedValueIsNotCopied()
     {
+        QCOMPARE(developer(u"request read file shop/other --reason x"_s).exitCode, 0);
+        const QString id = newestId();
+        carryOutNewest();
+        QCOMPARE(developer(u"change shop/other --generate USER --reason x"_s).exitCode, 0);
+        carryOutNewest();
+        VERIFY_MATCH(developer(u"copy shop/other shop/new --reason x --request "_s + id).ending(),
+                     u"(?s)^6 .*may be outdated.*new read"_s);
+        VERIFY_MATCH(developer(u"reveal "_s + id).ending(), u"(?s)^0 .*may be outdated"_s);
+
+        QCOMPARE(developer(u"request read file shop/other --reason x"_s).exitCode, 0);
+        carryOutNewest();
+        store(u"shop/other"_s, {{u"USER"_s, u"by hand"_s}});
+        QCOMPARE(admin(u"job discover file --store cli-site --wait"_s).exitCode, 0);
+        VERIFY_MATCH(
+            developer(u"copy shop/other shop/new --reason x --request "_s + newestId()).ending(),
+            u"(?s)^6 .*may be outdated"_s);
+    }
+
+    void aSecretFromAfterTheDiscoveryIsNotCalledGone()
+    {
+        store(u"shop/fresh"_s, {{u"USER"_s, u"shop"_s}});
+        VERIFY_MATCH(developer(u"delete shop/fresh --reason x"_s).ending(),
+                     u"^6 .*No agent has seen"_s);
+        VERIFY_MATCH(copy(u"shop/fresh shop/fresher"_s).ending(),
+                     u"(?s)^0 .*when an agent last looked"_s);
+    }
+
+    void aRuleFromAfterTheReadCostsNoReveal()
+    {
+        const QString before = reveals();
         const SbctlRun run = copy(u"shop/db strict/db USER"_s, [&] {
             admin(u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
         });
-        VERIFY_MATCH(run.ending(), u"(?s)^1 .*The reveal is used up"_s);
+        VERIFY_MATCH(run.ending(), u"(?s)^1 .*is withdrawn"_s);
+        QCOMPARE(reveals(), before);
+    }
+
+    void aPersonIsAskedBeforeATypeChanges()
+    {
+        QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
+        const QString id = newestId();
+        carryOutNewest();
+        Terminal terminal(
+            programPath(u"sbctl"_s),
+            QProcess::splitCommand(u"copy shop/db shop/cache PORT --reason x --request "_s + id),
+            m_fixture->environmentOf(m_developer));
+        QVERIFY2(terminal.hasNext("looks like") && terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("\n");
+        QVERIFY2(terminal.has("The reveal is used up"), terminal.shown());
+        QCOMPARE(terminal.exitCode(), 1);
+        QCOMPARE(newestId(), id);
+    }
+
+    void aValueInPlaceOfAFileOrKeyIsNotPrinted()
+    {
+        for (const QString &words : {u"--value-file K=%1"_s, u"--generate K=%1 --generate K=%1"_s,
+                                     u"--remove K=%1 --ask-link K=%1"_s})
+            VERIFY_MATCH(developer(u"change shop/db --reason x "_s + words.arg(m_canary)).ending(),
+                         u"(?s)^2 (?!.*canary).*“K"_s);
     }
 
     void aScriptApprovesADeleteOnlyWithItsOption()
@@ -254,6 +314,10 @@ private Q_SLOTS:
         carryOutNewest(u"--delete"_s);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/old"_s)));
         VERIFY_MATCH(developer(u"delete shop/old"_s).ending(), u"^5 .*no secret “shop/old”"_s);
+        VERIFY_MATCH(developer(u"show shop/old"_s).ending(), u"sbctl request undo "_s + id);
+        VERIFY_MATCH(developer(u"undelete shop/old"_s).ending(), u"^2 .*sbctl request undo"_s);
+        VERIFY_MATCH(developer(u"change shop/old --remove USER"_s).ending(),
+                     u"Removing a key fails"_s);
 
         VERIFY_MATCH(m_fixture->shownBy(m_developer, u"request undo --reason needed "_s + id),
                      u": restore shop/old"_s);
@@ -263,6 +327,8 @@ private Q_SLOTS:
         QCOMPARE(stored(u"shop/old"_s), m_values);
         const QByteArray report = admin(u"report requests -o csv"_s).out;
         QVERIFY2(report.contains("(delete)") && report.contains("(restore)"), report.constData());
+        VERIFY_MATCH(m_fixture->shownBy(m_admin, u"report requests"_s),
+                     u"(?s) restore .* delete "_s);
     }
 
     void peopleAreAskedAboutADelete()
@@ -285,11 +351,14 @@ private Q_SLOTS:
                      u"^0 .*Requested \\w+: DELETE shop/older"_s);
         QCOMPARE(newest()[u"justification"].toString(), u"retired"_s);
         const QString id = newestId();
+        VERIFY_MATCH(m_fixture->shownBy(m_approver, u"inbox"_s), u"delete the secret shop/older"_s);
         VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
                      u"^1 .*asks to DELETE.*renamed.*Nothing was decided"_s);
         VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"), u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
+        VERIFY_MATCH(answer(m_developer, u"request undo "_s + id, "for the approvers:", "back\n"),
+                     u"^0 .*restore shop/older"_s);
     }
 
     /// The last one, because names without a store mean something else beside a second store.

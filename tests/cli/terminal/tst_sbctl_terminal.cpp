@@ -204,7 +204,9 @@ private Q_SLOTS:
                              "sbctl: Check the value of K=1: ends with a line break\n"_ba);
         const SbctlRun lost = patch({u"--value-file"_s, u"K=no=such"_s});
         QCOMPARE(lost.exitCode, 2);
-        QVERIFY2(lost.error.contains("Cannot open no=such"), lost.error.constData());
+        QVERIFY2(lost.error.contains("names for “K”: No such file") &&
+                     !lost.error.contains("no=such"),
+                 lost.error.constData());
     }
 
     /// Some parsers drop an invisible U+FEFF as a byte order mark. The value would then be written

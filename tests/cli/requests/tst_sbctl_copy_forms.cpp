@@ -1,0 +1,342 @@
+// Crosses every form of a value with every pair of store types and every state of the destination.
+// The judge is what an application reads from the store: a value arrives as it was, or sbctl has
+// named its key, or nothing is written.
+#include "shared/api/provider_types.h"
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/azure_vault_server.h"
+#include "tests/support/fakes/google_secrets_server.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/kv2_server.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <list>
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+const QString aws = u"aws-sm"_s;
+const QString azure = u"azure-kv"_s;
+const QString google = u"gcp-sm"_s;
+const QString kubernetes = u"kubernetes"_s;
+
+struct Content
+{
+    QString name = {};
+    /// Empty: there is no secret.
+    QByteArray bytes = {};
+    /// The types of stores that can have it. Empty: all.
+    QStringList types = {};
+    bool isBinary = false;
+
+    [[nodiscard]] bool fits(const QString &type) const
+    {
+        return types.isEmpty() || types.contains(type);
+    }
+
+    [[nodiscard]] bool takesKeys() const { return bytes.isEmpty() || bytes.startsWith('{'); }
+};
+
+/// Kubernetes gets each value as its text, in Latin-1.
+const std::vector<Content> sources{
+    {u"keys"_s,
+     R"({"TEXT":"a b\n","EMPTY":"","NUMBER":5432,"DIGITS":"5432","FLAG":false,"NULL":null,"LIST":[1],"OBJECT":{"a":1}})"},
+    {u"key-value"_s, R"({"value":"abc"})"},
+    {u"key-bytes"_s, R"({"value":"\u00ff\u0001"})", {kubernetes}},
+    {u"text"_s, "abc", {aws, azure, google}},
+    {u"bytes"_s, "\xff\x01", {aws, google}, true},
+    {u"text-as-bytes"_s, "abc", {aws}, true}};
+
+const std::vector<Content> destinations{
+    {u"new"_s},
+    {u"keys"_s, R"({"STAYS":1,"TEXT":1,"NUMBER":"1","DIGITS":1,"FLAG":true,"NULL":"x","LIST":[]})"},
+    {u"text"_s, "old", {aws, azure, google}},
+    {u"bytes"_s, "\xfe\x02", {aws, google}, true}};
+
+struct Crossing
+{
+    QString from = {};
+    Content source = {};
+    QString to = {};
+    Content destination = {};
+
+    [[nodiscard]] QString name() const
+    {
+        return QStringList{from, source.name, u"to"_s, to, destination.name}.join(u'-');
+    }
+};
+
+std::vector<Crossing> crossings()
+{
+    std::vector<Crossing> all;
+    for (const QString &from : sb::api::providerTypeNames()) {
+        for (const QString &to : sb::api::providerTypeNames()) {
+            for (const Content &source : sources) {
+                for (const Content &destination : destinations) {
+                    if (source.fits(from) && destination.fits(to))
+                        all.push_back({from, source, to, destination});
+                }
+            }
+        }
+    }
+    return all;
+}
+
+QString pathIn(const QString &type, const QString &name)
+{
+    return type == kubernetes ? QString(u"shop/"_s + name) : name;
+}
+
+void writeFile(const QString &path, const QByteArray &bytes)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() ||
+        !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
+        qFatal("cannot write %s", qPrintable(path));
+}
+
+/// One store of each type.
+class Stores
+{
+public:
+    [[nodiscard]] std::map<QString, QString> settings(const QString &type) const
+    {
+        if (type == azure)
+            return m_azure.settings();
+        if (type == google)
+            return m_google.settings();
+        if (type == aws)
+            return {{u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                    {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
+                    {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                    {u"AWS_SECRET_ACCESS_KEY"_s, u"secret"_s},
+                    {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}};
+        if (type == u"vault")
+            return {{u"SB_VAULT_ADDR"_s, m_vault.url().toString()},
+                    {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(m_vault.token())}};
+        if (type == u"file")
+            return {{u"SB_FILE_ROOT"_s, m_files.path()}};
+        const QString config = m_files.filePath(u"kubeconfig"_s);
+        writeFile(config,
+                  "current-context: c\ncontexts: [{name: c, context: {cluster: k, user: u}}]\n"
+                  "clusters: [{name: k, cluster: {server: \"" +
+                      m_cluster.url().toEncoded() +
+                      "\"}}]\nusers: [{name: u, user: {token: " + m_cluster.token() + "}}]\n");
+        return {{u"SB_KUBERNETES_CONFIG"_s, config}};
+    }
+
+    void put(const QString &type, const QString &name, const Content &content)
+    {
+        if (type == azure)
+            m_azure.put(name, content.bytes);
+        else if (type == google)
+            m_google.put(name, content.bytes);
+        else if (type == aws && content.isBinary)
+            m_aws.putBytes(name, content.bytes);
+        else if (type == aws)
+            m_aws.put(name, content.bytes);
+        else if (type == u"vault")
+            m_vault.put("kv/data/" + name.toUtf8(), content.bytes);
+        else if (type == u"file")
+            writeFile(m_files.filePath(name + u".json"_s), content.bytes);
+        else
+            m_cluster.put(pathIn(type, name),
+                          textsOf(QJsonDocument::fromJson(content.bytes).object()));
+    }
+
+    /// Returns the keys of a secret. One that is one value has it under the empty name.
+    [[nodiscard]] QJsonObject read(const QString &type, const QString &name) const
+    {
+        if (type == kubernetes) {
+            QJsonObject keys;
+            const auto values = m_cluster.values(pathIn(type, name));
+            for (auto value = values.begin(); value != values.end(); ++value)
+                keys.insert(value.key(), QString::fromLatin1(*value));
+            return keys;
+        }
+        const QByteArray bytes = bytesOf(type, name);
+        return bytes.isEmpty() || bytes.startsWith('{')
+                   ? QJsonDocument::fromJson(bytes).object()
+                   : QJsonObject{{u""_s, QString::fromLatin1(bytes)}};
+    }
+
+    [[nodiscard]] bool isSecretBinary(const QString &name) const { return m_aws.isBinary(name); }
+
+private:
+    static QMap<QString, QByteArray> textsOf(const QJsonObject &keys)
+    {
+        QMap<QString, QByteArray> texts;
+        for (const QString &key : keys.keys()) {
+            QJsonArray list;
+            list.append(keys[key]);
+            texts[key] =
+                keys[key].isString()
+                    ? keys[key].toString().toLatin1()
+                    : QJsonDocument(list).toJson(QJsonDocument::Compact).sliced(1).chopped(1);
+        }
+        return texts;
+    }
+
+    [[nodiscard]] QByteArray bytesOf(const QString &type, const QString &name) const
+    {
+        if (type == azure)
+            return m_azure.content(name);
+        if (type == google)
+            return m_google.content(name);
+        if (type == aws)
+            return m_aws.content(name);
+        if (type == u"vault")
+            return m_vault.content("kv/data/" + name.toUtf8());
+        QFile file(m_files.filePath(name + u".json"_s));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    QTemporaryDir m_files;
+    Kv2Server m_vault;
+    AwsSecretsServer m_aws;
+    AzureVaultServer m_azure;
+    GoogleSecretsServer m_google;
+    KubernetesServer m_cluster;
+};
+
+bool warnsOf(const SbctlRun &run, const QString &key)
+{
+    return run.ending().contains(
+        QRegularExpression(u"Warning: .*“%1”"_s.arg(key.isEmpty() ? u"value"_s : key)));
+}
+
+} // namespace
+
+class TestSbctlCopyForms : public QObject
+{
+    Q_OBJECT
+
+    const std::vector<Crossing> m_crossings = crossings();
+    std::unique_ptr<Stores> m_stores;
+    std::unique_ptr<SbctlFixture> m_fixture;
+    std::list<AgentProcess> m_agents;
+
+    SbctlRun admin(const QString &line) { return m_fixture->runLine(u"admin"_s, line); }
+
+    QString value(const QByteArray &query)
+    {
+        return sqlValue(m_fixture->programs.databaseUrl(), query);
+    }
+
+    void startAgent(const QString &type)
+    {
+        const QString identity = m_fixture->runtimeDirectory(type) + u"/identity"_s;
+        VERIFY_MATCH(admin(u"agent create %1 --provider %1 --store my-%1 --identity-file %2"_s.arg(
+                               type, identity))
+                         .ending(),
+                     u"^0 "_s);
+        auto settings = m_stores->settings(type);
+        settings.insert({{u"SB_CP_ENDPOINT"_s, m_fixture->server},
+                         {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
+                         {u"SB_IDENTITY_FILE"_s, identity},
+                         {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
+                         {u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
+                         {u"SB_CLUSTER_NAME"_s, u"my-"_s + type}});
+        AgentProcess &agent = m_agents.emplace_back(settings);
+        QVERIFY2(!agent.probes().isEmpty(), agent.output().constData());
+    }
+
+    SbctlRun copy(const Crossing &crossing, const QString &options = {})
+    {
+        return admin(u"copy my-%1:%2 my-%3:%4 --reason move -o json %5"_s.arg(
+            crossing.from, pathIn(crossing.from, crossing.source.name), crossing.to,
+            pathIn(crossing.to, crossing.name()), options));
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_stores = std::make_unique<Stores>();
+        m_fixture = std::make_unique<SbctlFixture>(
+            ProgramFixture::Environment{{u"SB_RATE_LIMIT"_s, u"0"_s}});
+        m_fixture->login(u"admin"_s);
+        runSql(m_fixture->programs.databaseUrl(),
+               "UPDATE workflow_definitions SET min_approvers = 0");
+        for (const Crossing &crossing : m_crossings) {
+            if (!crossing.destination.bytes.isEmpty())
+                m_stores->put(crossing.to, crossing.name(), crossing.destination);
+            else if (crossing.from == crossing.to)
+                m_stores->put(crossing.from, crossing.source.name, crossing.source);
+        }
+        const QStringList &types = sb::api::providerTypeNames();
+        for (const QString &type : types)
+            startAgent(type);
+        QTRY_COMPARE(value("SELECT count(*) FROM stores").toLongLong(), types.size());
+        for (const QString &type : types)
+            VERIFY_MATCH(admin(u"job discover %1 --store my-%1 --wait"_s.arg(type)).ending(),
+                         u"^0 "_s);
+    }
+
+    void cleanupTestCase()
+    {
+        m_agents.clear();
+        m_fixture.reset();
+        m_stores.reset();
+    }
+
+    void aValueArrivesAsItWasOrIsNamed_data()
+    {
+        QTest::addColumn<int>("at");
+        int at = 0;
+        for (const Crossing &crossing : m_crossings)
+            QTest::newRow(qPrintable(crossing.name())) << at++;
+    }
+
+    void aValueArrivesAsItWasOrIsNamed()
+    {
+        QFETCH(const int, at);
+        const Crossing &crossing = m_crossings.at(static_cast<std::size_t>(at));
+        const QJsonObject source = m_stores->read(crossing.from, crossing.source.name);
+        const QJsonObject before = m_stores->read(crossing.to, crossing.name());
+        QVERIFY(!source.isEmpty());
+        // The server asks agents about only so many secrets a minute for one person.
+        runSql(m_fixture->programs.databaseUrl(), "DELETE FROM call_rates");
+        SbctlRun run = copy(crossing);
+        const bool needsOption = run.exitCode == 2 && run.error.contains("add --whole-value");
+        if (needsOption && before.isEmpty())
+            run = copy(crossing, u"--whole-value"_s);
+        const QByteArray status = "SELECT status FROM access_requests WHERE id::text = '" +
+                                  run.json()[u"id"].toString().toUtf8() + '\'';
+        if (run.exitCode == 0)
+            QTRY_VERIFY(value(status) != u"approved");
+        const QJsonObject after = m_stores->read(crossing.to, crossing.name());
+        const QByteArray told = run.error + QJsonDocument(after).toJson();
+        if (run.exitCode != 0 || value(status) != u"executed") {
+            QCOMPARE(after, before);
+            const bool isNoText = QJsonDocument(source).toJson().contains("ÿ");
+            QVERIFY2(isNoText || (needsOption && !before.isEmpty()) ||
+                         (source.size() > 1 && !crossing.destination.takesKeys()),
+                     told.constData());
+            return;
+        }
+        for (const QString &key : source.keys())
+            QVERIFY2(after[key] == source[key] || warnsOf(run, key),
+                     qPrintable(key + u": "_s + QString::fromUtf8(told)));
+        QVERIFY2(!warnsOf(run, u"TEXT"_s) && !warnsOf(run, u"EMPTY"_s), told.constData());
+        QVERIFY2(after[u"STAYS"] == before[u"STAYS"] || warnsOf(run, {}), told.constData());
+        if (crossing.from == aws && crossing.to == aws)
+            QVERIFY2(m_stores->isSecretBinary(crossing.name()) == crossing.source.isBinary ||
+                         warnsOf(run, {}),
+                     told.constData());
+        // Where a new secret can be one value, a warning is not enough.
+        if (source.contains(u"") && before.isEmpty() &&
+            QStringList({aws, azure, google}).contains(crossing.to))
+            QCOMPARE(after, source);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlCopyForms)
+#include "tst_sbctl_copy_forms.moc"
