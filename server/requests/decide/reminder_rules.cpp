@@ -14,6 +14,8 @@ QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
                      NotificationEvent event)
 {
     const bool isCall = event == NotificationEvent::EmergencyCalled;
+    if (isCall && request.deletesSecret)
+        return u"A delete cannot be approved in an emergency. It needs its approvals."_s;
     if (isCall && !request.snapshot.emergencyRoleId)
         return u"The workflow had no emergency role when this request was made."_s;
     if (isCall && facts.holders.isEmpty())

@@ -23,7 +23,8 @@ std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &t
          storage::timed_access::listRunning(tx, wanted.requesterId, wanted.secretId)) {
         auto first = wanted.accessRequestId.value_or(id) == id ? storage::requests::find(tx, id)
                                                                : std::nullopt;
-        if (first && domain::accessCovers(*first, wanted))
+        if (first && domain::accessCovers(*first, wanted) &&
+            !storage::timed_access::hasLostSecret(tx, id))
             return first;
     }
     return std::nullopt;
@@ -42,8 +43,8 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
     }
     if (wanted.accessRequestId)
         return failure(core::ErrorCode::WrongState,
-                       u"This access has ended, or the secret now belongs to another "
-                       "environment. Create a new request."_s);
+                       u"This access has ended, or the secret was deleted or now belongs to "
+                       "another environment. Create a new request."_s);
     if (const auto allowed = domain::checkAccessWish(wanted); !allowed)
         return failure(allowed);
     return wanted;

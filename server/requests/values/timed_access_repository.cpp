@@ -20,6 +20,17 @@ std::vector<QUuid> timed_access::listRunning(Transaction &tx, const QUuid &reque
     return ids;
 }
 
+bool timed_access::hasLostSecret(Transaction &tx, const QUuid &id)
+{
+    static const QString findDelete = uR"(
+        SELECT EXISTS (SELECT FROM access_requests n
+                       WHERE n.secret_id = ANY (sb_same_secrets(r.secret_id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+                         AND n.finished_at > r.created_at AND n.undone_by_id IS NULL) AS is_lost
+        FROM access_requests r WHERE r.id = ?)"_s;
+
+    return tx.queryRow(findDelete, {id}).value().flag("is_lost"_L1);
+}
+
 bool timed_access::stop(Transaction &tx, const QUuid &id)
 {
     static const QString stopAccess = uR"(

@@ -17,6 +17,9 @@ namespace timed_access {
 /// to this secret.
 [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
                                              const std::optional<QUuid> &secretId);
+/// Returns whether a request has or may have deleted the secret since the access was requested,
+/// and was not undone. A secret of that name is then not the one that the approvers meant.
+[[nodiscard]] bool hasLostSecret(Transaction &tx, const QUuid &id);
 /// Ends the access now. Waits for repeat reveals that are being approved, and none is approved
 /// afterwards. Returns false if it does not run.
 [[nodiscard]] bool stop(Transaction &tx, const QUuid &id);

@@ -145,6 +145,9 @@ private Q_SLOTS:
         const QString id = idIn(broker.trySubmit(deleteOf()));
         QVERIFY(!broker.request(id).contains(u"may_use_emergency"));
         QVERIFY(refusalIn(hurry(id)).startsWith(u"not_eligible: A delete cannot"));
+        const Reply call =
+            broker.post(u"/api/v1/requests/%1/call-emergency"_s.arg(id), developer, "{}");
+        QVERIFY(refusalIn(call).contains(u"A delete cannot"));
         QCOMPARE(broker.vote(id).status, 200);
         broker.runDelete();
         const QString restore = idIn(broker.undo(id));
@@ -318,7 +321,7 @@ private Q_SLOTS:
                     .endsWith(u"Undo the delete first."));
     }
 
-    void aReadWaitsForTheDeleteAndAnAccessGoesOn()
+    void aReadWaitsForTheDeleteAndAnAccessForTheRestore()
     {
         DeletingBroker broker;
         broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
@@ -331,13 +334,25 @@ private Q_SLOTS:
         const QString wrap = broker.read(wraps, developer)[0][u"id"].toString();
         QCOMPARE(broker.get(u"/api/v1%1/%2"_s.arg(wraps, wrap), developer).status, 200);
 
-        broker.approvedDelete();
+        const QString id = broker.approvedDelete();
         const QString read = broker.submitApproved(broker.readOf(oldRef, {u"B"_s}));
         const QJsonObject deletion = broker.begin();
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
         QVERIFY(failureAtClaim(broker, read).contains(u"The secret was deleted"));
         QCOMPARE(broker.request(access)[u"access_is_running"], true);
+
+        const auto statusOfNewRead = [&] {
+            return broker.statusOf(idIn(broker.trySubmit(broker.readOf(oldRef, {u"A"_s}))));
+        };
+        createAgain(broker);
+        QCOMPARE(statusOfNewRead(), u"pending"_s);
+        const Reply again =
+            broker.post(u"/api/v1/requests/%1/reveal-again"_s.arg(access), developer, "{}");
+        QVERIFY(refusalIn(again).contains(u"was deleted"));
+        broker.agent.discover({});
+        broker.executedRestore(id);
+        QCOMPARE(statusOfNewRead(), u"approved"_s);
     }
 
     void aKnownValueIsUnclearUntilTheRestore()
