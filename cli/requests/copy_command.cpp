@@ -23,7 +23,6 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace sb::cli {
 
@@ -85,8 +84,8 @@ struct Copy
     QStringList keysOfRead = {};
     /// The keys of the source that are copied. Before the read, they may not be known.
     QStringList foundKeys = {};
-    /// The warning about the form that the person has seen.
-    QString toldForm = {};
+    /// The warnings about the form that the person has seen.
+    QStringList toldForm = {};
 
     [[nodiscard]] QStringList renamed(const QStringList &names) const
     {
@@ -180,9 +179,6 @@ QString checkedForm(const Copy &copy)
     if (before == CopyForm::Unknown || after == CopyForm::Unknown)
         return u"sbctl cannot see whether %1 is one value or has keys, so “value” may arrive in another form."_s
             .arg(before == CopyForm::Unknown ? from : to);
-    if (before == CopyForm::Whole && after == before && !destination.isNew() &&
-        !destination.isOneValue())
-        return u"The key “value” is the whole secret, so %1 loses any keys that it has."_s.arg(to);
     if (before == after)
         return {};
     if (after == CopyForm::Whole)
@@ -196,11 +192,29 @@ QString checkedForm(const Copy &copy)
     return u"%1 is one value, and becomes the key “value” of %2."_s.arg(from, to);
 }
 
+/// Returns a warning if the change may remove keys, unless --whole-value asks for that.
+QString lostKeysWarning(const Copy &copy)
+{
+    const CopySide &destination = copy.destination;
+    if (copy.destinationForm() != CopyForm::Whole || destination.isOneValue() ||
+        api::isWholeValue(destination.target.draft.targetProviderConfig))
+        return {};
+    return (destination.isNew()
+                ? u"If %1 was created since an agent last looked, it loses any keys that it has."_s
+                : u"The key “value” is the whole secret, so %1 loses any keys that it has."_s)
+        .arg(core::quoted(destination.target.name));
+}
+
 void confirmForm(Session &session, const Invocation &given, Copy &copy)
 {
-    const QString warning = checkedForm(copy);
-    if (std::exchange(copy.toldForm, warning) != warning && !warning.isEmpty())
-        confirmWarnings(session, given, QStringList{u"Warning: "_s + harmless(warning)});
+    QStringList lines;
+    for (const QString &warning : {checkedForm(copy), lostKeysWarning(copy)}) {
+        if (!warning.isEmpty() && !copy.toldForm.contains(warning)) {
+            copy.toldForm.append(warning);
+            lines.append(u"Warning: "_s + harmless(warning));
+        }
+    }
+    confirmWarnings(session, given, lines);
 }
 
 /// Ends the command if the server would refuse the change, whatever its values are.
@@ -244,6 +258,7 @@ Copy checkedCopy(Session &session, const Invocation &given)
             (void)previewWithKeys(session, side->target, {});
     }
     previewSide(session, copy.source, api::RequestType::Read, copy.keys);
+    stopAtGoneSecret(session, source, copy.source.preview);
     if (copy.keys.isEmpty())
         copy.foundKeys = copy.source.preview.secretKeys;
     checkWholeValue(copy);
@@ -306,17 +321,22 @@ Invocation askingAgainForReason(Invocation given)
     return given;
 }
 
-/// The approval of the read may have taken hours, so the destination is checked again.
-void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
-                       const AwaitedRead &read)
+void stopAtOutdatedRead(const api::AccessRequest &request)
 {
-    const api::AccessRequest &request = read.current();
     if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
         stop(harmless(api::warningLines(request).at(at)) + u" Copy the values after that change."_s,
              exit_codes::conflict);
     if (const qsizetype at = request.warnings.indexOf("changed_after_read"_L1); at >= 0)
         stop(harmless(api::warningLines(request).at(at)) + u" Copy them with a new read."_s,
              exit_codes::conflict);
+}
+
+/// The approval of the read may have taken hours, so the destination is checked again.
+void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
+                       const AwaitedRead &read)
+{
+    const api::AccessRequest &request = read.current();
+    stopAtOutdatedRead(request);
     // The agent leaves out keys whose names no request can have.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
         stop(harmless(request.note) + u" Name the keys to copy."_s, exit_codes::conflict);
@@ -336,8 +356,20 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     if (const auto time = copy.destination.target.draft.notBefore;
         time && *time <= core::SystemClock().now())
         stop(u"The time of --not-before has passed."_s, exit_codes::conflict);
-    confirmForm(session, given, copy);
-    checkCopiedChange(session, askingAgainForReason(given), copy);
+}
+
+/// Comes after awaitReads(), in which Ctrl+C would not end a question.
+void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
+{
+    try {
+        confirmForm(session, given, copy);
+        checkCopiedChange(session, askingAgainForReason(given), copy);
+        // The source may have changed while a question was open.
+        stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
+    } catch (const Stop &) {
+        read.withdraw();
+        throw;
+    }
 }
 
 bool looksLikeOtherType(const core::SecretBytes &value)
@@ -352,14 +384,24 @@ bool looksLikeOtherType(const core::SecretBytes &value)
 }
 
 /// A reveal gives only bytes, so sbctl cannot tell the number 1 from the text "1". Returns an empty
-/// text if the value keeps its type.
+/// text if the value keeps its type. Ends the command if the agent would refuse the value.
 QString typeWarning(const Copy &copy, const client::PatchValue &value)
 {
     const CopySide &destination = copy.destination;
     const QString key = core::quoted(value.keyName);
     if (destination.isInAws() && copy.newKeys() == onlyValueKey) {
-        const bool isBinary = destination.preview.secretForm == "binary"_L1 ||
-                              !codec::isPlainText(value.value.view());
+        const QString &form = destination.preview.secretForm;
+        const QString to = core::quoted(destination.target.name);
+        const bool isBinary = form == "binary"_L1 || !codec::isPlainText(value.value.view());
+        if (isBinary && form == "text"_L1)
+            stop(
+                harmless(
+                    u"The value of %1 is binary, and %2 is text. If that secret is to become binary, store its first binary value in AWS."_s
+                        .arg(key, to)),
+                exit_codes::conflict);
+        if (isBinary && form != "binary"_L1 && !destination.isNew())
+            return u"The value of %1 is binary. The change fails unless it creates %2, or replaces a whole SecretBinary."_s
+                .arg(key, to);
         if (isBinary != (copy.source.preview.secretForm == "binary"_L1))
             return u"The value of %1 arrives as %2, unlike in the source."_s.arg(
                 key, isBinary ? u"SecretBinary"_s : u"SecretString"_s);
@@ -423,6 +465,7 @@ int copyValues(Session &session, const Invocation &given)
             (void)read.opener();
         },
         [&] { checkBeforeReveal(session, given, copy, read); });
+    askBeforeReveal(session, given, copy, read);
     try {
         return revealAndSubmit(session, given, copy, read);
     } catch (const Stop &) {

@@ -12,7 +12,6 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
-#include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
 
 namespace sb::cli {
@@ -44,13 +43,9 @@ int requestDelete(Session &session, const Invocation &given)
     api::RequestDraft draft = previewDraftOf(target.draft, api::RequestType::Patch, {});
     draft.deletesSecret = true;
     const api::RequestPreview preview = session.call(session.requests().preview, draft);
+    stopAtGoneSecret(session, target, preview);
     const bool isMissing = target.state == api::SecretState::Missing;
     const QString others = isMissing ? harmless(nearSecretsText(session, target.name)) : QString();
-    // A name that only the last discovery lacks may have a secret by now.
-    if (isMissing && preview.secretId &&
-        session.call(client::InventoryApi(session.api()).details, *preview.secretId).state ==
-            api::SecretState::Missing)
-        stop(u"There is no secret %1."_s.arg(name) + others, exit_codes::notFound);
     stopAtRefusedPath(preview);
     if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
         stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + others,

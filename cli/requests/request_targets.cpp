@@ -1,5 +1,6 @@
 #include "cli/requests/request_targets.h"
 
+#include "cli/core/near_secrets.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
@@ -9,6 +10,8 @@
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
+#include "shared/client/inventory_api.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 
@@ -148,6 +151,17 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);
+}
+
+void stopAtGoneSecret(Session &session, const RequestTarget &target,
+                      const api::RequestPreview &preview)
+{
+    if (target.state == api::SecretState::Missing && preview.secretId &&
+        session.call(client::InventoryApi(session.api()).details, *preview.secretId).state ==
+            api::SecretState::Missing)
+        stop(harmless(u"There is no secret %1.%2"_s.arg(core::quoted(target.name),
+                                                        nearSecretsText(session, target.name))),
+             exit_codes::notFound);
 }
 
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)

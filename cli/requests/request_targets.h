@@ -41,6 +41,11 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
+/// Ends the command if the server knows that the secret is gone. A name that only the last
+/// discovery lacks may have a secret by now.
+void stopAtGoneSecret(Session &session, const RequestTarget &target,
+                      const api::RequestPreview &preview);
+
 /// Prints the warnings, if any. At a terminal, ends the command unless the person goes on.
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines);
 

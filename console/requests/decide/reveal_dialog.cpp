@@ -44,8 +44,13 @@ Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
     auto *banner = new Banner(parent);
     banner->setObjectName(u"warnings"_s);
     // The details may still have the warnings from the time when the request waited.
-    if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
-        banner->show(Tone::Warning, api::warningLines(request).at(at));
+    QStringList lines;
+    for (const QLatin1StringView code : {"read_before_change"_L1, "changed_after_read"_L1}) {
+        if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
+            lines.append(api::warningLines(request).at(at));
+    }
+    if (!lines.isEmpty())
+        banner->show(Tone::Warning, lines.join(u' '));
     return banner;
 }
 

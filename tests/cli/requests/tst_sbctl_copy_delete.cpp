@@ -274,6 +274,31 @@ private Q_SLOTS:
         QCOMPARE(reveals(), before);
     }
 
+    void aRotationDuringAQuestionCostsNoReveal()
+    {
+        const QString before = reveals();
+        QCOMPARE(developer(u"request read file shop/other --reason x"_s).exitCode, 0);
+        Terminal terminal(
+            programPath(u"sbctl"_s),
+            QProcess::splitCommand(u"copy shop/other strict/asked --reason OPS-1 --request "_s +
+                                   newestId()),
+            m_fixture->environmentOf(m_developer));
+        QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("y\n");
+        QVERIFY2(terminal.hasNext("Pending"), terminal.shown());
+        QCOMPARE(
+            admin(u"workflow update strict --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
+            0);
+        carryOutNewest();
+        QVERIFY2(terminal.hasNext("for the approvers:"), terminal.shown());
+        QCOMPARE(developer(u"change shop/other --generate USER --reason x"_s).exitCode, 0);
+        carryOutNewest();
+        terminal.type("NEW-1\n");
+        QVERIFY2(terminal.hasNext("may be outdated"), terminal.shown());
+        QCOMPARE(terminal.exitCode(), 6);
+        QCOMPARE(reveals(), before);
+    }
+
     void aPersonIsAskedBeforeATypeChanges()
     {
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
@@ -314,6 +339,8 @@ private Q_SLOTS:
         carryOutNewest(u"--delete"_s);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/old"_s)));
         VERIFY_MATCH(developer(u"delete shop/old"_s).ending(), u"^5 .*no secret “shop/old”"_s);
+        VERIFY_MATCH(developer(u"copy shop/old shop/new --reason x --timeout 1s"_s).ending(),
+                     u"^5 .*no secret “shop/old”"_s);
         VERIFY_MATCH(developer(u"show shop/old"_s).ending(), u"sbctl request undo "_s + id);
         VERIFY_MATCH(developer(u"undelete shop/old"_s).ending(), u"^2 .*sbctl request undo"_s);
         VERIFY_MATCH(developer(u"change shop/old --remove USER"_s).ending(),

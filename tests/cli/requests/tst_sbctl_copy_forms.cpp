@@ -287,6 +287,20 @@ private Q_SLOTS:
         m_stores.reset();
     }
 
+    void aRenamedKeyWarnsOfTheKeysThatItReplaces()
+    {
+        for (const QString &type : {azure, google}) {
+            const Crossing known{u"file"_s, sources.front(), type, {u"known"_s}};
+            const Crossing unseen{u"file"_s, sources.front(), type, {u"unseen"_s}};
+            m_stores->put(type, known.name(), sources.front());
+            QCOMPARE(admin(u"job discover %1 --store my-%1 --wait"_s.arg(type)).exitCode, 0);
+            m_stores->put(type, unseen.name(), sources.front());
+            for (const Crossing &crossing : {known, unseen})
+                VERIFY_MATCH(copy(crossing, u"--key TEXT --as value"_s).ending(),
+                             u"loses any keys"_s);
+        }
+    }
+
     void aValueArrivesAsItWasOrIsNamed_data()
     {
         QTest::addColumn<int>("at");
@@ -316,6 +330,8 @@ private Q_SLOTS:
         const QByteArray told = run.error + QJsonDocument(after).toJson();
         if (run.exitCode != 0 || value(status) != u"executed") {
             QCOMPARE(after, before);
+            if (crossing.to == aws && !before.isEmpty())
+                QVERIFY2(!run.error.contains("arrives as SecretBinary"), told.constData());
             const bool isNoText = QJsonDocument(source).toJson().contains("ÿ");
             QVERIFY2(isNoText || (needsOption && !before.isEmpty()) ||
                          (source.size() > 1 && !crossing.destination.takesKeys()),

@@ -80,12 +80,15 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         api::AccessRequest request;
         request.id = QUuid(readableRequest(fixture, {{u"A"_s, "a"}}));
-        request.warnings = QStringList{u"read_before_change"_s};
+        request.warnings = QStringList{u"read_before_change"_s, u"changed_after_read"_s};
         fixture.signIn(u"developer"_s);
         RevealDialog dialog(fixture.session(), request);
         QVERIFY(ConsoleFixture::child<console::Banner>(&dialog, u"warnings"_s)
                     ->text()
                     .contains(u"before that change"_s));
+        QVERIFY(ConsoleFixture::child<console::Banner>(&dialog, u"warnings"_s)
+                    ->text()
+                    .contains(u"may be outdated"_s));
     }
 
     void oneClickShowsEachValueOnce()
