@@ -85,9 +85,11 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
         state.fetchStores(session);
     state.requireFeatures(session, source.document());
     source.rename(state.named(source.document()));
-    ConfigPlan plan = planOf(
-        state.document(), source.document(),
-        {.prunes = given.has(pruneOption), .kept = state.kept(), .caller = state.caller().email});
+    ConfigPlan plan = planOf(state.document(), source.document(),
+                             {.prunes = given.has(pruneOption),
+                              .kept = state.kept(),
+                              .caller = state.caller().email,
+                              .leftoverGrants = state.leftoverGrants()});
     const bool lacksGrants = hasGrants && !state.document().grants;
     auto review = reviewOf(session, state, source, plan);
     return Proposal{.source = std::move(source),

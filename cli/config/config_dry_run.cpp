@@ -1,6 +1,7 @@
 #include "cli/config/config_dry_run.h"
 
 #include "cli/config/config_calls.h"
+#include "shared/api/access_result.h"
 #include "shared/api/object_json.h"
 
 namespace sb::cli {
@@ -36,6 +37,10 @@ Trial trySteps(Session &session, const ConfigState &state, const std::vector<Con
     const auto result =
         orStop(api::objectFrom<api::DryRunWithLosses>(tried.document->root()), exit_codes::refused);
     Trial trial{.findings = result.findings, .effect = result.effect, .losses = result.losses};
+    if (trial.losses) {
+        for (api::AccessLoss &loss : *trial.losses)
+            loss.text = api::withGrantEnds(loss.text);
+    }
     for (std::size_t at = 0; at < std::min(result.answers.size(), script.steps().size()); ++at)
         trial.answers.push_back({.step = script.steps()[at], .answer = result.answers[at]});
     const bool isWhole = trial.answers.size() == script.steps().size();

@@ -618,7 +618,11 @@ private:
     {
         ByName others;
         ByName own;
-        for (const auto &[name, grant] : withRoleIn(roles, *m_current.grants))
+        ByName held = withRoleIn(roles, *m_current.grants);
+        // With each change of a group's roles, the server settles the leftovers itself.
+        if (std::ranges::count(m_steps, StepObject::GroupRole, &ConfigStep::object) == 0)
+            held.merge(withRoleIn(roles, m_rules.leftoverGrants));
+        for (const auto &[name, grant] : held)
             (grant.value("user"_L1).toString() == m_rules.caller ? own : others)
                 .emplace(name, grant);
         const ByName after = grantsByName(m_wanted.grants.value_or(QJsonArray()));

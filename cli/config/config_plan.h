@@ -20,6 +20,8 @@ struct PlanRules
     /// E-mail address of the caller. The caller's own grants are removed last, because the other
     /// steps may need them.
     QString caller = {};
+    /// What a last administrator has kept from a former group, in the form of `grants`.
+    QJsonArray leftoverGrants = {};
 };
 
 /// A change that no route supports, or a name that does not exist.

@@ -54,7 +54,7 @@ public:
             const auto trial = trySteps(m_session, m_state, m_plan.steps);
             m_review.checkedSteps = trial.steps;
             for (const StepResponse &each : trial.answers)
-                addAnswer(each);
+                addAnswer(each, trial);
             if (trial.effect && m_review.errors.empty()) {
                 addPathMistakes(trial.effect->paths);
                 if (trial.steps == m_plan.steps.size() && !m_review.isForbidden())
@@ -139,7 +139,8 @@ private:
         return permissions;
     }
 
-    [[nodiscard]] QStringList warningsOf(const ConfigStep &step, const QJsonObject &body) const
+    [[nodiscard]] QStringList warningsOf(const ConfigStep &step, const QJsonObject &body,
+                                         const Trial &trial) const
     {
         QStringList texts;
         // Findings about policies come from the lint, which sees the state after all steps.
@@ -156,21 +157,27 @@ private:
             return other.kind == StepKind::Delete && isSame("role"_L1) &&
                    (other.object == StepObject::GroupRole || isSame("user"_L1));
         };
+        const auto isOfHolder = [&](const api::AccessLoss &loss) {
+            return loss.role == step.after.value("role"_L1).toString() &&
+                   (loss.users.contains(step.after.value("user"_L1).toString()) ||
+                    loss.groups.contains(step.after.value("group"_L1).toString()));
+        };
         for (const QJsonValue &warning : body.value("access"_L1)[u"warnings"].toArray()) {
             if (!texts.contains(warning.toString()) &&
-                std::ranges::none_of(m_plan.steps, removesAnother))
+                (std::ranges::none_of(m_plan.steps, removesAnother) ||
+                 (trial.losses && std::ranges::none_of(*trial.losses, isOfHolder))))
                 texts.append(warning.toString());
         }
         return texts;
     }
 
-    void addAnswer(const StepResponse &given)
+    void addAnswer(const StepResponse &given, const Trial &trial)
     {
         const ConfigStep &step = m_plan.steps[given.step];
         const QJsonObject &body = given.answer.body;
         const int status = given.answer.status;
         if (status < 400) {
-            for (const QString &warning : warningsOf(step, body))
+            for (const QString &warning : warningsOf(step, body, trial))
                 m_review.warnings.push_back(findingOf(step.object, step.name, {}, warning));
             return;
         }

@@ -360,16 +360,21 @@ void ConfigState::fetchGrants(Session &session)
         m_emails.insert(user["id"_L1].toString(), user["email"_L1].toString());
     }
     std::map<QString, QJsonObject> all;
+    std::map<QString, QJsonObject> leftovers;
     for (const QJsonValue &one : grants) {
         const QJsonObject grant = fromServer(StepObject::Grant, one.toObject());
+        const bool isLeftover =
+            one["outlasts_group"_L1].toBool() && !all.contains(grantName(grant));
         // The user or the role was added in the meantime, or a group gives the role.
         if (grant.value("user"_L1).toString().isEmpty() ||
-            grant.value("role"_L1).toString().isEmpty() || one["from_group"_L1].toBool())
+            grant.value("role"_L1).toString().isEmpty() ||
+            (one["from_group"_L1].toBool() && !isLeftover))
             continue;
         remember(StepObject::Grant, grantName(grant), one["id"_L1].toString());
-        all.emplace(grantName(grant), grant);
+        (isLeftover ? leftovers : all).emplace(grantName(grant), grant);
     }
     m_document.grants = grantSection(all);
+    m_leftoverGrants = grantSection(leftovers);
     fetchGroupRoles(session);
 }
 

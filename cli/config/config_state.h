@@ -31,6 +31,9 @@ public:
     /// System rows, in the form that `planOf` expects.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 
+    /// See PlanRules. They are not in the document, because a file would grant them for good.
+    [[nodiscard]] const QJsonArray &leftoverGrants() const { return m_leftoverGrants; }
+
     /// Ids of ArgoCD endpoints by name.
     [[nodiscard]] const QHash<QString, QString> &endpoints() const { return m_endpoints; }
 
@@ -71,6 +74,7 @@ private:
     bool m_mayListUsers = false;
     ConfigDocument m_document;
     QStringList m_kept;
+    QJsonArray m_leftoverGrants;
     /// Keys are `noun:name` in m_ids and `noun:id` in m_names.
     QHash<QString, QString> m_ids;
     QHash<QString, QString> m_names;

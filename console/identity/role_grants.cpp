@@ -39,6 +39,12 @@ QString givingGroups(const UserRole &grant)
     return grant.source.value(u"from_groups").toVariant().toStringList().join(u", "_s);
 }
 
+/// No group gives it any more, but the user has kept it as the last administrator.
+bool outlastsItsGroup(const UserRole &grant)
+{
+    return grant.source.value(u"outlasts_group").toBool();
+}
+
 std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
 {
     return {
@@ -58,6 +64,8 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
          .text =
              [&names](const UserRole &row) {
                  const QString groups = givingGroups(row);
+                 if (outlastsItsGroup(row))
+                     return tr("a former group");
                  if (row.fromGroup)
                      return groups.isEmpty() ? tr("a group") : tr("group %1").arg(groups);
                  const QString granter = granterText(row.grantedBy, std::cref(names));
@@ -157,10 +165,9 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
 {
     if (!session.may(model::permissions::userRoleEdit))
         return {};
-    // The next sign-in would restore what a group gives. The former last administrator has a grant
-    // from a group that no group gives.
+    // The next sign-in would restore what a group gives.
     const auto isRevocable = [](const UserRole &grant) {
-        return !grant.fromGroup || givingGroups(grant).isEmpty();
+        return !grant.fromGroup || outlastsItsGroup(grant);
     };
     return {
         {.name = u"setGrantEnd"_s,
@@ -211,6 +218,8 @@ QString grantPlace(const api::Scope &scope, const NameDirectory &names)
 
 QString grantTerm(const UserRole &grant)
 {
+    if (outlastsItsGroup(grant))
+        return tr("kept from a former group");
     if (const QString groups = oneLine(givingGroups(grant)); !groups.isEmpty())
         return (grant.fromGroup ? tr("from group %1") : tr("no end, also from group %1"))
             .arg(groups);

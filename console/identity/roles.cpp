@@ -1,5 +1,6 @@
 #include "console/forms/record_form.h"
 #include "console/identity/people.h"
+#include "console/pages/access_notice.h"
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"
 #include "shared/model/permission.h"
@@ -80,14 +81,16 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
     const auto mayEdit = always(session.may(model::permissions::roleEdit));
     const auto mayGrant = always(session.may(model::permissions::userRoleEdit));
     return {
-        {.name = u"deleteRole"_s,
-         .text = tr("Re&move…"),
-         .what = tr("Also removes it from all users"),
-         .question = roleRemoval,
-         .call = callById(session, &BrokerApis::roles, &client::RoleApi::remove),
-         .notice = [](const Role &role) { return tr("The role “%1” was removed.").arg(role.name); },
-         .isShown = [=](const Role &role) { return mayEdit(role) && !role.isSystem; },
-         .isDangerous = true},
+        tellingAccess<Role>(
+            {.name = u"deleteRole"_s,
+             .text = tr("Re&move…"),
+             .what = tr("Also removes it from all users"),
+             .question = roleRemoval,
+             .call = callById(session, &BrokerApis::roles, &client::RoleApi::remove),
+             .notice =
+                 [](const Role &role) { return tr("The role “%1” was removed.").arg(role.name); },
+             .isShown = [=](const Role &role) { return mayEdit(role) && !role.isSystem; },
+             .isDangerous = true}),
         {.name = u"grantGroupRole"_s,
          .text = tr("Add gro&up…"),
          .what = tr("Grants the role to everybody in a group of your identity provider"),
@@ -96,14 +99,16 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
          .notice = always(
              tr("The group has the role. Its members get it at the latest at their next sign-in.")),
          .isShown = mayGrant},
-        {.name = u"editRole"_s,
-         .text = tr("&Edit role…"),
-         .what = tr("Changes apply at once to all users with this role"),
-         .dialog = std::bind_front(editRole, std::ref(session)),
-         .notice = [](const Role &role) { return tr("The role “%1” was changed.").arg(role.name); },
-         .isShown = mayEdit,
-         .isUsual = true,
-         .place = ActionPlace::Button},
+        tellingAccess<Role>(
+            {.name = u"editRole"_s,
+             .text = tr("&Edit role…"),
+             .what = tr("Changes apply at once to all users with this role"),
+             .dialog = std::bind_front(editRole, std::ref(session)),
+             .notice =
+                 [](const Role &role) { return tr("The role “%1” was changed.").arg(role.name); },
+             .isShown = mayEdit,
+             .isUsual = true,
+             .place = ActionPlace::Button}),
         {.name = u"grantRole"_s,
          .text = tr("&Add person…"),
          .what = tr("Grants the role everywhere, or within a scope"),

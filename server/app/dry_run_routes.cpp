@@ -36,10 +36,18 @@ bool addAnswers(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
     return true;
 }
 
-/// Projects are archived instead of deleted.
-bool mayRemoveAnObject(const api::DryRunCall &call)
+/// Projects are archived instead of deleted, and an edited role can lose permissions.
+bool mayRemoveSomething(const api::DryRunCall &call)
 {
-    return call.method == api::DryRunMethod::Delete || call.path.endsWith(u"/status");
+    return call.method == api::DryRunMethod::Delete || call.path.endsWith(u"/status") ||
+           call.path.contains(u"/roles/");
+}
+
+/// No grant depends on a policy or a workflow.
+bool mayTakeAccess(const api::DryRunCall &call)
+{
+    return mayRemoveSomething(call) && !call.path.contains(u"/policies/") &&
+           !call.path.contains(u"/workflows/");
 }
 
 /// The losses need all grants twice, which is too much for each preview of a form.
@@ -68,7 +76,7 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
         const http::Router router(table);
         const auto input = seriesFrom<api::DryRunInput>(request);
         const InnerCalls calls(router, request, input.calls);
-        const bool removes = std::ranges::any_of(input.calls, mayRemoveAnObject);
+        const bool takesAccess = std::ranges::any_of(input.calls, mayTakeAccess);
         // Rejects calls to other routes before the first change.
         api::DryRunWithLosses result;
         for (std::size_t at = 0; at < calls.size(); ++at) {
@@ -81,7 +89,9 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
             addFindings(parts, request, result);
         else
             orRefuse(parts.dryRun.perform(
-                request.call, [&] { result = answersTo(parts, request, calls, removes); }));
+                request.call, [&] { result = answersTo(parts, request, calls, takesAccess); }));
+        if (result.effect && !takesAccess && std::ranges::any_of(input.calls, mayRemoveSomething))
+            result.losses.emplace();
         return respondWith(result);
     });
 }

@@ -9,14 +9,14 @@ struct AccessLoss
 {
     static constexpr QLatin1StringView schemaName{"AccessLoss"};
 
-    /// Says all of this to people, with the first few holders.
+    /// Says all of this to people, with the first few holders. Show it with `withGrantEnds`.
     QString text = {};
     /// Empty if a watch or a GitOps mapping is concerned.
     QString role = {};
     /// Addresses. Both lists are empty for a caller who may not know who holds a role.
     QStringList users = {};
     QStringList groups = {};
-    /// They lose a grant, but still hold the role through another one.
+    /// They still hold the role, but lose one of its grants or permissions.
     bool isKept = false;
 
     static constexpr auto fields()
@@ -32,7 +32,8 @@ struct AccessLoss
 /// The whole answer to a dry run.
 struct DryRunWithLosses : DryRun
 {
-    /// Absent without `effect`, and unless a call deletes something or sets a project's status.
+    /// Absent without `effect`, and unless a call deletes something, edits a role or sets a
+    /// project's status.
     std::optional<std::vector<AccessLoss>> losses = {};
 
     static constexpr auto fields()

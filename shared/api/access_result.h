@@ -12,10 +12,14 @@ struct HeldRole : UserRole
     /// The user's groups that give the role in this scope, whether or not it was also granted
     /// directly.
     QStringList fromGroups = {};
+    /// Only in lists: true if no group gives it any more, but the last administrator has kept it.
+    std::optional<bool> outlastsGroup = {};
 
     static constexpr auto fields()
     {
-        return UserRole::fields().with(field("from_groups", &HeldRole::fromGroups).readableIfSet());
+        return UserRole::fields().with(
+            field("from_groups", &HeldRole::fromGroups).readableIfSet(),
+            field("outlasts_group", &HeldRole::outlastsGroup).readableIfSet().computed());
     }
 };
 

@@ -114,7 +114,7 @@ struct CoverageRow : SecretFolder
 
     /// The weakest that a requester can get.
     FolderRules rules = {};
-    /// Its name says so, and it has only the policy for all requests.
+    /// Its name says so, and its changes or reads have only the policy for all requests.
     bool looksLikeProduction = false;
     /// For people: that hint, why requests are refused, or on what the rules depend.
     QString note = {};

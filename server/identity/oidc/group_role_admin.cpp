@@ -86,7 +86,7 @@ Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::CallCont
                                                           const domain::PageRequest &page) const
 {
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
-        if (!maySeePeople(call.actor))
+        if (!domain::maySeePeople(call.actor))
             return failure(ErrorCode::MissingPermission,
                            u"You need the permission user.edit or audit.read, without a scope."_s);
         return storage::group_roles::list(tx, page);

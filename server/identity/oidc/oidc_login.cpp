@@ -370,14 +370,25 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
 {
     if (login.groups)
         m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, *login.groups);
+    std::vector<AuditEvent> events;
     // Without a token, SCIM can no longer report that somebody has left a group.
-    if (login.groups && login.hasGroupsClaim && lastAdmin)
-        storage::scim_groups::followLogin(tx, login.userId, *login.groups,
-                                          !storage::scim_tokens::hasAny(tx));
+    if (login.groups && login.hasGroupsClaim && lastAdmin) {
+        const auto changed = storage::scim_groups::followLogin(tx, login.userId, *login.groups,
+                                                               !storage::scim_tokens::hasAny(tx));
+        for (const auto &[group, isSuspended] : changed)
+            events.push_back(
+                {.action = u"user.update"_s,
+                 .resource = userResource(login.userId),
+                 .metadata = {{u"group_name"_s, group},
+                              {u"membership"_s, isSuspended ? u"suspended"_s : u"restored"_s}},
+                 .actor = u"system"_s});
+    }
     if (!lastAdmin || !m_groupRoles.areUsed(tx))
-        return {};
+        return events;
     // The login may have given the account to a user of SCIM, who is in other groups.
-    return m_groupRoles.apply(tx, login.userId, *lastAdmin);
+    const auto ofRoles = m_groupRoles.apply(tx, login.userId, *lastAdmin);
+    events.insert(events.end(), ofRoles.begin(), ofRoles.end());
+    return events;
 }
 
 } // namespace sb::services

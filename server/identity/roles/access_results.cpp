@@ -48,12 +48,6 @@ std::set<api::Scope> scopesOfGroup(Transaction &tx, const api::GroupRole &grant)
 
 } // namespace
 
-bool maySeePeople(const domain::Caller &caller)
-{
-    return caller.holdsGlobally(model::permissions::userEdit) ||
-           caller.holdsGlobally(model::permissions::auditRead);
-}
-
 QString AccessResults::placeOf(const api::Scope &scope) const
 {
     const auto named = scope.find(domain::projectKey);
@@ -74,13 +68,13 @@ QString AccessResults::placesOf(const std::set<api::Scope> &scopes) const
 
 QString AccessResults::nameOf(const api::User &user) const
 {
-    return maySeePeople(m_call.actor) ? core::quoted(user.email) : u"The user"_s;
+    return domain::maySeePeople(m_call.actor) ? core::quoted(user.email) : u"The user"_s;
 }
 
 QString AccessResults::namesOf(const QStringList &addresses) const
 {
-    return maySeePeople(m_call.actor) ? domain::someNamesText(addresses)
-                                      : domain::countText(addresses.size(), u"user"_s);
+    return domain::maySeePeople(m_call.actor) ? domain::someNamesText(addresses)
+                                              : domain::countText(addresses.size(), u"user"_s);
 }
 
 std::vector<domain::PlacedGrant> AccessResults::holdingsOf(const QUuid &userId,
@@ -98,7 +92,7 @@ QString AccessResults::sentence(const api::User &user, const QString &verb,
     std::map<QString, std::vector<domain::PlacedGrant>> byRole;
     for (const domain::PlacedGrant &each : holdings)
         byRole[each.roleName].push_back(each);
-    const bool seesPeople = maySeePeople(m_call.actor);
+    const bool seesPeople = domain::maySeePeople(m_call.actor);
     QStringList roles;
     for (const auto &role : byRole)
         roles.append(domain::heldRoleText(role.second, seesPeople));
@@ -154,7 +148,7 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
     for (const domain::PlacedGrant &each : holdings) {
         given.scopes.insert(each.grant.scope);
         isEndless = isEndless || (each.grant.scope == grant.scope && !each.grant.endsAt);
-        if (each.grant.id == grant.id && maySeePeople(m_call.actor))
+        if (each.grant.id == grant.id && domain::maySeePeople(m_call.actor))
             answer.fromGroups = each.grant.fromGroups;
     }
     api::AccessResult result = review(std::move(given), answer.warnings);
@@ -215,7 +209,7 @@ api::AccessResult AccessResults::revoked(const api::UserRole &grant) const
 api::AccessResult AccessResults::revoked(const api::GroupRole &grant) const
 {
     const QString role = core::quoted(storage::roles::find(m_tx, grant.roleId).value().name);
-    const QString group = maySeePeople(m_call.actor)
+    const QString group = domain::maySeePeople(m_call.actor)
                               ? u"The group %1"_s.arg(core::quoted(grant.group))
                               : u"The group"_s;
     if (const auto scopes = scopesOfGroup(m_tx, grant); !scopes.empty())

@@ -11,9 +11,6 @@
 
 namespace sb::services {
 
-/// The permission to grant roles does not show who the users are, or which groups they are in.
-[[nodiscard]] bool maySeePeople(const domain::Caller &caller);
-
 /// Call its methods after the change, in the same transaction.
 class AccessResults
 {

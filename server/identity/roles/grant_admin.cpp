@@ -53,7 +53,7 @@ bool isOnlyFromGroups(Transaction &tx, const api::UserRole &grant)
 
 void hideUnknownHolder(api::HeldRole &grant, const domain::CallContext &call)
 {
-    if (grant.userId == call.actor.id || maySeePeople(call.actor))
+    if (grant.userId == call.actor.id || domain::maySeePeople(call.actor))
         return;
     grant.fromGroups.clear();
     grant.userEmail.clear();
@@ -186,8 +186,11 @@ Result<domain::Page<api::HeldRole>> GrantAdmin::list(const domain::CallContext &
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::HeldRole>> {
         auto holders = roleId ? storage::holdings::listHolders(tx, *roleId, whose, page)
                               : storage::holdings::list(tx, whose, page);
-        for (api::HeldRole &grant : holders.items)
+        for (api::HeldRole &grant : holders.items) {
+            if (grant.fromGroup && grant.fromGroups.isEmpty())
+                grant.outlastsGroup = true;
             hideUnknownHolder(grant, call);
+        }
         return holders;
     });
 }

@@ -194,17 +194,23 @@ void scim_groups::forgetFormerNames(Transaction &tx, const ScimGroup &group)
     tx.execute(forgetNames, {group.externalId, group.displayName, {"group", group.id}});
 }
 
-void scim_groups::followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,
-                              bool suspendsOthers)
+std::vector<std::pair<QString, bool>> scim_groups::followLogin(Transaction &tx,
+                                                               const QUuid &accountId,
+                                                               const QStringList &named,
+                                                               bool suspendsOthers)
 {
     static const QString switchMemberships = uR"(
         UPDATE scim_members m SET is_suspended = NOT m.is_suspended
         FROM scim_users u, scim_groups g
         WHERE u.user_id = ? AND m.scim_user_id = u.id AND g.id = m.group_id
           AND CASE WHEN jsonb_exists_any(?::jsonb, ARRAY[g.external_id, g.display_name]) THEN m.is_suspended
-                   ELSE ?::boolean AND NOT m.is_suspended END)"_s;
+                   ELSE ?::boolean AND NOT m.is_suspended END
+        RETURNING g.display_name, m.is_suspended)"_s;
 
-    tx.execute(switchMemberships, {accountId, jsonText(named), suspendsOthers});
+    std::vector<std::pair<QString, bool>> changed;
+    for (const Row &row : tx.query(switchMemberships, {accountId, jsonText(named), suspendsOthers}))
+        changed.emplace_back(row.text("display_name"_L1), row.flag("is_suspended"_L1));
+    return changed;
 }
 
 void scim_groups::removeFromAll(Transaction &tx, const QUuid &userId)

@@ -34,8 +34,9 @@ int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList 
 /// the group gives up, because a later removal would miss them.
 void forgetFormerNames(Transaction &tx, const domain::ScimGroup &group);
 /// Ends the suspension of the account's memberships that a login names, by name or external ID.
-void followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named,
-                 bool suspendsOthers);
+/// Returns the name of each group whose membership has changed, and whether it is now suspended.
+[[nodiscard]] std::vector<std::pair<QString, bool>>
+followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named, bool suspendsOthers);
 /// Also forgets the groups that the user's last login has named.
 void removeFromAll(Transaction &tx, const QUuid &userId);
 

@@ -69,8 +69,12 @@ bool hasRoutePermission(const Caller &user, const QString &permission)
 
 bool maySeeGrants(const Caller &user)
 {
-    return user.holdsGlobally(model::permissions::userRoleEdit) ||
-           user.holdsGlobally(model::permissions::userEdit) ||
+    return user.holdsGlobally(model::permissions::userRoleEdit) || maySeePeople(user);
+}
+
+bool maySeePeople(const Caller &user)
+{
+    return user.holdsGlobally(model::permissions::userEdit) ||
            user.holdsGlobally(model::permissions::auditRead);
 }
 

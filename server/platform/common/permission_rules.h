@@ -17,6 +17,9 @@ bool hasRoutePermission(const Caller &user, const QString &permission);
 /// Returns whether the user may see which roles others hold.
 bool maySeeGrants(const Caller &user);
 
+/// The permission to grant roles does not show who the users are, or which groups they are in.
+bool maySeePeople(const Caller &user);
+
 /// Returns 403 missing_permission for a caller who lacks the permission, or holds it only within a
 /// scope.
 core::Failure lacksGlobally(const QString &permission);

@@ -1,13 +1,14 @@
 #include "server/policies/coverage/access_losses.h"
 
+#include "server/identity/roles/access_sentences.h"
+#include "server/platform/common/permission_rules.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
+#include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/selector_overlap.h"
-#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
-#include "shared/model/permission.h"
 
 #include <algorithm>
 #include <map>
@@ -26,42 +27,28 @@ bool hasAllSourcesOf(const NamedHolding &now, const NamedHolding &was)
                                [&](const QString &group) { return now.viaGroups.contains(group); });
 }
 
-QString sourcesOfHolding(const NamedHolding &held)
-{
-    QStringList sources;
-    if (held.isByHand)
-        sources.append(held.endsAt ? u"a direct grant until %1"_s.arg(
-                                         QString::fromLatin1(core::toTextTs(*held.endsAt)))
-                                   : u"a direct grant"_s);
-    for (const QString &group : held.viaGroups)
-        sources.append(u"the group %1"_s.arg(core::quoted(group)));
-    return sources.isEmpty() ? QString() : u", through %1"_s.arg(core::enumeration(sources));
-}
-
-/// `rest` follows the name of the role.
-QString sentenceOfLoss(const api::AccessLoss &loss, const QString &rest)
+/// `verb` is in the plural. `rest` follows it, and has placeholders.
+QString sentenceOfLoss(const api::AccessLoss &loss, const QString &verb, const QString &rest)
 {
     constexpr qsizetype maxNamed = 10;
     QStringList names;
     for (const QString &group : loss.groups)
         names.append(
             (names.isEmpty() ? u"The group %1"_s : u"the group %1"_s).arg(core::quoted(group)));
-    names += loss.users;
+    for (const QString &user : loss.users)
+        names.append(core::quoted(user));
     if (const qsizetype more = names.size() - maxNamed; more > 0)
         names = names.first(maxNamed) << u"%1 more"_s.arg(more);
-    return u"%1 %2%3 the role %4%5."_s.arg(
-        names.isEmpty() ? u"At least one user or group"_s : core::enumeration(names),
-        loss.isKept ? u"still hold"_s : u"lose"_s, names.size() > 1 ? QString() : u"s"_s,
-        core::quoted(loss.role), rest);
+    return u"%1 %2%3 %4."_s.arg(names.isEmpty() ? u"At least one user or group"_s
+                                                : withDoubledBraces(core::enumeration(names)),
+                                verb, names.size() > 1 ? QString() : u"s"_s, rest);
 }
 
 class LossFinder
 {
 public:
     LossFinder(const AccessSnapshot &before, const AccessSnapshot &after, const Caller &caller)
-        : m_before(before), m_after(after),
-          m_namesHolders(caller.holdsGlobally(model::permissions::userEdit) ||
-                         caller.holdsGlobally(model::permissions::auditRead))
+        : m_before(before), m_after(after), m_namesHolders(maySeePeople(caller))
     {
         for (const NamedHolding &held : after.holdings)
             m_remaining[{held.isGroup, held.holder, held.role}].push_back(&held);
@@ -84,18 +71,19 @@ public:
         for (auto &[key, loss] : m_losses) {
             loss.users.removeDuplicates();
             loss.groups.removeDuplicates();
-            loss.text = sentenceOfLoss(loss, std::get<2>(key));
+            loss.text = sentenceOfLoss(loss, std::get<1>(key), std::get<2>(key));
             losses.push_back(loss);
         }
         for (const api::Environment *environment : m_deleted) {
             if (m_before.watchedEnvironments.contains(environment->id))
                 losses.push_back({.text = u"The watch of the environment %1 ends with it."_s.arg(
-                                      nameOf(*environment))});
+                                      withDoubledBraces(nameOf(*environment)))});
         }
         for (const OwnedMapping &mapping : m_after.mappings) {
             for (const QString &place : placesLostBy(mapping.selector))
                 losses.push_back({.text = u"The GitOps mapping of %1 depends on %2."_s.arg(
-                                      core::quoted(mapping.application), place)});
+                                      withDoubledBraces(core::quoted(mapping.application)),
+                                      withDoubledBraces(place))});
         }
         return losses;
     }
@@ -111,24 +99,66 @@ private:
                    (now->scope.size() == was.scope.size() && covers(now->scope, was.scope));
         };
         if (std::ranges::none_of(remaining, isAsWide)) {
-            add(was, false, scopeText(was.scope));
+            addLost(was, scopeText(was.scope));
         } else {
             for (const QString &place : placesLostBy(was.scope))
-                add(was, false, u"%1 in %2"_s.arg(scopeText(was.scope), place));
+                addLost(was, u"%1 in %2"_s.arg(scopeText(was.scope), place));
         }
-        if (std::ranges::any_of(remaining, isSame))
-            return;
-        for (const NamedHolding *now : remaining) {
-            if (mayOverlap(now->scope, was.scope))
-                add(was, true,
-                    m_namesHolders ? QString(scopeText(now->scope) + sourcesOfHolding(*now))
-                                   : u" after losing a grant of it"_s);
-        }
+        if (!remaining.empty())
+            addLostPermissions(was);
+        if (std::ranges::none_of(remaining, isSame))
+            addKept(was, remaining);
     }
 
-    void add(const NamedHolding &held, bool isKept, const QString &rest)
+    void addLost(const NamedHolding &was, const QString &where)
     {
-        api::AccessLoss &loss = m_losses[{held.role, isKept, rest}];
+        add(was, false, u"lose"_s,
+            withDoubledBraces(u"the role %1%2"_s.arg(core::quoted(was.role), where)));
+    }
+
+    void addLostPermissions(const NamedHolding &was)
+    {
+        const auto before = m_before.permissions.find(was.role);
+        const auto after = m_after.permissions.find(was.role);
+        if (before == m_before.permissions.end() || after == m_after.permissions.end())
+            return;
+        QStringList lost = before->second;
+        lost.removeIf([&](const QString &key) { return after->second.contains(key); });
+        if (!lost.isEmpty())
+            add(was, true, u"no longer get"_s,
+                withDoubledBraces(u"%1 from the role %2"_s.arg(core::alternatives(lost),
+                                                               core::quoted(was.role))));
+    }
+
+    void addKept(const NamedHolding &was, const std::vector<const NamedHolding *> &remaining)
+    {
+        std::vector<PlacedGrant> kept;
+        for (const NamedHolding *now : remaining) {
+            if (mayOverlap(now->scope, was.scope))
+                kept.push_back(placed(*now));
+        }
+        if (!kept.empty())
+            add(was, true, u"still hold"_s,
+                m_namesHolders ? heldRoleText(kept, true)
+                               : u"the role %1 after losing a grant of it"_s.arg(
+                                     withDoubledBraces(core::quoted(was.role))));
+    }
+
+    [[nodiscard]] PlacedGrant placed(const NamedHolding &held) const
+    {
+        const QUuid project = QUuid::fromString(ruleIn(held.scope, projectKey));
+        PlacedGrant one{.roleName = held.role,
+                        .place = grantPlaceText(
+                            held.scope, project.isNull() ? QString() : projectName(project))};
+        one.grant.fromGroup = !held.isGroup && !held.isByHand;
+        one.grant.fromGroups = held.viaGroups;
+        one.grant.endsAt = held.endsAt;
+        return one;
+    }
+
+    void add(const NamedHolding &held, bool isKept, const QString &verb, const QString &rest)
+    {
+        api::AccessLoss &loss = m_losses[{held.role, verb, rest}];
         loss.role = held.role;
         loss.isKept = isKept;
         if (m_namesHolders)
@@ -196,8 +226,8 @@ private:
     std::vector<const api::Environment *> m_deleted;
     QList<QUuid> m_archived;
     std::map<Scope, QStringList> m_places;
-    /// By role, `isKept` and the end of the sentence, so that holders with one fate share it.
-    std::map<std::tuple<QString, bool, QString>, api::AccessLoss> m_losses;
+    /// By role, verb and the end of the sentence, so that holders with one fate share it.
+    std::map<std::tuple<QString, QString, QString>, api::AccessLoss> m_losses;
 };
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "shared/api/access_loss.h"
 #include "shared/api/project.h"
 
+#include <map>
 #include <vector>
 
 namespace sb::domain {
@@ -38,6 +39,8 @@ struct AccessSnapshot
     std::vector<api::Project> projects = {};
     std::vector<api::Environment> environments = {};
     QList<QUuid> watchedEnvironments = {};
+    /// By the name of the role.
+    std::map<QString, QStringList> permissions = {};
 };
 
 /// Names holders and scopes only to a caller who may list users or read the audit trail.

@@ -1,6 +1,7 @@
 #include "server/policies/protection/protection_admin.h"
 
 #include "server/identity/oidc/group_role_repository.h"
+#include "server/identity/roles/access_results.h"
 #include "server/identity/roles/role_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/email_rules.h"
@@ -473,8 +474,10 @@ private:
             const auto kept = std::ranges::find(grants, former.id, &api::UserRole::id);
             if (!former.hasHolderAmong(m_wanted) &&
                 std::ranges::count(grants, former.userId, &api::UserRole::userId) > 0)
-                m_answer.notes.append(
-                    u"%1 still holds the role, through a group."_s.arg(former.holder));
+                m_answer.notes.append(api::withGrantEnds(
+                    AccessResults(tx, m_call)
+                        .revoked(api::UserRole{.userId = former.userId, .roleId = m_made.roleId})
+                        .text));
             else if (kept != grants.end() && kept->endsAt)
                 m_answer.notes.append(
                     u"The grant of %1 still ends at %2. Before then, remove "

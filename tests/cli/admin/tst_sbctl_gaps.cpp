@@ -78,7 +78,8 @@ private Q_SLOTS:
                SELECT id, 'https://idp.example.org', 'cem', '["leads"]' FROM users WHERE email = 'cem@example.org')");
         prepare(m_protect);
         const QString protect = u"protect eu:crm/prod/ --dry-run --approver-group "_s;
-        VERIFY_MATCH(said(protect + u"leads"_s), u"cem@example.org still holds the role"_s);
+        VERIFY_MATCH(said(protect + u"leads"_s),
+                     u"“cem@example.org” still holds the role .*, through the group “leads”"_s);
         QVERIFY(!said(protect + u"others"_s).contains(u"still holds"));
     }
 

@@ -1,4 +1,5 @@
 // What a file leaves out: keys get their defaults, and the plan says what goes with an object.
+#include "shared/api/access_result.h"
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
 #include "tests/support/services/postgres_fixture.h"
@@ -22,7 +23,7 @@ projects:
 )";
 const QByteArray theAdmin = "{role: admin, users: [admin@secret-broker.dev]}";
 const QString doraLoses =
-    u"dora@example.org loses the role “devs” (environment=dev, project=shop)"_s;
+    u"“dora@example.org” loses the role “devs” (environment=dev, project=shop)"_s;
 
 } // namespace
 
@@ -71,9 +72,9 @@ private Q_SLOTS:
             lossesOf(file),
             (QStringList{
                 doraLoses + u'.',
-                u"The group “team” and kim@example.org lose the role “devs” (without a scope)."_s}));
+                u"The group “team” and “kim@example.org” lose the role “devs” (without a scope)."_s}));
         const SbctlRun saved = admin(u"apply --yes --prune --fail-if-weaker -f -"_s, file);
-        VERIFY_MATCH(saved.ending(), u"^0 sbctl: Warning: dora@example.org loses"_s);
+        VERIFY_MATCH(saved.ending(), u"^0 sbctl: Warning: “dora@example.org” loses"_s);
         QVERIFY(saved.out.endsWith("\n+ role makers\n- role devs\n"));
     }
 
@@ -102,10 +103,8 @@ private Q_SLOTS:
     void aRemovedGrantSaysWhatRemains()
     {
         QCOMPARE(lossesOf("grants: [" + theAdmin + "]"), QStringList{doraLoses + u'.'});
-        QCOMPARE(
-            lossesOf("grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}]"),
-            QStringList{
-                u"dora@example.org still holds the role “devs” (without a scope), through a direct grant."_s});
+        QCOMPARE(lossesOf("grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}]"),
+                 QStringList{u"“dora@example.org” still holds the role “devs” everywhere."_s});
     }
 
     void aWiderFolderIsNoLoss()
@@ -113,22 +112,73 @@ private Q_SLOTS:
         const QByteArray file =
             "group_roles: [{role: devs, groups: [a], scope: {secret_ref_prefix: shop/prod/}}]";
         apply(file);
-        QCOMPARE(
-            lossesOf(QByteArray(file).replace("prod/", "")),
-            QStringList{u"The group “a” still holds the role “devs” (secret_ref_prefix=shop/)."_s});
+        QCOMPARE(lossesOf(QByteArray(file).replace("prod/", "")),
+                 QStringList{u"The group “a” still holds the role “devs” in folder shop/."_s});
     }
 
     void aGroupsMemberMayKeepTheRole()
     {
         apply("grants: [{role: devs, users: [kim@example.org], until: \"2097-01-10T00:00:00Z\"}]\n"
               "group_roles: [{role: devs, groups: [team]}]");
-        const QString keeps =
-            u"kim@example.org still holds the role “devs” (without a scope), through "_s;
-        QCOMPARE(lossesOf("group_roles: []"),
-                 (QStringList{u"The group “team” loses the role “devs” (without a scope)."_s,
-                              keeps + u"a direct grant until 2097-01-10T00:00:00Z."_s}));
+        const QString keeps = u"“kim@example.org” still holds the role “devs” everywhere"_s;
+        QCOMPARE(
+            lossesOf("group_roles: []"),
+            (QStringList{u"The group “team” loses the role “devs” (without a scope)."_s,
+                         keeps + api::withGrantEnds(u" until {time:2097-01-10T00:00:00Z}."_s)}));
         QCOMPARE(lossesOf("grants: [" + theAdmin + "]").filter(u"kim@"_s),
-                 QStringList{keeps + u"the group “team”."_s});
+                 QStringList{keeps + u", through the group “team”."_s});
+    }
+
+    void grantsAddUpUnlessTheOtherIsPruned()
+    {
+        const QByteArray wide =
+            "grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}";
+        const QByteArray narrow =
+            ", {role: devs, users: [dora@example.org], scope: {project: shop}}";
+        const QString prune = u"apply --yes --prune -f -"_s;
+        const QString moved = admin(prune, wide + "]").ending();
+        VERIFY_MATCH(moved, u"^0 "_s);
+        QVERIFY2(!moved.contains(u"Grants add up"), qPrintable(moved));
+
+        // Dora is not in the group that loses the role.
+        apply("group_roles: [{role: devs, groups: [team]}]");
+        const QString addsUp = u"also holds the role “devs” everywhere.* Grants add up"_s;
+        VERIFY_MATCH(admin(prune, wide + narrow + "]\ngroup_roles: []").ending(), addsUp);
+        const QByteArray third =
+            "grants: [{role: devs, users: [dora@example.org], scope: {environment: dev}}]";
+        VERIFY_MATCH(admin(u"apply --yes -f -"_s, third).ending(), addsUp);
+    }
+
+    void aRemovedPermissionNamesTheHolders()
+    {
+        QCOMPARE(lossesOf(QByteArray(devsOfShop).replace("secret.request, ", "")),
+                 QStringList{
+                     u"“dora@example.org” no longer gets secret.request from the role “devs”."_s});
+        QCOMPARE(
+            lossesOf(QByteArray(devsOfShop).replace("secret.list", "secret.list, secret.approve")),
+            QStringList());
+    }
+
+    void aRemovedPolicyTakesNoRole()
+    {
+        apply("policies: [{name: a, workflow: standard, selector: {project: shop}}]");
+        const QJsonValue plan = admin(u"diff --prune -o json -f -"_s, "policies: []").json();
+        QCOMPARE(plan[u"losses"], QJsonValue(QJsonArray()));
+    }
+
+    void theFormerLastAdministratorIsPruned()
+    {
+        const QByteArray file = "grants: [" + theAdmin + "]\n";
+        for (const QByteArray &more : {""_ba, "group_roles: [{role: devs, groups: [a]}]"_ba}) {
+            sql(R"(INSERT INTO user_roles (user_id, role_id, from_group)
+                   SELECT u.id, r.id, true FROM users u, roles r WHERE u.email = 'kim@example.org' AND r.name = 'admin')");
+            const QByteArray exported = admin(u"export --grants"_s).out;
+            QVERIFY(exported.contains("admin@") && !exported.contains("kim@"));
+            QCOMPARE(lossesOf(file).filter(u"“kim@example.org” loses the role “admin”"_s).size(),
+                     1);
+            apply(file + more, u"--prune"_s);
+            QCOMPARE(admin(u"diff --prune -f -"_s, file).out, "nothing to do\n"_ba);
+        }
     }
 
     void onlyJsonHasAllOfManyHolders()

@@ -84,6 +84,8 @@ private Q_SLOTS:
         permissions->boxOf(u"secret.list"_s)->setChecked(true);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
+        QTRY_COMPARE(page->notice(),
+                     u"The role “release” was changed. This affects no user so far."_s);
         const QString id = fixture.broker.value("SELECT id" + where);
         QCOMPARE(fixture.broker.get(u"/api/v1/roles/"_s + id, u"admin"_s)
                      .object()
@@ -100,6 +102,8 @@ private Q_SLOTS:
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"0"_s);
+        QTRY_COMPARE(page->notice(),
+                     u"The role “release” was removed. This affects no user so far."_s);
     }
 
     void whatSomebodyElseChangedIsTold()

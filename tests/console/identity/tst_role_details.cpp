@@ -205,6 +205,20 @@ private Q_SLOTS:
         QTRY_VERIFY(!test::offers(page, u"revokeGrant"_s));
     }
 
+    void aGrantWithoutItsGroupCanBeRevoked()
+    {
+        ConsoleFixture fixture;
+        addLeads(fixture);
+        fixture.broker.sql("UPDATE user_roles SET from_group = true WHERE role_id IN (SELECT id "
+                           "FROM roles WHERE name = 'leads')");
+        fixture.signIn(u"admin"_s);
+        TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"kept from a former group"));
+        press(page, u"revokeGrant"_s);
+        sendDialog(fixture.dialog<console::ConfirmDialog>());
+        QCOMPARE(fixture.broker.count("user_roles WHERE from_group"), 0);
+    }
+
     void aWiderGrantOffersTheScopeThatWasMeant()
     {
         ConsoleFixture fixture;

@@ -241,6 +241,8 @@ private Q_SLOTS:
             R"(INSERT INTO roles (name, permissions) VALUES ('granter', '["user_role.edit"]'))");
         broker().addUser(u"granter"_s, {u"granter"_s});
         give("leads", "granter");
+        const QByteArray listed = call("GET", "/user-roles", {}, u"granter"_s).body;
+        QVERIFY(listed.contains(R"("from_group":true)") && !listed.contains("outlasts_group"));
         const Reply made = grant("granter", {}, u"granter"_s);
         QCOMPARE(sentenceIn(made), u"The user now holds the role “granter” everywhere, directly "
                                    "and through a group."_s);
@@ -257,6 +259,7 @@ private Q_SLOTS:
         logIn(QStringList());
         broker().sql("UPDATE users SET enabled = true");
         const QJsonValue kept = call("GET", "/users/" + kim() + "/roles").json()[0];
+        QVERIFY(kept[u"outlasts_group"].toBool());
         QCOMPARE(call("DELETE", "/user-roles/" + kept[u"id"].toString().toLatin1()).status, 200);
         QCOMPARE(grantsOfKim(), 0);
     }
@@ -317,6 +320,10 @@ private Q_SLOTS:
         logIn(QStringList());
         QCOMPARE(grantsOfKim(), 0);
         QCOMPARE(broker().count("scim_members"), 1);
+        const QByteArray changes = "audit_events WHERE action = 'user.update' AND metadata ->> "
+                                   "'group_name' = 'leads' AND metadata ->> 'membership' = ";
+        QCOMPARE(broker().count(changes + "'suspended'"), 3);
+        QCOMPARE(broker().count(changes + "'restored'"), 2);
         // A provider adds only the members that it misses.
         QVERIFY(!broker().asScim("GET", leads).body.contains(user));
         patchMember(leads, "add", user);
