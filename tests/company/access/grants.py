@@ -4,21 +4,21 @@ import json
 from dataclasses import dataclass
 
 from access import judges
-from access.model import APPROVE, BILLING, FOLDER_ROLE, OWN_ROLE, REQUEST, SCOPES, SHOP, Grant, address
+from access.model import APPROVE, FOLDER_ROLE, OWN_ROLE, REQUEST, SCOPES, SHOP, Grant, address
 from access.scene import APPROVALS, execute
 from access.steps import Step, repeated
 
 END = "2097-01-10T18:00:00Z"
 
 
-def apply(scene, **sections):
-    return scene.sbctl("apply", "--yes", "--prune", "-f", "-", typed=json.dumps(sections))
+def apply(scene, may_refuse=False, **sections):
+    return scene.sbctl("apply", "--yes", "--prune", "-f", "-", typed=json.dumps(sections), may_refuse=may_refuse)
 
 
-def apply_grants(scene):
+def apply_grants(scene, wanted, may_refuse=False):
     grants = [{"role": grant.role, "users": [address(grant.holder)], "scope": SCOPES[grant.scope], "until": END if has_end else "never"}
-              for grant, has_end in scene.model.grants.items()]
-    return apply(scene, grants=[{"role": "admin", "users": [address("admin")]}, *grants])
+              for grant, has_end in wanted.items()]
+    return apply(scene, may_refuse, grants=[{"role": "admin", "users": [address("admin")]}, *grants])
 
 
 def apply_group_roles(scene):
@@ -56,22 +56,25 @@ class AddGrant(GrantStep):
     def draw(cls, dice):
         return cls(*dice.grant(dice.account()), dice.one_of(None, None, None, "end", "end", "never"), dice.chance(0.2))
 
+    def has_end(self, model):
+        return self.until == "end" if self.until else model.grants.get(self.grant, False)
+
     def is_possible(self, model):
-        is_plain = self.grant not in model.grants and self.until is None
-        return self.role in model.roles and model.people[self.holder].has_account and (is_plain or not self.by_file)
+        is_news = model.grants.get(self.grant) != self.has_end(model)
+        return self.role in model.roles and model.people[self.holder].has_account and (is_news or not self.by_file)
 
     def run(self, scene):
         model = scene.model
+        grants = model.grants | {self.grant: self.has_end(model)}
+        may_refuse = self.until == "end" and self.may_come_from_group(model)
         if self.by_file:
-            model.grants[self.grant] = False
-            # The file also lists the grants that stay, so a further one is not meant to limit them.
-            judges.folder_role_answered(model, self.grant, apply_grants(scene))
-            return
-        answer = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
-                             *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until],
-                             may_refuse=self.until == "end" and self.may_come_from_group(model))
+            answer = apply_grants(scene, grants, may_refuse)
+        else:
+            answer = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
+                                 *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until], may_refuse=may_refuse)
+        judges.require(answer.is_done or judges.says(answer, "an end would have no effect"), "limit", "The refusal has another reason than the end.")
         if answer.is_done:
-            model.grants[self.grant] = self.until == "end" if self.until else model.grants.get(self.grant, False)
+            model.grants = grants
             judges.grant_answered(model, self.grant, answer)
 
 
@@ -95,7 +98,7 @@ class RemoveGrant(GrantStep):
         model = scene.model
         was_by_hand = model.grants.pop(self.grant, None) is not None
         if self.by_file:
-            answer = apply_grants(scene)
+            answer = apply_grants(scene, model.grants)
         else:
             rows = {key: row for key, row in judges.read_report(scene).items() if (row.person, row.role) == (self.holder, self.role)}
             # A grant with an end can stand beside an equal one from a group.
@@ -130,7 +133,7 @@ class MapGroup(GrantStep):
 
     def run(self, scene):
         scene.model.group_roles.add(self.grant)
-        judges.folder_role_answered(scene.model, self.grant, apply_group_roles(scene))
+        judges.grant_answered(scene.model, self.grant, apply_group_roles(scene))
 
 
 class UnmapGroup(GrantStep):
@@ -227,25 +230,4 @@ class DeleteRole(Step):
         del model.roles[OWN_ROLE]
 
 
-@dataclass
-class MoveBilling(Step):
-    """Gives the folder's environment a type, or takes the folder out of it. That changes what two scopes cover."""
-    type: str
-    weight = 0.6
-
-    @classmethod
-    def draw(cls, dice):
-        return cls(dice.one_of("prod", "staging", None))
-
-    def is_possible(self, model):
-        return self.type != model.billing_type
-
-    def run(self, scene):
-        scene.sbctl("environment", "set-targets", "billing/prod", "--target",
-                    f"provider_type=file,secret_ref_prefix={BILLING if self.type else 'elsewhere/'}")
-        if self.type:
-            scene.sbctl("environment", "set-type", "billing/prod", "--type", self.type)
-        scene.model.billing_type = self.type
-
-
-KINDS = [AddGrant, RemoveGrant, ReachEnd, MapGroup, UnmapGroup, Protect, SetRole, DeleteRole, MoveBilling]
+KINDS = [AddGrant, RemoveGrant, ReachEnd, MapGroup, UnmapGroup, Protect, SetRole, DeleteRole]

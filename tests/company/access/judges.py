@@ -3,8 +3,8 @@
 import re
 from typing import NamedTuple
 
-from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, SCOPES, SERVICE, SHOP, Credential,
-                          address)
+from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, SCOPES, SCOPES_OF_ENVIRONMENT,
+                          SERVICE, SHOP, Credential, address)
 from access.scene import bearer
 from server import Trouble
 
@@ -79,6 +79,9 @@ def said_is_done(scene, rows):
             try_ways_in(scene, person, users[person.name]["id"])
     for folder in FOLDERS:
         read = {"target_provider_type": "file", "target_secret_ref": f"{folder}db", "justification": "a try"}
+        if scene.model.is_closed(folder):
+            nobody_can_request(scene, read)
+            continue
         request = scene.admin("POST /requests/read", read)["id"]
         named = {each["user_id"] for each in scene.admin(f"GET /requests/{request}/explain")["eligible_approvers"]}
         for person in people:
@@ -95,6 +98,14 @@ def said_is_done(scene, rows):
                             f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(said)}.")
             is_named = person.has_account and users[person.name]["id"] in named
             require(is_named == (APPROVE in said), "explain", f"For {folder}, it {'names' if is_named else 'leaves out'} {person.name}.")
+
+
+def nobody_can_request(scene, read):
+    for person in scene.model.people.values():
+        for kind, credential in person.credentials.items():
+            status, answer = scene.server.call(bearer(credential.secret), "POST /requests/read", read)
+            require(status == 403 or (status >= 400 and "is archived" in str(answer)), "taken",
+                    f"In the archived project, a request with {person.name}'s {kind} gets: {answer}")
 
 
 def rights_in_report(model, rows, person, folder):
@@ -168,16 +179,15 @@ def says(answer, *patterns):
 def grant_answered(model, grant, answer):
     """Somebody who gives an end or a narrower scope to a holder means to limit the role."""
     folders = model.folders_in(grant.scope)
-    for other in sorted(model.due(model.people[grant.holder]) - {grant}):
+    person = model.people.get(grant.holder)
+    held = model.due(person) if person else {other for other in model.group_roles if other.holder == grant.holder}
+    for other in sorted(held - {grant}):
         reach = model.folders_in(other.scope)
-        outlasts = model.grants[grant] and not model.grants.get(other) and reach & folders
+        outlasts = model.grants.get(grant) and not model.grants.get(other) and reach & folders
         if other.role == grant.role and (outlasts or folders < reach):
             require(says(answer, HOLDS_OTHERWISE), "limit", f"The answer is silent about {other}, which stays.")
-    folder_role_answered(model, grant, answer)
-
-
-def folder_role_answered(model, grant, answer):
-    if grant.role == FOLDER_ROLE and model.folders_in(grant.scope) - {SHOP}:
+            require(other.scope == grant.scope or says(answer, grant.holder, "Grants add up"), "limit", f"Nothing warns that {other} adds to it.")
+    if grant.role == FOLDER_ROLE and folders - {SHOP}:
         require(says(answer, BEYOND_FOLDER), "limit", f"The role of {SHOP} now lets {grant.holder} approve elsewhere, without a warning.")
 
 
@@ -190,3 +200,20 @@ def removal_answered(model, grant, answer):
             require(has_warned, "removal", f"The answer does not say that {person.name} keeps {other}.")
     require(not has_warned or any(other.role == grant.role for other in model.excused(person)), "removal",
             f"Nothing gives {person.name} the role any more, but the answer says so.")
+
+
+def plan_answered(model, lost_scopes, answer):
+    """The plan removes the project or environment through which these scopes have applied. It names their holders, and no bystander."""
+    def is_named(name, role):
+        return says(answer, rf"“{name}”.* loses? the role “{role}”")
+
+    for grant in sorted(model.group_roles):
+        require(grant.scope not in lost_scopes or is_named(grant.holder, grant.role), "removal", f"The plan is silent about {grant}.")
+    for name, person in model.people.items():
+        for role in model.roles:
+            if is_named(address(name), role):
+                require(any(grant.role == role and grant.scope in SCOPES_OF_ENVIRONMENT for grant in model.excused(person)), "removal",
+                        f"The plan says that {name} loses “{role}”, but no such grant depends on the project.")
+            elif not person.disabled_by:
+                require(not any(grant.role == role and grant.scope in lost_scopes for grant in model.due(person)), "removal",
+                        f"The plan does not say that {name} loses “{role}”.")

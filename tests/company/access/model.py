@@ -26,6 +26,8 @@ SCOPES = {
     "environment": {"project": "billing", "environment": "prod"},
     "production": {"environment_type": "prod"},
 }
+# These cover BILLING only through its environment.
+SCOPES_OF_ENVIRONMENT = ("environment", "production")
 
 # How logins and SCIM call a group: both by its name (Okta), both by its ID (Entra ID), or logins by name and SCIM with an externalId (authentik).
 NAMES, IDS, MIXED, NO_PROVIDER = "names", "ids", "mixed", "no provider"
@@ -130,6 +132,8 @@ class Model:
         self.scim_token, self.scim_groups = None, {}
         # The type of the environment to which BILLING belongs, if any.
         self.billing_type = "prod"
+        # Both are about the project “billing”.
+        self.has_environment, self.is_archived = True, False
 
     def label_in_login(self, group):
         return f"{group}-id" if self.style == IDS else self.group_names[group]
@@ -147,6 +151,9 @@ class Model:
     def folders_in(self, scope):
         return {"everywhere": {SHOP, BILLING}, "shop": {SHOP}, "folder": {SHOP}, "billing": {BILLING},
                 "environment": {BILLING} if self.billing_type else set(), "production": {BILLING} if self.billing_type == "prod" else set()}[scope]
+
+    def is_closed(self, folder):
+        return folder == BILLING and self.is_archived and bool(self.billing_type)
 
     def by_hand(self, person):
         return {grant for grant in self.grants if grant.holder == person.name}

@@ -2,7 +2,7 @@
 
 import random
 
-from access import accounts, directory, grants, judges
+from access import accounts, directory, grants, judges, projects
 from access.accounts import LogIn
 from access.directory import Join, PushGroup, PushUser, StartScim
 from access.grants import MapGroup
@@ -13,7 +13,7 @@ from server import Trouble
 from simulation import Run, Simulation, ends_of_logs
 
 STEPS_OF_A_SEED = 30
-KINDS_OF_STEPS = grants.KINDS + accounts.KINDS + directory.KINDS
+KINDS_OF_STEPS = grants.KINDS + projects.KINDS + accounts.KINDS + directory.KINDS
 
 
 def random_steps(dice):

@@ -121,7 +121,9 @@ class Scene(contextlib.ExitStack):
             raise Trouble("sbctl hangs.") from error
         text = ended.stdout + ended.stderr
         self.story.extend(f"    {line}" for line in (ended.stderr if "json" in arguments else text).splitlines())
-        if ended.returncode not in ((0, 6) if may_refuse else (0,)):
+        # For `apply`, that is an error in the file.
+        refusal = 2 if arguments[0] == "apply" else 6
+        if ended.returncode not in ((0, refusal) if may_refuse else (0,)):
             raise Trouble(f"sbctl has exited with {ended.returncode}: {text}")
         return Answer(ended.returncode == 0, ended.stdout, text)
 

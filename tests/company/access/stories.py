@@ -2,7 +2,8 @@
 
 from access.accounts import CreateToken, Disable, Enable, EndLogins, Invite, Link, LogIn, RevokeToken, SetPassword, ToggleTrust, Unlink
 from access.directory import DeleteGroup, DeleteUser, Join, Leave, PushGroup, PushMember, PushUser, RenameGroup, StartScim, StopScim
-from access.grants import AddGrant, DeleteRole, MapGroup, MoveBilling, Protect, ReachEnd, RemoveGrant, SetRole, UnmapGroup
+from access.grants import AddGrant, DeleteRole, MapGroup, Protect, ReachEnd, RemoveGrant, SetRole, UnmapGroup
+from access.projects import ArchiveProject, CreateEnvironment, DeleteEnvironment, MoveBilling, PruneProject, RestoreProject
 
 MEMBER = [Join("ana"), LogIn("ana"), MapGroup("leads", "approver")]
 SCIM = [StartScim(), PushUser("ana"), PushGroup()]
@@ -10,6 +11,9 @@ SCIM = [StartScim(), PushUser("ana"), PushGroup()]
 STORIES = [
     # A scope narrowed nothing, without a warning.
     ("ids", [AddGrant("ben", "approver", until="end"), AddGrant("ben", "approver", scope="folder", until="end")]),
+    # The same happened in a file, for a person and for a group.
+    ("names", [*MEMBER, AddGrant("ana", "approver", scope="shop", by_file=True), MapGroup("leads", "approver", scope="shop"),
+               AddGrant("ana", "approver", until="end", by_file=True)]),
     # An end gave a folder's role everywhere, and ended nothing.
     ("names", [Protect("ben"), AddGrant("ben", "shop/prod approvers", until="end"), ReachEnd()]),
     # An invitation gave a folder's role everywhere, without a warning.
@@ -32,6 +36,10 @@ STORIES = [
     ("names", [LogIn("ana"), StartScim(), PushUser("ana", is_active=False), Enable("ana")]),
     # A plan deleted a role without a word about its holders.
     ("no provider", [AddGrant("ben", "helpers"), DeleteRole(by_file=True)]),
+    # So did plans that deleted an environment or archived a project.
+    ("names", [*MEMBER, MapGroup("leads", "developer", scope="production"), AddGrant("ben", "helpers", scope="environment"),
+               DeleteEnvironment(by_file=True), CreateEnvironment(), ArchiveProject(by_file=True), RestoreProject(), PruneProject(),
+               RestoreProject(by_file=True), CreateEnvironment(by_file=True), ArchiveProject(), DeleteEnvironment()]),
     # These two have shown no fault. They take access away in the ways that a few seeds would miss.
     ("no provider", [AddGrant("ci", "helpers", scope="production"), CreateToken("ci"), ToggleTrust(), SetRole([], by_file=True),
                      SetRole(["secret.request"]), MoveBilling("staging"), ToggleTrust(), RevokeToken("ci"), SetPassword("ben"), Disable("ben")]),
