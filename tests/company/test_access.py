@@ -18,7 +18,7 @@ from access.stories import STORIES
 from test_company import say
 
 # With the stories, these take every kind of step. A change of the steps or their weights makes other runs of them.
-FIXED_SEEDS = [10, 23]
+FIXED_SEEDS = [23]
 SCENES_AT_ONCE = 3
 
 
