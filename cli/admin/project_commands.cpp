@@ -6,6 +6,7 @@
 #include "cli/core/parsed_object.h"
 #include "cli/core/report.h"
 #include "cli/terminal/local_time.h"
+#include "cli/terminal/terminal_text.h"
 #include "shared/api/project.h"
 #include "shared/contract/routes.h"
 
@@ -75,6 +76,24 @@ int activateProject(Session &session, const Invocation &given)
     replaceRule(session, given, contract::pathOf(routes::projectStatus, {id}),
                 {{u"status"_s, u"active"_s}});
     return reportChange(session, u"Restored project “%1”."_s.arg(name), id, u"active"_s);
+}
+
+/// Lets a command warn of lost access after its success, as a plan does. The last three arguments
+/// are the command's call.
+Command withLosses(Command command, const Subject &subject, const QByteArray &method,
+                   const char *route, const QJsonObject &body = {})
+{
+    command.run = [=, change = command.run](Session &session, const Invocation &given) {
+        session.requireLogin();
+        const QString id = subject.find(session, given.argument(subject.argument));
+        const QStringList losses =
+            lossesOfChange(session, method, contract::pathOf(route, {id}), body);
+        const int exitCode = change(session, given);
+        for (const QString &loss : losses)
+            printError(harmless(u"Warning: "_s + loss));
+        return exitCode;
+    };
+    return command;
 }
 
 const std::vector<MemberOption> &watchMemberOptions()
@@ -219,7 +238,8 @@ std::vector<Command> environmentCommands(const Subject &project)
          .examples = {u"sbctl environment set-type shop/live --type prod"_s},
          .run = setType},
         watchCommand(),
-        deleting(environment, u"Delete an environment"_s),
+        withLosses(deleting(environment, u"Delete an environment"_s), environment, "DELETE"_ba,
+                   routes::environment),
     };
 }
 
@@ -230,17 +250,19 @@ std::vector<Command> tenancyCommands()
     static const std::vector<MemberOption> members{
         {u"--owner"_s, u"TEAM"_s, u"Team that owns the project"_s, u"owner_team_id"_s}};
     const Subject project{.word = projectName, .sample = u"shop"_s, .routes = projectRoutes};
+    const Change archive{.word = u"archive"_s,
+                         .help = u"Archive a project\n\nThe server then rejects new requests for "
+                                 u"it."_s,
+                         .route = routes::projectStatus,
+                         .body = {{u"status"_s, u"archived"_s}},
+                         .result = u"archived"_s};
     std::vector<Command> commands{
         listingAll(project, u"List projects, oldest first"_s,
                    listColumnsOf<api::Project>(
                        {u"id", u"name", u"status", u"owner_team_id", u"created_at"})),
         creating(project, formOf(members), u"Create a project"_s, u"shop --owner payments"_s),
-        changing(project, {.word = u"archive"_s,
-                           .help = u"Archive a project\n\nThe server then rejects new requests for "
-                                   u"it."_s,
-                           .route = routes::projectStatus,
-                           .body = {{u"status"_s, u"archived"_s}},
-                           .result = u"archived"_s}),
+        withLosses(changing(project, archive), project, archive.method, archive.route,
+                   archive.body),
         {.words = {projectName, u"activate"_s},
          .positionals = {projectName},
          .options = withEffectOption(),

@@ -4,6 +4,8 @@
 #include "cli/core/parsed_object.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/access_loss.h"
+#include "shared/api/access_result.h"
 #include "shared/api/dry_run.h"
 
 #include <algorithm>
@@ -15,8 +17,10 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
-api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
-                      const QJsonObject &body)
+namespace {
+
+client::ApiResult<client::DocumentResponse> sendTrial(Session &session, const QByteArray &method,
+                                                      const QString &path, const QJsonObject &body)
 {
     const QJsonObject call{
         {u"method"_s, QString::fromLatin1(method)}, {u"path"_s, path}, {u"body"_s, body}};
@@ -25,10 +29,37 @@ api::DryRun tryChange(Session &session, const QByteArray &method, const QString 
         .path = contract::pathOf(contract::routes::dryRun),
         .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}}).toJson()};
     // Nothing is changed, so the call can be repeated.
-    auto answer = session.waitWithRetry<client::DocumentResponse>(
+    return session.waitWithRetry<client::DocumentResponse>(
         [&](QObject *context, client::PeopleCallback<client::DocumentResponse> callback) {
             session.api().exchange(trial, context, std::move(callback));
         });
+}
+
+} // namespace
+
+QStringList lossesOfChange(Session &session, const QByteArray &method, const QString &path,
+                           const QJsonObject &body)
+{
+    const QString unknown = u"The server has not worked out who loses access."_s;
+    const auto answer = sendTrial(session, method, path, body);
+    if (!answer)
+        return {u"%1 %2"_s.arg(unknown, answer.error().error.message)};
+    if (!answer->document)
+        return {unknown};
+    const auto trial = orStop(api::objectFrom<api::DryRunWithLosses>(answer->document->root()),
+                              exit_codes::refused);
+    if (!trial.losses)
+        return {unknown};
+    QStringList texts;
+    for (const api::AccessLoss &loss : *trial.losses)
+        texts.append(api::withGrantEnds(loss.text));
+    return texts;
+}
+
+api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
+                      const QJsonObject &body)
+{
+    auto answer = sendTrial(session, method, path, body);
     // An older server has no dry run, or none of this call.
     if (!answer && (answer.error().status == 404 || answer.error().status == 422))
         return {};

@@ -24,6 +24,11 @@ QStringList confirmEffect(Session &session, const Invocation &given, const QByte
                                     const QJsonObject &body);
 QStringList confirmTrial(const api::DryRun &trial, bool hasWarned);
 
+/// Returns the server's sentences on who would lose access. If the dry run fails, they say that,
+/// because the change itself may still work.
+[[nodiscard]] QStringList lossesOfChange(Session &session, const QByteArray &method,
+                                         const QString &path, const QJsonObject &body);
+
 /// Prints on standard error what gets weaker, the grants that gain secrets, and the paths that
 /// cover nothing, except for the sentences in `shown`. The server tells of dead paths in its
 /// warnings.

@@ -101,8 +101,9 @@ private:
         if (std::ranges::none_of(remaining, isAsWide)) {
             addLost(was, scopeText(was.scope));
         } else {
+            // Open requests keep their project and environment, so the grant still covers them.
             for (const QString &place : placesLostBy(was.scope))
-                addLost(was, u"%1 in %2"_s.arg(scopeText(was.scope), place));
+                addLost(was, u"%1 for new requests in %2"_s.arg(scopeText(was.scope), place));
         }
         if (!remaining.empty())
             addLostPermissions(was);
@@ -172,11 +173,18 @@ private:
         QStringList &places = known->second;
         if (!isNew || !namesOwner(scope))
             return places;
-        if (const QUuid id = QUuid::fromString(ruleIn(scope, projectKey)); m_archived.contains(id))
-            return places << u"the project %1, which gets archived"_s.arg(
-                       core::quoted(projectName(id)));
+        for (const QUuid &id : std::as_const(m_archived)) {
+            const auto hasApplied = [&](const api::Environment &environment) {
+                return environment.projectId == id && mayBeFor(scope, environment);
+            };
+            if (QUuid::fromString(ruleIn(scope, projectKey)) == id ||
+                std::ranges::any_of(m_before.environments, hasApplied))
+                places.append(
+                    u"the project %1, which gets archived"_s.arg(core::quoted(projectName(id))));
+        }
         for (const api::Environment *environment : m_deleted) {
-            if (mayBeFor(scope, *environment) && !hasSuccessor(scope, *environment))
+            if (!m_archived.contains(environment->projectId) && mayBeFor(scope, *environment) &&
+                !hasSuccessor(scope, *environment))
                 places.append(
                     u"the environment %1, which gets deleted"_s.arg(nameOf(*environment)));
         }

@@ -87,7 +87,7 @@ private Q_SLOTS:
               "environment: dev}}]");
         const QString place = u"the environment “shop/dev”, which gets deleted."_s;
         QCOMPARE(lossesOf(QByteArray(devsOfShop).replace("name: dev,", "name: development,")),
-                 (QStringList{doraLoses + u" in "_s + place,
+                 (QStringList{doraLoses + u" for new requests in "_s + place,
                               u"The watch of the environment “shop/dev” ends with it."_s,
                               u"The GitOps mapping of “web” depends on "_s + place}));
         QCOMPARE(lossesOf("projects: [{name: shop}]").filter(u"kim@"_s).size(), 1);
@@ -95,9 +95,23 @@ private Q_SLOTS:
 
     void anArchivedProjectNamesItsPeople()
     {
-        const QStringList told{doraLoses + u" in the project “shop”, which gets archived."_s};
+        const QStringList told{doraLoses +
+                               u" for new requests in the project “shop”, which gets archived."_s};
         QCOMPARE(lossesOf("projects: []"), told);
         QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), told);
+    }
+
+    void singleCommandsNameThePeopleToo()
+    {
+        apply("grants: [{role: devs, users: [kim@example.org], scope: {environment_type: dev}}]");
+        for (const QString &command :
+             {u"project archive shop"_s, u"environment delete shop/dev"_s}) {
+            const QString said = admin(command).ending();
+            for (const QString &name : {u"dora"_s, u"kim"_s})
+                VERIFY_MATCH(
+                    said, u"(?s)^0 .*Warning: “%1@example.org” loses the role “devs”"_s.arg(name));
+            QCOMPARE(admin(u"project activate shop"_s).exitCode, 0);
+        }
     }
 
     void aRemovedGrantSaysWhatRemains()

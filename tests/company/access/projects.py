@@ -69,10 +69,8 @@ class DeleteEnvironment(ProjectStep):
 
     def run(self, scene):
         scopes = forget_environment(scene.model)
-        if self.by_file:
-            judges.plan_answered(scene.model, scopes, apply_projects(scene))
-        else:
-            scene.sbctl("environment", "delete", "billing/prod")
+        answer = apply_projects(scene) if self.by_file else scene.sbctl("environment", "delete", "billing/prod")
+        judges.plan_answered(scene.model, scopes, answer)
 
 
 class CreateEnvironment(ProjectStep):
@@ -96,11 +94,10 @@ class ArchiveProject(ProjectStep):
         return not model.is_archived
 
     def run(self, scene):
+        scopes = ["environment", *(scope for scope in SCOPES_OF_ENVIRONMENT if scene.model.folders_in(scope))]
         scene.model.is_archived = True
-        if self.by_file:
-            judges.plan_answered(scene.model, ["environment"], apply_projects(scene))
-        else:
-            scene.sbctl("project", "archive", "billing")
+        answer = apply_projects(scene) if self.by_file else scene.sbctl("project", "archive", "billing")
+        judges.plan_answered(scene.model, scopes, answer)
 
 
 @dataclass
