@@ -154,7 +154,7 @@ class OtherPages(Site):
     def test_the_pages(self):
         self.replaced = {"https://broker.example.org": self.url}
         self.follow_section("errors", "Error codes")
-        self.follow(*recipes_of("configuration", "Configuration"), exit_code=2)
+        self.follow(*recipes_of("configuration", "Settings"), exit_code=2)
         self.type(f"ln -s {SOURCE}/docs")
         self.follow_section("agent-protocol", "The agent protocol")
 
