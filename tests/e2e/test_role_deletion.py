@@ -15,9 +15,7 @@ class RoleDeletion(DatabaseTest):
     def setUp(self):
         super().setUp()
         self.install(NEW)
-        # On a busy machine, a call may wait for the test's lock longer than the usual statement timeout.
-        self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="1h", SB_WORKER_WRAPS_EXPIRED_INTERVAL="1h",
-                   DATABASE_URL=self.url("upgraded_app") + "&options=-cstatement_timeout%3D1min")
+        self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="1h", SB_WORKER_WRAPS_EXPIRED_INTERVAL="1h")
         self.log_in("admin", "developer")
         self.role = self.ask(201, "admin", "POST /roles", {"name": "security", "permissions": ["secret.approve"]})["id"]
         self.grant("approver", "security")
