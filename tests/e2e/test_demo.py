@@ -18,12 +18,23 @@ import programs  # noqa: E402  pylint: disable=wrong-import-position
 from released_server import free_port  # noqa: E402  pylint: disable=wrong-import-position
 
 DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
+# After any edit, a real build would replace the programs that other tests are using. So this cmake only checks the targets.
+# The test demo_once really builds.
+CMAKE = r"""#!/bin/sh
+for target in $(echo "$*" | sed -n 's/.* --target //p'); do
+    ls "$SB_BINARY_DIR/$target" || exit
+done
+"""
 
 
 class Demo(programs.ProgramTest):
     def start_demo(self):
         """Returns the process, and what it prints until everything runs."""
         environment = {name: value for name, value in os.environ.items() if name not in ("DISPLAY", "WAYLAND_DISPLAY", "SB_PUBLIC_URL")}
+        with open(f"{self.folder}/cmake", "w", encoding="utf-8") as cmake:
+            cmake.write(CMAKE)
+        os.chmod(cmake.name, 0o755)
+        environment["PATH"] = f"{self.folder}:{environment['PATH']}"
         self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{free_port()}"}
         # What an earlier run has left must not get in the way.
         os.makedirs(f"{self.folder}/demo/company/secrets")
