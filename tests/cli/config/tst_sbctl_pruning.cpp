@@ -215,8 +215,9 @@ private Q_SLOTS:
               "grants: [{role: editor, users: [developer@secret-broker.dev]}]");
         const SbctlRun told =
             m_fixture->runLine(u"developer"_s, u"diff --prune -o json -f -"_s, "projects: []");
-        VERIFY_MATCH(told.ending(),
-                     u"At least one user or group loses the role “devs” in the project"_s);
+        VERIFY_MATCH(
+            told.ending(),
+            u"At least one user or group loses the role “devs” for new requests in the project"_s);
         QVERIFY(!told.out.contains("dora"));
     }
 
