@@ -222,7 +222,8 @@ private Q_SLOTS:
         QVERIFY(errorTextOf(settings).contains(u"“night”"_s));
         settings.context.clear();
         QVERIFY(errorTextOf(settings).contains(u"“gone”"_s));
-        QFile::setPermissions(settings.config, QFile::ReadOwner | QFile::ReadOther);
+        QFile::setPermissions(settings.config,
+                              QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther);
         QVERIFY(errorTextOf(settings).contains("chmod"_L1));
         const TlsIdentity other = makeTlsIdentity(u"kube.example"_s);
         m_cluster = std::make_unique<KubernetesServer>(other.configuration);
