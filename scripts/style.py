@@ -24,7 +24,7 @@ REFERENCE = re.compile(
     rf"|\b(?:as|by|from|in|of|per|see|to){GAP}the{GAP}contract\b"
     r"|[Tt]heContract\w*")
 # Migrations 0001 to 0012 have references. Databases store their checksums, so these files can never change.
-EXCUSED = re.compile(r"sql/00(0\d|1[0-2])_")
+EXCUSED = re.compile(r"sql/migrations/00(0\d|1[0-2])_")
 
 
 def findings_of_file(path: Path, text: str) -> Iterator[str]:

@@ -1,6 +1,6 @@
 // Rows of audit_events, oldest first, in an order in which a reader misses none. The order is (xid,
 // seq). Rows are visible only when every earlier transaction has ended. `xid` is not the ID of the
-// transaction itself, but sb_position() of it (sql/0075_audit_positions.sql).
+// transaction itself, but sb_position() of it (sql/migrations/0075_audit_positions.sql).
 #pragma once
 
 #include "server/audit/change_event.h"

@@ -1,5 +1,5 @@
 // A released migration never changes. Databases store its SHA-256 and reject a server with a
-// different copy. sql/SHA256SUMS contains the released sums.
+// different copy. sql/migrations/SHA256SUMS contains the released sums.
 #include "tests/architecture/source_tree.h"
 
 #include <map>
@@ -21,16 +21,18 @@ private Q_SLOTS:
     void everyMigrationIsAsItWas()
     {
         std::map<QString, QByteArray> sums;
-        for (const QString &line : sourceText(u"sql/SHA256SUMS"_s).split(u'\n', Qt::SkipEmptyParts))
+        for (const QString &line :
+             sourceText(u"sql/migrations/SHA256SUMS"_s).split(u'\n', Qt::SkipEmptyParts))
             sums.emplace(line.section(u"  "_s, 1), line.section(u"  "_s, 0, 0).toLatin1());
-        const QDir folder(sourceRoot() + u"/sql"_s);
+        const QDir folder(sourceRoot() + u"/sql/migrations"_s);
         const QStringList names = folder.entryList({u"0*.sql"_s}, QDir::Files, QDir::Name);
         QVERIFY(names.size() >= 20);
         for (const QString &name : names) {
             const auto sum = sums.find(name);
-            QVERIFY2(sum != sums.end(),
-                     qPrintable(u"%1 is new? Then add its line: (cd sql && sha256sum %1 >> "
-                                "SHA256SUMS)"_s.arg(name)));
+            QVERIFY2(
+                sum != sums.end(),
+                qPrintable(u"%1 is new? Then add its line: (cd sql/migrations && sha256sum %1 >> "
+                           "SHA256SUMS)"_s.arg(name)));
             QFile file(folder.filePath(name));
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray now =

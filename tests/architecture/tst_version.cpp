@@ -36,7 +36,7 @@ qsizetype linesLike(const QString &page, const QString &pattern)
 Extent extentOfSources()
 {
     return {.version = QVersionNumber::fromString(QLatin1StringView(sb::core::version)),
-            .migrations = QDir(sourceRoot() + u"/sql"_s).entryList({u"0*.sql"_s}).size(),
+            .migrations = QDir(sourceRoot() + u"/sql/migrations"_s).entryList({u"0*.sql"_s}).size(),
             .routes = linesLike(u"docs/api.md"_s, u"^### [A-Z]+ /"_s),
             .settings = linesLike(u"docs/configuration.md"_s, u"^\\| `[A-Z0-9_]+` \\|"_s)};
 }

@@ -6,7 +6,7 @@ endif()
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 
 # A future version of the server: the same with one more migration. The tests upgrade packages to it.
-file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sql/[0-9]*.sql)
+file(GLOB migrations CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sql/migrations/[0-9]*.sql)
 list(LENGTH migrations known)
 math(EXPR number "10001 + ${known}")
 string(SUBSTRING ${number} 1 4 number)

@@ -56,8 +56,8 @@ class Style(unittest.TestCase):
         self.assert_finds(files_of(HARMLESS), [])
 
     def test_only_old_migrations_are_excused(self):
-        later = ["sql/0013_policy_names.sql", "sql/grants.sql", "server/app/route_table.cpp"]
-        self.assert_finds(dict.fromkeys(["sql/0012_identity_lists.sql", *later], files_of(OUTSIDE)["0.cpp"]), later)
+        later = ["sql/migrations/0013_policy_names.sql", "sql/grants.sql", "server/app/route_table.cpp"]
+        self.assert_finds(dict.fromkeys(["sql/migrations/0012_identity_lists.sql", *later], files_of(OUTSIDE)["0.cpp"]), later)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ using storage::LoginPlace;
 
 namespace {
 
-/// Marks the counter for all addresses, as in sql/0029. No real address has this text.
+/// Marks the counter for all addresses, as in sql/migrations/0029. No real address has this text.
 const QString allAddresses = QStringLiteral("*");
 const QString allCodes = QStringLiteral("*codes");
 

@@ -34,11 +34,13 @@ std::vector<Migration> embeddedMigrations()
     linkMigrations();
     std::vector<Migration> migrations;
     const QStringList names =
-        QDir(u":/sql"_s).entryList({u"[0-9][0-9][0-9][0-9]_*.sql"_s}, QDir::Files, QDir::Name);
+        QDir(u":/sql/migrations"_s)
+            .entryList({u"[0-9][0-9][0-9][0-9]_*.sql"_s}, QDir::Files, QDir::Name);
     migrations.reserve(static_cast<std::size_t>(names.size()));
     for (const QString &name : names)
-        migrations.push_back(
-            {.number = name.first(4).toInt(), .name = name, .sql = contentOf(name)});
+        migrations.push_back({.number = name.first(4).toInt(),
+                              .name = name,
+                              .sql = contentOf(u"migrations/"_s + name)});
     return migrations;
 }
 
