@@ -60,14 +60,6 @@ public:
         showCollected();
     }
 
-    /// Adds the next page.
-    void appendRows(std::vector<Row> rows)
-    {
-        dropCollected();
-        collect(std::move(rows));
-        appendCollected();
-    }
-
     [[nodiscard]] bool hasOrder(int column) const override
     {
         return static_cast<bool>(columnAt(column).less);

@@ -145,14 +145,6 @@ void RowTableModelBase::refreshTexts()
         rowsChanged(0, rowCount() - 1);
 }
 
-void RowTableModelBase::removeRow(const QString &id)
-{
-    if (const int row = rowOf(id); row >= 0)
-        removeAt(row);
-    if (m_ids.isEmpty())
-        setState(State::Empty);
-}
-
 void RowTableModelBase::clear()
 {
     beginResetModel();

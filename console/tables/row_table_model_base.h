@@ -26,7 +26,6 @@ public:
 
     /// Updates the texts after names have changed. The rows stay the same.
     void refreshTexts();
-    void removeRow(const QString &id);
     void clear();
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;

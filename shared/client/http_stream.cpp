@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Bytes that Qt buffers while the receiver has paused the stream.
+/// Bytes that Qt buffers while the receiver is busy.
 constexpr qint64 readAhead = 256 * 1024;
 /// Bytes kept of the body of an error answer.
 constexpr qsizetype largestRefusal = 64 * 1024;
@@ -21,11 +21,7 @@ HttpStream::HttpStream(QNetworkReply *reply, std::chrono::milliseconds silence) 
     m_reply->setReadBufferSize(readAhead);
     connect(m_reply, &QNetworkReply::readyRead, this, &HttpStream::read);
     connect(m_reply, &QNetworkReply::metaDataChanged, this, &HttpStream::read);
-    connect(m_reply, &QNetworkReply::finished, this, [this] {
-        m_isFinished = true;
-        if (!m_isPaused)
-            finish();
-    });
+    connect(m_reply, &QNetworkReply::finished, this, &HttpStream::finish);
     m_silence.setSingleShot(true);
     m_silence.setInterval(silence);
     connect(&m_silence, &QTimer::timeout, this, &HttpStream::fallSilent);
@@ -43,32 +39,10 @@ int HttpStream::status() const
     return m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
 }
 
-void HttpStream::pause()
-{
-    m_isPaused = true;
-    m_silence.stop();
-}
-
-void HttpStream::resume()
-{
-    if (!m_isPaused)
-        return;
-    m_isPaused = false;
-    m_silence.start();
-    QMetaObject::invokeMethod(
-        this,
-        [this] {
-            read();
-            if (m_isFinished && !m_isPaused)
-                finish();
-        },
-        Qt::QueuedConnection);
-}
-
 void HttpStream::read()
 {
     const int answered = status();
-    if (m_isOver || m_isPaused || answered == 0)
+    if (m_isOver || answered == 0)
         return;
     m_silence.start();
     if (answered < 200 || answered >= 300) {
@@ -88,7 +62,7 @@ void HttpStream::read()
 void HttpStream::finish()
 {
     read();
-    if (m_isOver || m_isPaused)
+    if (m_isOver)
         return;
     const int answered = status();
     if (answered >= 400) {

@@ -22,11 +22,6 @@ public:
     HttpStream(QNetworkReply *reply, std::chrono::milliseconds silence);
     ~HttpStream() override;
 
-    /// Stops reading until resume(), for a receiver that is slower than the server. The `silence`
-    /// limit does not run during the pause.
-    void pause();
-    void resume();
-
 Q_SIGNALS:
     /// The headers of a 2xx answer have arrived.
     void opened();
@@ -48,8 +43,6 @@ private:
     QTimer m_silence;
     QByteArray m_refusal;
     bool m_isOpen = false;
-    bool m_isPaused = false;
-    bool m_isFinished = false;
     bool m_isOver = false;
 };
 

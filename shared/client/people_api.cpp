@@ -205,12 +205,6 @@ bool needsCode(const ApiError &error)
             told.details.front().pointer == "/code"_L1);
 }
 
-void PeopleApi::login(const QString &email, const core::SecretBytes &password, QObject *context,
-                      PeopleCallback<LoginSession> callback) const
-{
-    login(email, password, {}, context, std::move(callback));
-}
-
 void PeopleApi::login(const QString &email, const core::SecretBytes &password,
                       const core::SecretBytes &code, QObject *context,
                       PeopleCallback<LoginSession> callback) const

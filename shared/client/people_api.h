@@ -124,9 +124,7 @@ public:
         m_proofRequest = std::make_shared<ProofRequest>(std::move(request));
     }
 
-    void login(const QString &email, const core::SecretBytes &password, QObject *context,
-               PeopleCallback<LoginSession> callback) const;
-    /// The same with a second factor, after the server has asked for it (see needsCode).
+    /// `code` is empty until the server asks for a second factor (see needsCode).
     void login(const QString &email, const core::SecretBytes &password,
                const core::SecretBytes &code, QObject *context,
                PeopleCallback<LoginSession> callback) const;

@@ -71,11 +71,6 @@ ApiCall dryRunOf(api::DryRunMethod method, const QString &path, const QJsonObjec
     return dryRunOfAll({api::DryRunCall{.method = method, .path = path, .body = body}});
 }
 
-ApiCall trialOf(const api::Policy &policy)
-{
-    return dryRunOfAll({trial::saving(policy)});
-}
-
 api::DryRunCall trialPost(const char *route, const QByteArray &body)
 {
     return {.path = contract::pathOf(route), .body = QJsonDocument::fromJson(body).object()};
@@ -179,8 +174,7 @@ RuleApi::RuleApi(const PeopleApi &people)
                                       api::changeBody(changed), tag);
                     }),
       removePolicy(people, deletionAt(routes::policy)), lint(people, callAt(routes::policiesLint)),
-      tryPolicy(people, trialOf), tryCalls(people, dryRunOfAll),
-      coverage(people, callAt(routes::coverage)),
+      tryCalls(people, dryRunOfAll), coverage(people, callAt(routes::coverage)),
       folders(people,
               [](const QString &search) {
                   return ApiCall{.path = contract::pathOf(routes::coverageFolders) +

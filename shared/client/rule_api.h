@@ -33,8 +33,6 @@ public:
     const Method<void, QUuid> removePolicy;
     /// Returns suspicious findings in the current policies.
     const Method<Page<api::LintFinding>> lint;
-    /// Tries to save the policy and changes nothing. A policy without an ID is new.
-    const Method<api::DryRun, api::Policy> tryPolicy;
     /// Tries the calls and changes nothing. The answer has their effect.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryCalls;
     const Method<api::Coverage> coverage;

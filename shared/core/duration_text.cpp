@@ -5,8 +5,6 @@
 
 namespace sb::core {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 struct Unit
@@ -51,21 +49,6 @@ std::optional<std::chrono::milliseconds> durationFromText(QStringView text)
     if (total > longest)
         return std::nullopt;
     return std::chrono::milliseconds(std::llround(total));
-}
-
-QString toText(std::chrono::milliseconds duration)
-{
-    qint64 rest = duration.count();
-    if (rest == 0)
-        return u"0s"_s;
-    QString text;
-    const std::array<Unit, 4> inOrder{{units[0], units[2], units[3], units[1]}};
-    for (const Unit &unit : inOrder) {
-        if (rest / unit.milliseconds > 0)
-            text += QString::number(rest / unit.milliseconds) + unit.name.toString();
-        rest %= unit.milliseconds;
-    }
-    return text;
 }
 
 } // namespace sb::core

@@ -13,7 +13,5 @@ namespace sb::core {
 /// Fractions are allowed (`1.5h`), and `0` needs no unit. Returns nullopt for anything else and for
 /// more than 100 years.
 [[nodiscard]] std::optional<std::chrono::milliseconds> durationFromText(QStringView text);
-/// Returns a text without days that parses to the same duration.
-[[nodiscard]] QString toText(std::chrono::milliseconds duration);
 
 } // namespace sb::core

@@ -105,9 +105,11 @@ void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows,
     }
     QVERIFY2(names == 1, qPrintable(lived.last() + u" needs one column that names the row"_s));
     model.setRows({rows.begin() + 1, rows.end()});
-    model.appendRows({rows.front()});
+    model.collect({rows.front()});
+    model.appendCollected();
     QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
-    model.appendRows(rows);
+    model.collect(rows);
+    model.appendCollected();
     QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
     filter.setQuickFilter(u"nothing matches this"_s);
     QCOMPARE(filter.rowCount(), 0);

@@ -20,15 +20,14 @@ void TestDurationText::read_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<qint64>("milliseconds");
-    QTest::addColumn<QString>("shortest");
-    QTest::newRow("seconds") << u"15s"_s << qint64(15'000) << u"15s"_s;
-    QTest::newRow("mixed") << u"1h30m"_s << qint64(5'400'000) << u"1h30m"_s;
-    QTest::newRow("milliseconds") << u"500ms"_s << qint64(500) << u"500ms"_s;
-    QTest::newRow("minutes before milliseconds") << u"2m3ms"_s << qint64(120'003) << u"2m3ms"_s;
-    QTest::newRow("fraction") << u"1.5h"_s << qint64(5'400'000) << u"1h30m"_s;
-    QTest::newRow("days") << u"1d12h"_s << qint64(129'600'000) << u"36h"_s;
-    QTest::newRow("bare zero") << u"0"_s << qint64(0) << u"0s"_s;
-    QTest::newRow("many seconds") << u"90s"_s << qint64(90'000) << u"1m30s"_s;
+    QTest::newRow("seconds") << u"15s"_s << qint64(15'000);
+    QTest::newRow("mixed") << u"1h30m"_s << qint64(5'400'000);
+    QTest::newRow("milliseconds") << u"500ms"_s << qint64(500);
+    QTest::newRow("minutes before milliseconds") << u"2m3ms"_s << qint64(120'003);
+    QTest::newRow("fraction") << u"1.5h"_s << qint64(5'400'000);
+    QTest::newRow("days") << u"1d12h"_s << qint64(129'600'000);
+    QTest::newRow("bare zero") << u"0"_s << qint64(0);
+    QTest::newRow("many seconds") << u"90s"_s << qint64(90'000);
 }
 
 void TestDurationText::read()
@@ -37,8 +36,6 @@ void TestDurationText::read()
     const auto duration = core::durationFromText(text);
     QVERIFY(duration);
     QTEST(qint64(duration->count()), "milliseconds");
-    QTEST(core::toText(*duration), "shortest");
-    QCOMPARE(core::durationFromText(core::toText(*duration)), duration);
 }
 
 void TestDurationText::refused_data()
