@@ -38,10 +38,9 @@ public:
 protected:
     void send() override
     {
-        QObject *context = call().start();
         session().agents().rotate(
-            m_agent.id, std::chrono::seconds(m_grace->currentData().toInt()), key().text(), context,
-            call().ending<core::SecretBytes>([this](client::ApiResult<core::SecretBytes> answer) {
+            m_agent.id, std::chrono::seconds(m_grace->currentData().toInt()), key().text(), call(),
+            [this](auto answer) {
                 if (!answer)
                     return fail(answer.error());
                 setHeading(tr("Secret replaced"));
@@ -49,7 +48,7 @@ protected:
                     m_agent.id, m_agent.name,
                     tr("Install the identity file on the agent's machine, and restart the agent."),
                     std::move(*answer));
-            }));
+            });
     }
 
 private:

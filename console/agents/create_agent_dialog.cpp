@@ -285,7 +285,7 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
 {
     m_state->show(Tone::Info, tr("Waiting for %1…").arg(oneLine(name)));
     auto *pause = new QTimer(this);
-    auto *look = new CallSlot(this);
+    auto *look = new client::CallSlot(this);
     const auto judge = [this, pause](const ApiResult<api::Agent> &answer) {
         // The window tells of a server that is away, and the next call tries again.
         if (!answer || !answer->lastSeenAt)

@@ -24,7 +24,7 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
     addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster,
              tr("Optional. Only an agent of this store searches, for example eu-1."));
     m_provider->setFocus();
-    connect(m_provider, &QComboBox::activated, &m_agents, &CallSlot::cancel);
+    connect(m_provider, &QComboBox::activated, &m_agents, &client::CallSlot::cancel);
     if (m_session.may(model::permissions::agentList))
         chooseServedProvider();
 }
@@ -32,42 +32,37 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
 void DiscoverDialog::chooseServedProvider()
 {
     constexpr int maxAgents = 1000;
-    QObject *context = m_agents.start();
-    m_session.agents().list(
-        {.limit = maxAgents}, context,
-        m_agents.ending<client::Page<api::Agent>>(
-            [this](const client::ApiResult<client::Page<api::Agent>> &agents) {
-                // Without an answer, the user chooses.
-                if (!agents)
-                    return;
-                const auto isServed = [&](const api::ProviderType &type) {
-                    return std::any_of(
-                        agents->items.begin(), agents->items.end(), [&](const api::Agent &agent) {
-                            return agent.status == api::AgentStatus::Active &&
-                                   std::any_of(agent.stores.begin(), agent.stores.end(),
-                                               [&](const api::AgentStore &store) {
-                                                   return store.providerType == type.name;
-                                               });
-                        });
-                };
-                const auto served =
-                    std::find_if(api::providerTypes.begin(), api::providerTypes.end(), isServed);
-                if (served != api::providerTypes.end())
-                    m_provider->setCurrentIndex(m_provider->findData(served->name.toString()));
-            }));
+    m_session.agents().list({.limit = maxAgents}, m_agents, [this](const auto &agents) {
+        // Without an answer, the user chooses.
+        if (!agents)
+            return;
+        const auto isServed = [&](const api::ProviderType &type) {
+            return std::any_of(agents->items.begin(), agents->items.end(),
+                               [&](const api::Agent &agent) {
+                                   return agent.status == api::AgentStatus::Active &&
+                                          std::any_of(agent.stores.begin(), agent.stores.end(),
+                                                      [&](const api::AgentStore &store) {
+                                                          return store.providerType == type.name;
+                                                      });
+                               });
+        };
+        const auto served =
+            std::find_if(api::providerTypes.begin(), api::providerTypes.end(), isServed);
+        if (served != api::providerTypes.end())
+            m_provider->setCurrentIndex(m_provider->findData(served->name.toString()));
+    });
 }
 
 void DiscoverDialog::send()
 {
-    QObject *context = call().start();
     m_session.apis().inventory.discover(m_provider->currentData().toString(),
-                                        m_cluster->text().trimmed(), key().text(), context,
-                                        call().ending<QUuid>([this](client::ApiResult<QUuid> job) {
+                                        m_cluster->text().trimmed(), key().text(), call(),
+                                        [this](auto job) {
                                             if (!job)
                                                 return fail(job.error());
                                             Q_EMIT queued(*job);
                                             accept();
-                                        }));
+                                        });
 }
 
 } // namespace sb::console

@@ -28,7 +28,7 @@ private:
     void chooseServedProvider();
 
     Session &m_session;
-    CallSlot m_agents{this};
+    client::CallSlot m_agents{this};
     QComboBox *m_provider;
     QLineEdit *m_cluster;
 };

@@ -37,14 +37,12 @@ void DiscoveryWatch::start()
 
 void DiscoveryWatch::startFor(const api::Store &store)
 {
-    QObject *context = m_start.start();
     m_session.apis().inventory.discoverStore(
-        store, client::makeIdempotencyKey(), context,
-        m_start.ending<QUuid>([this](const client::ApiResult<QUuid> &job) {
+        store, client::makeIdempotencyKey(), m_start, [this](const auto &job) {
             if (!job)
                 return m_page.tell({.text = problemText(job.error()), .tone = Tone::Bad});
             follow(*job);
-        }));
+        });
 }
 
 void DiscoveryWatch::follow(const QUuid &job)
@@ -66,16 +64,14 @@ void DiscoveryWatch::look()
 {
     if (!m_session.isSignedIn())
         return;
-    QObject *context = m_call.start();
-    m_session.apis().inventory.job(
-        m_job, context, m_call.ending<api::Job>([this](const client::ApiResult<api::Job> &answer) {
-            if (answer)
-                return judge(*answer);
-            // The server may come back.
-            if (answer.error().isServerAway())
-                return m_pause.start(maxPause);
-            m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
-        }));
+    m_session.apis().inventory.job(m_job, m_call, [this](const auto &answer) {
+        if (answer)
+            return judge(*answer);
+        // The server may come back.
+        if (answer.error().isServerAway())
+            return m_pause.start(maxPause);
+        m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+    });
 }
 
 void DiscoveryWatch::judge(const api::Job &job)

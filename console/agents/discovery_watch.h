@@ -29,8 +29,8 @@ private:
 
     Session &m_session;
     Page &m_page;
-    CallSlot m_start{this};
-    CallSlot m_call{this};
+    client::CallSlot m_start{this};
+    client::CallSlot m_call{this};
     QTimer m_pause;
     QUuid m_job;
     /// Time for an agent to start the job.

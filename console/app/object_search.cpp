@@ -78,27 +78,20 @@ void ObjectSearch::fetchLists()
         if (m_window.pageInfo(each.pageId))
             m_names.refresh(each.kind);
     }
-    using Requests = client::Page<api::AccessRequest>;
-    QObject *context = m_requestCall.start();
-    m_session.requests().list(
-        {}, {.limit = newestRequests}, context,
-        m_requestCall.ending<Requests>([this](client::ApiResult<Requests> answer) {
-            if (answer)
-                m_requests = std::move(answer->items);
-            else
-                m_problem = problemText(answer.error());
-            offer();
-        }));
+    m_session.requests().list({}, {.limit = newestRequests}, m_requestCall, [this](auto answer) {
+        if (answer)
+            m_requests = std::move(answer->items);
+        else
+            m_problem = problemText(answer.error());
+        offer();
+    });
 }
 
 void ObjectSearch::fetchSecrets()
 {
-    using Secrets = client::Page<api::DiscoveredSecret>;
-    QObject *context = m_secretCall.start();
     m_session.apis().inventory.secrets(
-        {.search = m_palette.words(), .withKeys = true}, {.limit = maxOfOneKind}, context,
-        m_secretCall.ending<Secrets>([this, words = m_palette.words()](
-                                         client::ApiResult<Secrets> answer) {
+        {.search = m_palette.words(), .withKeys = true}, {.limit = maxOfOneKind}, m_secretCall,
+        [this, words = m_palette.words()](auto answer) {
             if (answer) {
                 m_secrets = std::move(answer->items);
                 m_secretWords = words;
@@ -110,7 +103,7 @@ void ObjectSearch::fetchSecrets()
                 m_problem = problemText(answer.error());
             }
             offer();
-        }));
+        });
 }
 
 template <typename Objects, typename Title, typename Argument>

@@ -33,8 +33,8 @@ private:
     MainWindow &m_window;
     CommandPalette &m_palette;
     NameDirectory m_names;
-    CallSlot m_requestCall{this};
-    CallSlot m_secretCall{this};
+    client::CallSlot m_requestCall{this};
+    client::CallSlot m_secretCall{this};
     QTimer m_typing;
     std::vector<api::AccessRequest> m_requests;
     std::vector<api::DiscoveredSecret> m_secrets;

@@ -315,12 +315,9 @@ void AuditPage::showEmptyText()
 
 void AuditPage::fetchActors(const QString &cursor)
 {
-    using Actors = client::Page<api::AuditActor>;
     m_areActorsKnown = true;
-    QObject *context = m_actorCall.start();
     session().audit().actors(
-        {.limit = largestPage, .cursor = cursor}, context,
-        m_actorCall.ending<Actors>([this](client::ApiResult<Actors> answer) {
+        {.limit = largestPage, .cursor = cursor}, m_actorCall, [this](auto answer) {
             if (!answer) {
                 // The next refresh tries again, except at a server without this list.
                 m_areActorsKnown = answer.error().status == 404;
@@ -331,12 +328,11 @@ void AuditPage::fetchActors(const QString &cursor)
             m_filter->addActors(answer->items);
             if (!answer->nextCursor.isEmpty())
                 fetchActors(answer->nextCursor);
-        }));
+        });
 }
 
 void AuditPage::fetchSecrets(const QString &search)
 {
-    using Secrets = client::Page<api::DiscoveredSecret>;
     // Each refused call would be an event of this list.
     if (!session().may(model::permissions::secretList)) {
         if (!search.isEmpty())
@@ -344,15 +340,13 @@ void AuditPage::fetchSecrets(const QString &search)
                   .tone = Tone::Bad});
         return;
     }
-    QObject *context = m_secretCall.start();
     session().apis().inventory.secrets(
-        {.search = search}, {}, context,
-        m_secretCall.ending<Secrets>([this, search](const client::ApiResult<Secrets> &answer) {
+        {.search = search}, {}, m_secretCall, [this, search](const auto &answer) {
             if (answer)
                 m_filter->addSecrets(answer->items);
             else if (!search.isEmpty())
                 tell({.text = problemText(answer.error()), .tone = Tone::Bad});
-        }));
+        });
 }
 
 void AuditPage::offerKnownNames()

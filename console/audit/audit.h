@@ -69,8 +69,8 @@ private:
     bool m_showsAllFacts = false;
     bool m_serverHidesSteps = true;
     QPointer<AuditExport> m_running;
-    CallSlot m_actorCall{this};
-    CallSlot m_secretCall{this};
+    client::CallSlot m_actorCall{this};
+    client::CallSlot m_secretCall{this};
     bool m_areActorsKnown = false;
 };
 

@@ -125,7 +125,7 @@ bool refusesInput(int status)
     return status == 400 || status == 409 || status == 422;
 }
 
-void showEffectAfterwards(QDialog &form, CallSlot &caller)
+void showEffectAfterwards(QDialog &form, client::CallSlot &caller)
 {
     if (caller.findChild<client::EffectListener *>())
         return;

@@ -2,9 +2,9 @@
 // works that out in a dry run, after each pause in typing.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/widgets/banner.h"
 #include "shared/api/dry_run.h"
+#include "shared/client/call_slot.h"
 
 #include <functional>
 #include <optional>
@@ -37,7 +37,7 @@ struct Outlook
 /// True for the status of a dry run that has found a fault in the input.
 [[nodiscard]] bool refusesInput(int status);
 /// When `form` closes, a message shows the effect of the calls that `caller` starts from now on.
-void showEffectAfterwards(QDialog &form, CallSlot &caller);
+void showEffectAfterwards(QDialog &form, client::CallSlot &caller);
 /// Replaces provider, store, mount and path with those that were probably meant.
 void correctPlace(api::Scope &scope, const api::PathCheck &mistake);
 
@@ -85,7 +85,7 @@ private:
     std::function<void(const api::PathCheck &)> m_correct;
     Outlook m_outlook;
     QTimer m_pause;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
 };
 
 } // namespace sb::console

@@ -84,8 +84,8 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
     outer->addWidget(m_area, 1);
     outer->addWidget(m_problem);
     addFooter(*outer, *m_buttons);
-    connect(&m_call, &CallSlot::slowChanged, m_busy, &BusyBar::setBusy);
-    connect(&m_call, &CallSlot::runningChanged, this, &FormDialog::followCall);
+    connect(&m_call, &client::CallSlot::slowChanged, m_busy, &BusyBar::setBusy);
+    connect(&m_call, &client::CallSlot::runningChanged, this, &FormDialog::followCall);
     connect(m_send, &QPushButton::clicked, this, &FormDialog::sendIfSeen);
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }

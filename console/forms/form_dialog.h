@@ -5,9 +5,9 @@
 
 #include "console/forms/form_area.h"
 #include "console/forms/plain_dialog.h"
-#include "console/session/call_slot.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/busy_bar.h"
+#include "shared/client/call_slot.h"
 #include "shared/client/idempotency_key.h"
 
 #include <vector>
@@ -59,7 +59,7 @@ protected:
 
     [[nodiscard]] QDialogButtonBox &buttons() { return *m_buttons; }
 
-    [[nodiscard]] CallSlot &call() { return m_call; }
+    [[nodiscard]] client::CallSlot &call() { return m_call; }
 
     /// Same key for all attempts at one action, so that a retry has no second effect.
     [[nodiscard]] client::IdempotencyKey &key() { return m_idempotencyKey; }
@@ -165,7 +165,7 @@ private:
     std::vector<Field> m_fields;
     Enter m_enter;
     int m_contentHeight = 0;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     client::IdempotencyKey m_idempotencyKey;
     FormArea *m_area;
     QLabel *m_heading;

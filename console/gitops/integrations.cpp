@@ -291,7 +291,6 @@ private:
     }
 
     using Mappings = client::Page<GitopsAppMapping>;
-    using Applications = client::Page<ArgocdApplication>;
 
     Story storyOf(const ArgocdEndpoint &endpoint)
     {
@@ -432,19 +431,16 @@ private:
         m_askedId = id;
         m_applications.clear();
         m_applicationText = tr("Loading…");
-        QObject *context = m_applicationCall.start();
-        session().apis().gitops.applications(
-            id, context,
-            m_applicationCall.ending<Applications>([this](ApiResult<Applications> answer) {
-                m_applicationText = answer ? QString() : problemText(answer.error());
-                if (answer)
-                    m_applications = std::move(answer->items);
-                if (answer && m_applications.empty())
-                    m_applicationText = tr("The token of this server can read no application.");
-                showCurrentRow();
-                // The call has updated the endpoint's health.
-                refresh();
-            }));
+        session().apis().gitops.applications(id, m_applicationCall, [this](auto answer) {
+            m_applicationText = answer ? QString() : problemText(answer.error());
+            if (answer)
+                m_applications = std::move(answer->items);
+            if (answer && m_applications.empty())
+                m_applicationText = tr("The token of this server can read no application.");
+            showCurrentRow();
+            // The call has updated the endpoint's health.
+            refresh();
+        });
     }
 
     bool m_mayEdit;
@@ -453,7 +449,7 @@ private:
     QUuid m_askedId;
     std::vector<ArgocdApplication> m_applications;
     QString m_applicationText;
-    CallSlot m_applicationCall{this};
+    client::CallSlot m_applicationCall{this};
 };
 
 } // namespace

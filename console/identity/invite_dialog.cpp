@@ -105,11 +105,9 @@ private:
             }
             inviteNext();
         };
-        QObject *context = call().start();
         // A second attempt needs a new link, so it has a new key and renews the invitation.
         session().apis().users.invite({.email = address, .roleId = m_left.roleId},
-                                      core::toText(QUuid::createUuid()), context,
-                                      call().ending<client::NewInvitation>(take));
+                                      core::toText(QUuid::createUuid()), call(), take);
     }
 
     void finishInviting()

@@ -80,10 +80,8 @@ protected:
             wanted.permissions.reset();
         else if (!wanted.permissions)
             return showFault(u"/permissions"_s, tr("Select at least one permission."));
-        QObject *context = call().start();
         session().apis().users.makeToken(
-            m_userId, wanted, key().text(), context,
-            call().ending<client::NewToken>([this](client::ApiResult<client::NewToken> answer) {
+            m_userId, wanted, key().text(), call(), [this](auto answer) {
                 if (!answer)
                     return fail(answer.error());
                 Q_EMIT made(answer->token.id);
@@ -95,7 +93,7 @@ protected:
                     tr("Token “%1”").arg(oneLine(answer->token.name)),
                     tr("Programs send it in the HTTP header “Authorization: Bearer <token>”."),
                     std::move(answer->secret));
-            }));
+            });
     }
 
 private:

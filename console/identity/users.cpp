@@ -130,21 +130,17 @@ protected:
         if (!isValid())
             return;
         const NewAccount wanted = typed();
-        QObject *context = call().start();
-        session().apis().users.create(
-            wanted, key().text(), context,
-            call().ending<client::NewUser>(
-                [this, wanted](client::ApiResult<client::NewUser> answer) {
-                    if (!answer)
-                        return fail(answer.error());
-                    m_user = answer->user;
-                    Q_EMIT made(m_user.id);
-                    showPassword(std::move(answer->password));
-                    if (!wanted.roleId.isNull())
-                        return grant(wanted);
-                    finish(mayGrant() ? tr("Grant a role next.")
-                                      : tr("Ask an administrator to grant a role next."));
-                }));
+        session().apis().users.create(wanted, key().text(), call(), [this, wanted](auto answer) {
+            if (!answer)
+                return fail(answer.error());
+            m_user = answer->user;
+            Q_EMIT made(m_user.id);
+            showPassword(std::move(answer->password));
+            if (!wanted.roleId.isNull())
+                return grant(wanted);
+            finish(mayGrant() ? tr("Grant a role next.")
+                              : tr("Ask an administrator to grant a role next."));
+        });
     }
 
 private:
@@ -182,20 +178,17 @@ private:
     void grant(const NewAccount &wanted)
     {
         const QString role = oneLine(m_names.nameOf(wanted.roleId));
-        QObject *context = call().start();
         session().apis().roles.grant(
             {.userId = m_user.id, .roleId = wanted.roleId, .scope = wanted.scope},
-            client::IdempotencyKey().text(), context,
-            call().ending<api::UserRole>(
-                [this, role](const client::ApiResult<api::UserRole> &answer) {
-                    m_names.reload(Kind::Grants);
-                    if (answer)
-                        return finish(tr("The role “%1” was granted.").arg(role));
-                    const QString problem = tr("Granting the role “%1” has failed. %2")
-                                                .arg(role, problemText(answer.error()));
-                    showProblem(problem);
-                    finish(problem, Tone::Bad);
-                }));
+            client::IdempotencyKey().text(), call(), [this, role](const auto &answer) {
+                m_names.reload(Kind::Grants);
+                if (answer)
+                    return finish(tr("The role “%1” was granted.").arg(role));
+                const QString problem = tr("Granting the role “%1” has failed. %2")
+                                            .arg(role, problemText(answer.error()));
+                showProblem(problem);
+                finish(problem, Tone::Bad);
+            });
     }
 
     void finish(const QString &aboutRole, Tone tone = Tone::Good)

@@ -388,32 +388,26 @@ void SecretDetail::rotate()
 
 void SecretDetail::undo(const QUuid &requestId)
 {
-    QObject *context = m_undoCall.start();
-    m_context.session.requests().get(
-        requestId, context,
-        m_undoCall.ending<api::AccessRequest>(
-            [this](const client::ApiResult<api::AccessRequest> &change) {
-                if (!change)
-                    return m_page.tell({.text = problemText(change.error()), .tone = Tone::Bad});
-                inboxBeside(m_page).openUndo(new UndoDialog(
-                    m_context.session, *change, UndoDialog::Start::FromChange, m_page.window()));
-            }));
+    m_context.session.requests().get(requestId, m_undoCall, [this](const auto &change) {
+        if (!change)
+            return m_page.tell({.text = problemText(change.error()), .tone = Tone::Bad});
+        inboxBeside(m_page).openUndo(new UndoDialog(
+            m_context.session, *change, UndoDialog::Start::FromChange, m_page.window()));
+    });
 }
 
 void SecretDetail::acknowledge()
 {
     if (!m_secret.changedOutsideAt || m_acknowledgement.isRunning())
         return;
-    QObject *context = m_acknowledgement.start();
     m_context.session.apis().inventory.acknowledge(
-        m_id, *m_secret.changedOutsideAt, context,
-        m_acknowledgement.ending<void>([this](const client::ApiResult<void> &answer) {
+        m_id, *m_secret.changedOutsideAt, m_acknowledgement, [this](const auto &answer) {
             if (answer)
                 m_page.tell({.text = tr("The audit trail now says that the change was in order.")});
             else
                 m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
             m_page.refresh();
-        }));
+        });
 }
 
 void SecretDetail::editWatch()

@@ -75,8 +75,8 @@ private:
     DetailLoader m_details{[this] { render(); }};
     DetailLoader m_requests{[this] { render(); }};
     QTimer m_keysPause;
-    CallSlot m_undoCall{this};
-    CallSlot m_acknowledgement{this};
+    client::CallSlot m_undoCall{this};
+    client::CallSlot m_acknowledgement{this};
 };
 
 } // namespace sb::console

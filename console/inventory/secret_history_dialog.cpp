@@ -95,7 +95,7 @@ private:
     TablePanel *m_panel = new TablePanel(*m_entries, tr("History"), this);
     QComboBox *m_kind = new QComboBox(this);
     QString m_cursor;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
 };
 
 } // namespace

@@ -145,20 +145,16 @@ protected:
     {
         m_readsLabels = true;
         m_detail.refresh();
-        QObject *context = m_summaryCall.start();
-        session().apis().inventory.summary(
-            context, m_summaryCall.ending<api::SecretsSummary>(
-                         [this](const client::ApiResult<api::SecretsSummary> &answer) {
-                             m_summary = answer.value_or(api::SecretsSummary());
-                             // The window tells of an ended session and of a server that is away.
-                             const bool isTold =
-                                 answer || answer.error().kind != client::ApiError::Kind::Refused ||
-                                 answer.error().status == 401 ||
-                                 client::isMissingFeature(answer.error());
-                             m_summaryProblem = isTold ? QString() : problemText(answer.error());
-                             showTabs();
-                             showNote();
-                         }));
+        session().apis().inventory.summary(m_summaryCall, [this](const auto &answer) {
+            m_summary = answer.value_or(api::SecretsSummary());
+            // The window tells of an ended session and of a server that is away.
+            const bool isTold = answer || answer.error().kind != client::ApiError::Kind::Refused ||
+                                answer.error().status == 401 ||
+                                client::isMissingFeature(answer.error());
+            m_summaryProblem = isTold ? QString() : problemText(answer.error());
+            showTabs();
+            showNote();
+        });
     }
 
     void received() override
@@ -424,23 +420,19 @@ private:
     /// The list may be empty because a store does not work.
     void askForFailingStore()
     {
-        using Stores = client::Page<api::Store>;
-        QObject *context = m_storeCall.start();
-        session().apis().inventory.stores(
-            {.limit = 1000}, context,
-            m_storeCall.ending<Stores>([this](const client::ApiResult<Stores> &answer) {
-                // The page of stores tells why they cannot be listed.
-                if (!answer)
-                    return;
-                const auto found = std::ranges::find_if(answer->items, &api::Store::needsAttention);
-                m_storeProblem = found == answer->items.end()
-                                     ? QString()
-                                     : tr("Secrets of the store “%1” may be missing. %2")
-                                           .arg(oneLine(found->name.isEmpty() ? found->providerType
-                                                                              : found->name),
-                                                oneLine(found->healthText));
-                explainEmptyList();
-            }));
+        session().apis().inventory.stores({.limit = 1000}, m_storeCall, [this](const auto &answer) {
+            // The page of stores tells why they cannot be listed.
+            if (!answer)
+                return;
+            const auto found = std::ranges::find_if(answer->items, &api::Store::needsAttention);
+            m_storeProblem =
+                found == answer->items.end()
+                    ? QString()
+                    : tr("Secrets of the store “%1” may be missing. %2")
+                          .arg(oneLine(found->name.isEmpty() ? found->providerType : found->name),
+                               oneLine(found->healthText));
+            explainEmptyList();
+        });
     }
 
     /// Says what to do when no secret matches.
@@ -479,12 +471,12 @@ private:
     int m_total = 0;
     api::SecretsSummary m_summary;
     QString m_summaryProblem;
-    CallSlot m_summaryCall{this};
+    client::CallSlot m_summaryCall{this};
     /// Delays the search until the user stops typing.
     QTimer m_typing;
     /// The user has pressed Enter in the search and goes on in the list when its rows arrive.
     bool m_isEntering = false;
-    CallSlot m_storeCall{this};
+    client::CallSlot m_storeCall{this};
     /// Names a store that does not work, with the cause. Empty if all work.
     QString m_storeProblem;
 };

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "console/forms/plain_dialog.h"
-#include "console/session/call_slot.h"
 #include "console/tables/row_table_model.h"
 #include "console/tables/table_panel.h"
 #include "console/widgets/banner.h"
+#include "shared/client/call_slot.h"
 #include "shared/lock/lock_file.h"
 
 namespace sb::console {
@@ -45,7 +45,7 @@ private:
     RowTableModel<Row> *m_places;
     TablePanel *m_panel;
     Banner *m_result = new Banner(this);
-    CallSlot m_keychain{this};
+    client::CallSlot m_keychain{this};
     QPushButton *m_remove = nullptr;
 };
 

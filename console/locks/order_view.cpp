@@ -86,8 +86,7 @@ void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
             return refuse(order.error().message);
         showUndone(*order);
     };
-    QObject *context = m_fetch.start();
-    m_session.requests().get(id, context, m_fetch.ending<AccessRequest>(take));
+    m_session.requests().get(id, m_fetch, take);
 }
 
 void OrderView::refuse(const QString &why)

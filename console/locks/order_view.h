@@ -53,7 +53,7 @@ private:
     Banner *m_refusal = new Banner(this);
     QFrame *m_summary = new QFrame(this);
     TextBlock *m_summaryText = new TextBlock(tr("What you sign"), m_summary);
-    CallSlot m_fetch{this};
+    client::CallSlot m_fetch{this};
     std::optional<lock::Order> m_undone;
     bool m_isLocked = false;
 };

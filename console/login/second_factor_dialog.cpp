@@ -6,7 +6,6 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::ApiResult;
 
 namespace {
 
@@ -104,15 +103,12 @@ void SecondFactorDialog::fetch()
 {
     setHeading(tr("Second factor"));
     go(Step::Status, tr("Loading…"));
-    QObject *context = call().start();
-    session().apis().secondFactor.get(
-        context,
-        call().ending<api::SecondFactor>([this](const ApiResult<api::SecondFactor> &answer) {
-            if (answer)
-                return showStatus(*answer);
-            m_text->clear();
-            showProblem(problemText(answer.error()));
-        }));
+    session().apis().secondFactor.get(call(), [this](const auto &answer) {
+        if (answer)
+            return showStatus(*answer);
+        m_text->clear();
+        showProblem(problemText(answer.error()));
+    });
 }
 
 void SecondFactorDialog::showStatus(const api::SecondFactor &factor)
@@ -172,36 +168,28 @@ void SecondFactorDialog::send()
 
 void SecondFactorDialog::begin(const core::SecretBytes &password)
 {
-    QObject *context = call().start();
-    session().apis().secondFactor.begin(
-        password, context,
-        call().ending<client::NewSecondFactor>([this](ApiResult<client::NewSecondFactor> answer) {
-            if (!answer)
-                return refused(answer.error());
-            // The window was locked since the call.
-            if (session().state() == Session::State::Locked)
-                return;
-            setHeading(tr("Scan the QR code"));
-            m_key->setKey(std::move(answer->secret), answer->url);
-            go(Step::Key,
-               tr("Scan this code with your authenticator app. Then enter the six digits "
-                  "that the app shows."));
-        }));
+    session().apis().secondFactor.begin(password, call(), [this](auto answer) {
+        if (!answer)
+            return refused(answer.error());
+        // The window was locked since the call.
+        if (session().state() == Session::State::Locked)
+            return;
+        setHeading(tr("Scan the QR code"));
+        m_key->setKey(std::move(answer->secret), answer->url);
+        go(Step::Key, tr("Scan this code with your authenticator app. Then enter the six digits "
+                         "that the app shows."));
+    });
 }
 
 void SecondFactorDialog::confirm()
 {
-    QObject *context = call().start();
-    session().apis().secondFactor.confirm(
-        m_code->take(), context,
-        call().ending<client::EnabledSecondFactor>(
-            [this](ApiResult<client::EnabledSecondFactor> answer) {
-                if (!answer)
-                    return refused(answer.error());
-                m_isSetUp = true;
-                offerRevocation(answer->tokens);
-                showCodes(answer->recoveryCodes);
-            }));
+    session().apis().secondFactor.confirm(m_code->take(), call(), [this](auto answer) {
+        if (!answer)
+            return refused(answer.error());
+        m_isSetUp = true;
+        offerRevocation(answer->tokens);
+        showCodes(answer->recoveryCodes);
+    });
 }
 
 void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
@@ -237,35 +225,29 @@ void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &token
 void SecondFactorDialog::revokeTokens()
 {
     // The session knows its user only after the sign-in, which may have to wait for this dialog.
-    QObject *context = call().start();
-    session().apis().users.me(context, call().ending<api::SignedInUser>(
-                                           [this](const ApiResult<api::SignedInUser> &answer) {
-                                               if (!answer)
-                                                   return showProblem(problemText(answer.error()));
-                                               revokeTokensOf(answer->id);
-                                           }));
+    session().apis().users.me(call(), [this](const auto &answer) {
+        if (!answer)
+            return showProblem(problemText(answer.error()));
+        revokeTokensOf(answer->id);
+    });
 }
 
 void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
 {
-    QObject *context = call().start();
-    session().apis().users.revokeTokens(
-        userId, context,
-        call().ending<api::RevokedTokens>([this](const ApiResult<api::RevokedTokens> &answer) {
-            if (!answer)
-                return showProblem(problemText(answer.error()));
-            clearProblem();
-            m_revokeTokens->hide();
-            m_tokens->setText(tr("Your API tokens were revoked."));
-        }));
+    session().apis().users.revokeTokens(userId, call(), [this](const auto &answer) {
+        if (!answer)
+            return showProblem(problemText(answer.error()));
+        clearProblem();
+        m_revokeTokens->hide();
+        m_tokens->setText(tr("Your API tokens were revoked."));
+    });
 }
 
 void SecondFactorDialog::disable()
 {
     const auto typed = std::make_shared<core::SecretBytes>(m_password->take());
-    QObject *context = call().start();
     session().apis().secondFactor.disable(
-        *typed, m_code->take(), context, call().ending<void>([this, typed](ApiResult<void> answer) {
+        *typed, m_code->take(), call(), [this, typed](auto answer) {
             if (!answer && answer.error().error.code == core::ErrorCode::SecondFactorRequired)
                 return askForCode(answer.error(), *typed);
             if (!answer)
@@ -276,7 +258,7 @@ void SecondFactorDialog::disable()
                 return session().demandSecondFactor(std::move(*typed));
             offerSetUp(tr("Your second factor is disabled. You can now enable it for another "
                           "phone."));
-        }));
+        });
 }
 
 void SecondFactorDialog::askForCode(const client::ApiError &error,

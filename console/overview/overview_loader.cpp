@@ -41,7 +41,7 @@ void OverviewLoader::load(const QString &subject, const QString &permission, std
     Call &call = m_calls[&fact];
     call.subject = subject;
     if (!call.slot)
-        call.slot = new CallSlot(this);
+        call.slot = new client::CallSlot(this);
     if (!permission.isEmpty() && !m_session.may(permission)) {
         call.error.emplace().status = 403;
         return;
@@ -142,10 +142,11 @@ void OverviewLoader::afterSecrets()
     if (!m_facts.secrets || m_facts.secrets->overdue == 0)
         return;
     const client::InventoryApi &inventory = m_session.apis().inventory;
-    load(tr("secrets"), {}, m_facts.mostOverdue, nullptr,
-         std::bind_front(&client::InventoryApi::secrets, &inventory),
-         client::SecretFilter{.dueBefore = currentTime(), .order = api::SecretOrder::Due},
-         client::PageRequest{.limit = 1});
+    load(
+        tr("secrets"), {}, m_facts.mostOverdue, nullptr,
+        [&inventory](const auto &...given) { inventory.secrets(given...); },
+        client::SecretFilter{.dueBefore = currentTime(), .order = api::SecretOrder::Due},
+        client::PageRequest{.limit = 1});
 }
 
 void OverviewLoader::loadInvitations()

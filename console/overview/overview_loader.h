@@ -3,8 +3,8 @@
 
 #include "console/overview/overview_facts.h"
 #include "console/policies/rule_list.h"
-#include "console/session/call_slot.h"
 #include "console/session/event_effects.h"
+#include "shared/client/call_slot.h"
 
 #include <map>
 
@@ -53,7 +53,7 @@ private:
     struct Call
     {
         QString subject = {};
-        CallSlot *slot = nullptr;
+        client::CallSlot *slot = nullptr;
         bool hasEnded = false;
         std::optional<client::ApiError> error = {};
     };

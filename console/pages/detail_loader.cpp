@@ -24,7 +24,7 @@ void DetailLoader::expire()
         entry.isCurrent = false;
 }
 
-CallSlot *DetailLoader::begin(const QString &key)
+client::CallSlot *DetailLoader::begin(const QString &key)
 {
     Entry &entry = m_entries[key];
     if (entry.isCurrent)
@@ -41,10 +41,10 @@ CallSlot *DetailLoader::begin(const QString &key)
         m_calledId = m_id;
         m_isSlow = false;
     }
-    CallSlot *&call = m_calls[key];
+    client::CallSlot *&call = m_calls[key];
     if (!call) {
-        call = new CallSlot(this);
-        connect(call, &CallSlot::slowChanged, this, [this](bool isSlow) {
+        call = new client::CallSlot(this);
+        connect(call, &client::CallSlot::slowChanged, this, [this](bool isSlow) {
             m_isSlow = m_isSlow || isSlow;
             if (isSlow && m_calledId != m_id)
                 m_telling.start();

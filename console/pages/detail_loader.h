@@ -2,8 +2,8 @@
 // the calls of only one object run at a time.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/session/error_text.h"
+#include "shared/client/call_slot.h"
 
 #include <any>
 #include <map>
@@ -41,7 +41,7 @@ public:
     /// runs before `load` returns, or in a later `load`.
     template <typename V, typename Call> Loaded<V> load(const QString &key, const Call &call)
     {
-        if (CallSlot *slot = begin(key)) {
+        if (client::CallSlot *slot = begin(key)) {
             QObject *context = slot->start();
             call(context, slot->ending<V>([this, key, id = m_id](client::ApiResult<V> answer) {
                 if (answer)
@@ -64,7 +64,7 @@ private:
     };
 
     /// Returns null if no call is needed, or if it must wait.
-    [[nodiscard]] CallSlot *begin(const QString &key);
+    [[nodiscard]] client::CallSlot *begin(const QString &key);
     void take(const QString &id, const QString &key, std::any value);
     void fail(const QString &id, const QString &key, const client::ApiError &error);
     [[nodiscard]] static QString textOf(const Entry &entry);
@@ -73,7 +73,7 @@ private:
     std::map<QString, Entry> m_entries;
     /// The object for which the calls were made.
     QString m_calledId;
-    std::map<QString, CallSlot *> m_calls;
+    std::map<QString, client::CallSlot *> m_calls;
     bool m_isSlow = false;
     QTimer m_telling;
 };

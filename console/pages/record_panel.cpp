@@ -32,7 +32,7 @@ RecordPanelBase::RecordPanelBase(const QString &name, const QString &title,
             connect(&view(), &TableView::rowActivated, button, &QPushButton::click);
     }
     connect(this, &TablePanel::refreshWanted, this, &RecordPanelBase::reload);
-    connect(&m_call, &CallSlot::slowChanged, this, &TablePanel::setSlow);
+    connect(&m_call, &client::CallSlot::slowChanged, this, &TablePanel::setSlow);
     connect(&view(), &TableView::currentSourceRowChanged, this, &RecordPanelBase::offer);
     offer();
 }

@@ -36,7 +36,7 @@ private:
     void runForRow(std::size_t action);
     void follow(const RecordTable::Begun &action);
 
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     /// The next list selects this new object.
     QString m_madeId;
     std::vector<QPushButton *> m_buttons;

@@ -35,7 +35,7 @@ public:
 
     [[nodiscard]] virtual RowTableModelBase &model() = 0;
     /// Starts the call for that page of the list. See `collecting` for `done`.
-    virtual void fetch(const client::PageRequest &page, CallSlot &call,
+    virtual void fetch(const client::PageRequest &page, client::CallSlot &call,
                        const client::PeopleCallback<QString> &done) = 0;
 
     [[nodiscard]] virtual ListRow listRow(int row) const = 0;
@@ -97,7 +97,7 @@ public:
 
     [[nodiscard]] RowTableModel<T> &model() override { return *this; }
 
-    void fetch(const client::PageRequest &page, CallSlot &call,
+    void fetch(const client::PageRequest &page, client::CallSlot &call,
                const client::PeopleCallback<QString> &done) override
     {
         QObject *context = call.start();

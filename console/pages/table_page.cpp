@@ -79,7 +79,7 @@ void TablePage::makePanel(RowTableModelBase &model)
     connect(m_panel, &TablePanel::refreshWanted, this, &TablePage::reload);
     connect(m_panel, &TablePanel::moreWanted, this, &TablePage::fetchMore);
     connect(m_panel, &TablePanel::noticeRaised, this, &Page::noticeRaised);
-    connect(&m_call, &CallSlot::slowChanged, m_panel, &TablePanel::setSlow);
+    connect(&m_call, &client::CallSlot::slowChanged, m_panel, &TablePanel::setSlow);
 }
 
 void TablePage::clearFilters()

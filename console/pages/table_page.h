@@ -4,11 +4,11 @@
 
 #include "console/pages/page.h"
 #include "console/parts/split.h"
-#include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/error_text.h"
 #include "console/tables/row_table_model.h"
 #include "console/tables/table_panel.h"
+#include "shared/client/call_slot.h"
 #include "shared/client/typed_response.h"
 
 #include <QVBoxLayout>
@@ -19,7 +19,8 @@ namespace sb::console {
 /// the rows in the model. Then `done` gets the cursor of the next page.
 template <typename Row>
 client::PeopleCallback<client::Page<Row>>
-collecting(CallSlot &call, RowTableModel<Row> &model, const client::PeopleCallback<QString> &done,
+collecting(client::CallSlot &call, RowTableModel<Row> &model,
+           const client::PeopleCallback<QString> &done,
            const typename RowTableModel<Row>::IsFirst &isFirst = {})
 {
     return call.ending<client::Page<Row>>(
@@ -87,7 +88,7 @@ protected:
         return collecting(m_call, model, showingCollected(), isFirst);
     }
 
-    [[nodiscard]] CallSlot &call() { return m_call; }
+    [[nodiscard]] client::CallSlot &call() { return m_call; }
 
     /// Returns the `done` for `collecting`. It shows the rows, or first fetches further ones.
     [[nodiscard]] client::PeopleCallback<QString> showingCollected();
@@ -128,7 +129,7 @@ private:
     Session &m_session;
     ProfileStore &m_store;
     RowTableModelBase *m_model = nullptr;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { refreshAfterChange(); }};
     /// Null on a page that is only a table.
     Split *m_split = nullptr;

@@ -205,8 +205,7 @@ private:
                              .tone = Tone::Bad});
             tell({.text = tr("Coverage exported.")});
         };
-        QObject *context = m_export.start();
-        session().apis().rules.coverage(context, m_export.ending<api::Coverage>(write));
+        session().apis().rules.coverage(m_export, write);
     }
 
     Banner *m_gaps;
@@ -214,7 +213,7 @@ private:
     Rules m_rules;
     QSet<QString> m_forAll;
     CostlyLoad m_costly;
-    CallSlot m_export{this};
+    client::CallSlot m_export{this};
 };
 
 } // namespace

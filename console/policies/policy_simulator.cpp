@@ -99,15 +99,12 @@ void PolicySimulator::findSecrets(const QString &words)
 {
     if (!m_session.may(model::permissions::secretList))
         return;
-    using Secrets = client::Page<api::DiscoveredSecret>;
-    QObject *context = m_search.start();
     m_session.apis().inventory.secrets(
-        {.search = words}, {.limit = SecretPicker::maxSuggested}, context,
-        m_search.ending<Secrets>([this](client::ApiResult<Secrets> answer) {
+        {.search = words}, {.limit = SecretPicker::maxSuggested}, m_search, [this](auto answer) {
             // Without suggestions, the path can still be typed.
             if (answer)
                 m_secret->suggest(std::move(answer->items), std::cref(m_names));
-        }));
+        });
 }
 
 void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
@@ -153,14 +150,11 @@ void PolicySimulator::send()
         return showProblem(problem);
     if (const QString mount = of(u"kv_mount"_s); !mount.isEmpty())
         draft.targetProviderConfig.insert(u"kvMount"_s, mount);
-    QObject *context = call().start();
-    m_session.apis().rules.simulate(
-        draft, context,
-        call().ending<api::Explanation>([this](const client::ApiResult<api::Explanation> &answer) {
-            if (!answer)
-                return showError(answer.error());
-            showResult(*answer);
-        }));
+    m_session.apis().rules.simulate(draft, call(), [this](const auto &answer) {
+        if (!answer)
+            return showError(answer.error());
+        showResult(*answer);
+    });
 }
 
 void PolicySimulator::showResult(const api::Explanation &explanation)

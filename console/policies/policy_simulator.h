@@ -53,7 +53,7 @@ private:
     Banner *m_verdict;
     FactList *m_facts;
     Card *m_tried;
-    CallSlot m_search{this};
+    client::CallSlot m_search{this};
 };
 
 } // namespace sb::console

@@ -141,14 +141,12 @@ private:
             refreshTexts();
         };
         if (mayEditPolicies()) {
-            QObject *context = m_lint.start();
-            session().apis().rules.lint(context, m_lint.ending<Findings>(takeFindings));
+            session().apis().rules.lint(m_lint, takeFindings);
         }
         if (!session().may(model::permissions::secretList))
             return;
-        QObject *context = m_coverage.start();
-        session().apis().rules.coverage(context, m_coverage.ending<api::Coverage>(std::bind_front(
-                                                     &RulesPage::takeCoverage, this)));
+        session().apis().rules.coverage(m_coverage,
+                                        std::bind_front(&RulesPage::takeCoverage, this));
     }
 
     void takeCoverage(client::ApiResult<api::Coverage> answer)
@@ -182,8 +180,8 @@ private:
     CostlyLoad m_costly;
     /// The rules that `m_insights` is about.
     Rules m_examined;
-    CallSlot m_lint{this};
-    CallSlot m_coverage{this};
+    client::CallSlot m_lint{this};
+    client::CallSlot m_coverage{this};
 };
 
 Record<Rule> RulesPage::record()

@@ -86,16 +86,13 @@ void WantedValuesBanner::reload()
 {
     if (!m_session.isSignedIn() || m_isServerTooOld)
         return;
-    using Wanted = client::Page<api::WantedValue>;
-    QObject *context = m_call.start();
-    m_session.requests().wantedValues(
-        context, m_call.ending<Wanted>([this](client::ApiResult<Wanted> answer) {
-            // After other errors, the next refresh asks again.
-            m_isServerTooOld = !answer && answer.error().status == 404;
-            if (answer)
-                m_wanted = std::move(answer->items);
-            render();
-        }));
+    m_session.requests().wantedValues(m_call, [this](auto answer) {
+        // After other errors, the next refresh asks again.
+        m_isServerTooOld = !answer && answer.error().status == 404;
+        if (answer)
+            m_wanted = std::move(answer->items);
+        render();
+    });
 }
 
 void WantedValuesBanner::render()

@@ -1,10 +1,10 @@
 // Banners that lead to the next step for values that a requester asks of others.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
+#include "shared/client/call_slot.h"
 
 namespace sb::console {
 
@@ -42,7 +42,7 @@ private:
     void render();
 
     Session &m_session;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { reload(); }};
     std::vector<api::WantedValue> m_wanted;
     bool m_isServerTooOld = false;

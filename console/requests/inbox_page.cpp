@@ -378,14 +378,12 @@ void InboxPage::countWaiting()
         return;
     if (view() == View::Waiting)
         return show(model().rowCount());
-    QObject *context = m_counting.start();
-    session().requests().list(
-        waiting(), {.limit = largestPage}, context,
-        m_counting.ending<Requests>([show](const client::ApiResult<Requests> &answer) {
-            // The list reports errors, and the next refresh counts again.
-            if (answer)
-                show(static_cast<int>(answer->items.size()));
-        }));
+    session().requests().list(waiting(), {.limit = largestPage}, m_counting,
+                              [show](const auto &answer) {
+                                  // The list reports errors, and the next refresh counts again.
+                                  if (answer)
+                                      show(static_cast<int>(answer->items.size()));
+                              });
 }
 
 void InboxPage::decided(const api::AccessRequest &request)
@@ -428,8 +426,7 @@ void InboxPage::tellWhyGone(const QUuid &id)
                        .arg(oneLine(answer->shownName().left(160)), outcomeText(*answer))},
                   Notice::Stay::AWhile);
     };
-    QObject *context = m_gone.start();
-    session().requests().get(id, context, m_gone.ending<api::AccessRequest>(tellOutcome));
+    session().requests().get(id, m_gone, tellOutcome);
 }
 
 } // namespace sb::console

@@ -91,8 +91,8 @@ private:
     bool m_hasVoted = false;
     /// False once the server has refused that, because it is too old for emergencies.
     bool m_asksForReviews = true;
-    CallSlot m_gone{this};
-    CallSlot m_counting{this};
+    client::CallSlot m_gone{this};
+    client::CallSlot m_counting{this};
 };
 
 } // namespace sb::console

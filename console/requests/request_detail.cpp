@@ -24,7 +24,6 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::ApiResult;
 
 namespace {
 
@@ -71,7 +70,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     makeSections();
     makeDetails();
     makeFooter();
-    connect(&m_get, &CallSlot::slowChanged, this, [this](bool isSlow) {
+    connect(&m_get, &client::CallSlot::slowChanged, this, [this](bool isSlow) {
         m_isFetchSlow = isSlow;
         if (isSlow && m_fetched != m_request.id)
             refresh();
@@ -338,42 +337,35 @@ void RequestDetail::followChange(const HeardEvents &events)
 void RequestDetail::fetch()
 {
     m_fetched = m_request.id;
-    QObject *context = m_get.start();
-    m_session.requests().getWithApprovers(
-        m_request.id, context,
-        m_get.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
-            if (answer)
-                take(*answer);
-            // With the details open, `take` has asked already.
-            if (answer && answer->id == m_request.id && lacksApprovers(*answer) &&
-                !m_details->isChecked())
-                m_policy->fetch(m_request.id);
-            if (std::exchange(m_isAskedAgain, false))
-                return refresh();
-            if (answer || m_fetched != m_request.id || answer.error().status == 401 ||
-                answer.error().kind == client::ApiError::Kind::Cancelled)
-                return;
-            // The offline banner explains why a shown request gets no news.
-            if (answer.error().kind == client::ApiError::Kind::Refused || !hasArrived()) {
-                m_problem = problemText(answer.error());
-                render();
-            }
-        }));
+    m_session.requests().getWithApprovers(m_request.id, m_get, [this](auto answer) {
+        if (answer)
+            take(*answer);
+        // With the details open, `take` has asked already.
+        if (answer && answer->id == m_request.id && lacksApprovers(*answer) &&
+            !m_details->isChecked())
+            m_policy->fetch(m_request.id);
+        if (std::exchange(m_isAskedAgain, false))
+            return refresh();
+        if (answer || m_fetched != m_request.id || answer.error().status == 401 ||
+            answer.error().kind == client::ApiError::Kind::Cancelled)
+            return;
+        // The offline banner explains why a shown request gets no news.
+        if (answer.error().kind == client::ApiError::Kind::Refused || !hasArrived()) {
+            m_problem = problemText(answer.error());
+            render();
+        }
+    });
     fetchTimeline();
 }
 
 void RequestDetail::fetchTimeline()
 {
-    QObject *timeline = m_timelineCall.start();
-    m_session.requests().timeline(m_request.id, timeline,
-                                  m_timelineCall.ending<client::Page<api::TimelineEvent>>(
-                                      [this](ApiResult<client::Page<api::TimelineEvent>> answer) {
-                                          if (answer)
-                                              m_events = std::move(answer->items);
-                                          m_threadProblem =
-                                              answer ? QString() : problemText(answer.error());
-                                          render();
-                                      }));
+    m_session.requests().timeline(m_request.id, m_timelineCall, [this](auto answer) {
+        if (answer)
+            m_events = std::move(answer->items);
+        m_threadProblem = answer ? QString() : problemText(answer.error());
+        render();
+    });
 }
 
 void RequestDetail::take(const api::AccessRequest &request)

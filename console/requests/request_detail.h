@@ -8,10 +8,10 @@
 #include "console/requests/request_rollout.h"
 #include "console/requests/request_story.h"
 #include "console/requests/request_thread.h"
-#include "console/session/call_slot.h"
 #include "console/session/change_follower.h"
 #include "console/session/session.h"
 #include "console/widgets/fact_list.h"
+#include "shared/client/call_slot.h"
 
 #include <QTabWidget>
 
@@ -126,8 +126,8 @@ private:
     std::vector<api::TimelineEvent> m_events;
     /// Why the events did not arrive.
     QString m_threadProblem;
-    CallSlot m_get{this};
-    CallSlot m_timelineCall{this};
+    client::CallSlot m_get{this};
+    client::CallSlot m_timelineCall{this};
     ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;

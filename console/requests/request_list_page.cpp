@@ -255,17 +255,15 @@ void RequestListPage::lookForEmergencies()
         m_emergencyCall.isRunning())
         return;
     m_mayHaveEmergencies = false;
-    QObject *context = m_emergencyCall.start();
     session().requests().list(
-        {.mayUseEmergency = true}, {.limit = 1}, context,
-        m_emergencyCall.ending<Requests>([this](const ApiResult<Requests> &answer) {
+        {.mayUseEmergency = true}, {.limit = 1}, m_emergencyCall, [this](const auto &answer) {
             // The list reports other errors, and the next refresh asks again.
             m_mayHaveEmergencies = m_mayHaveEmergencies || !answer || !answer->items.empty();
             if (answer)
                 offerEmergencies(!answer->items.empty());
             else if (answer.error().status == 400)
                 m_asksForEmergencies = false;
-        }));
+        });
 }
 
 void RequestListPage::chooseFirst()
@@ -524,17 +522,15 @@ void RequestListPage::revealAgain(const api::AccessRequest &request)
     if (const auto may = checkNotLocked(lock::shownLocationOf(request), tr("A repeat reveal"));
         !may)
         return tell({.text = may.error().message, .tone = Tone::Bad});
-    QObject *context = m_lookCall.start();
     session().requests().revealAgain(
-        request.id, {}, client::makeIdempotencyKey(), context,
-        m_lookCall.ending<api::AccessRequest>([this](const ApiResult<api::AccessRequest> &look) {
+        request.id, {}, client::makeIdempotencyKey(), m_lookCall, [this](const auto &look) {
             if (!look) {
                 tell({.text = problemText(look.error()), .tone = Tone::Bad});
                 return m_detail->refresh();
             }
             m_awaitedLook = look->id;
             showSent(*look);
-        }));
+        });
 }
 
 void RequestListPage::reveal(const api::AccessRequest &request)

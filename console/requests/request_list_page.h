@@ -112,9 +112,9 @@ private:
     std::vector<api::AccessRequest> m_several;
     TextOfSeveral m_textOfSeveral = nullptr;
     QPointer<QDialog> m_decision;
-    CallSlot m_lookCall{this};
+    client::CallSlot m_lookCall{this};
     QUuid m_awaitedLook;
-    CallSlot m_emergencyCall{this};
+    client::CallSlot m_emergencyCall{this};
     /// False while the last answer had none, and no event can have added one.
     bool m_mayHaveEmergencies = true;
     /// False once the server has refused that, because it is too old.

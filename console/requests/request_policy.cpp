@@ -36,18 +36,15 @@ void RequestPolicy::fetch(const QUuid &requestId)
 {
     if (requestId.isNull() || !m_session.isSignedIn())
         return;
-    QObject *context = m_call.start();
-    m_session.requests().explain(
-        requestId, context,
-        m_call.ending<api::Explanation>([this](client::ApiResult<api::Explanation> answer) {
-            // The details report errors, and their next load asks again.
-            if (!answer)
-                return;
-            m_text->show(ruleText(*answer));
-            m_model->setRows(answer->considered);
-            m_explanation = std::move(*answer);
-            Q_EMIT explained();
-        }));
+    m_session.requests().explain(requestId, m_call, [this](auto answer) {
+        // The details report errors, and their next load asks again.
+        if (!answer)
+            return;
+        m_text->show(ruleText(*answer));
+        m_model->setRows(answer->considered);
+        m_explanation = std::move(*answer);
+        Q_EMIT explained();
+    });
 }
 
 } // namespace sb::console

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "console/requests/considered_policy_columns.h"
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/widgets/text_block.h"
+#include "shared/client/call_slot.h"
 
 #include <optional>
 
@@ -36,7 +36,7 @@ Q_SIGNALS:
 
 private:
     Session &m_session;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     std::optional<api::Explanation> m_explanation;
     RowTableModel<api::ConsideredPolicy> *m_model;
     TextBlock *m_text;

@@ -43,28 +43,23 @@ void RequestRollout::show(const api::AccessRequest &request)
     if (m_shown != request.id)
         clear();
     m_shown = request.id;
-    QObject *context = m_call.start();
-    m_session.apis().gitops.observations(
-        request.id, context,
-        m_call.ending<client::Page<api::GitopsObservation>>(
-            [this](client::ApiResult<client::Page<api::GitopsObservation>> answer) {
-                if (!answer && answer.error().status == 404) {
-                    m_isSwitchedOff = true;
-                    return clear();
-                }
-                if (answer) {
-                    m_text->show(
-                        answer->items.empty()
-                            ? tr("No application is known to use this secret.")
-                            : tr("Each application is checked until it is known to use the new "
-                                 "values."));
-                    m_model->setRows(std::move(answer->items));
-                } else {
-                    m_text->show(problemText(answer.error()));
-                }
-                m_table->setVisible(m_model->rowCount() > 0);
-                Q_EMIT offered(true);
-            }));
+    m_session.apis().gitops.observations(request.id, m_call, [this](auto answer) {
+        if (!answer && answer.error().status == 404) {
+            m_isSwitchedOff = true;
+            return clear();
+        }
+        if (answer) {
+            m_text->show(answer->items.empty()
+                             ? tr("No application is known to use this secret.")
+                             : tr("Each application is checked until it is known to use the new "
+                                  "values."));
+            m_model->setRows(std::move(answer->items));
+        } else {
+            m_text->show(problemText(answer.error()));
+        }
+        m_table->setVisible(m_model->rowCount() > 0);
+        Q_EMIT offered(true);
+    });
 }
 
 } // namespace sb::console

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "console/requests/rollout_columns.h"
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/tables/table_view.h"
 #include "console/widgets/text_block.h"
+#include "shared/client/call_slot.h"
 
 namespace sb::console {
 
@@ -30,7 +30,7 @@ Q_SIGNALS:
 
 private:
     Session &m_session;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     QUuid m_shown;
     /// The server has GitOps disabled, so no further calls are made.
     bool m_isSwitchedOff = false;

@@ -196,33 +196,27 @@ void RequestThread::fetchComments()
 {
     if (m_commentCall.isRunning())
         return;
-    using Comments = client::Page<api::Comment>;
-    QObject *context = m_commentCall.start();
-    m_session.requests().comments(
-        m_request.id, context, m_commentCall.ending<Comments>([this](ApiResult<Comments> answer) {
-            if (!answer)
-                return Q_EMIT told(
-                    {.text = tr("The comments did not arrive. %1").arg(problemText(answer.error())),
-                     .tone = Tone::Bad});
-            m_comments = std::move(answer->items);
-            renderEvents();
-        }));
+    m_session.requests().comments(m_request.id, m_commentCall, [this](auto answer) {
+        if (!answer)
+            return Q_EMIT told(
+                {.text = tr("The comments did not arrive. %1").arg(problemText(answer.error())),
+                 .tone = Tone::Bad});
+        m_comments = std::move(answer->items);
+        renderEvents();
+    });
 }
 
 void RequestThread::remind()
 {
     if (m_remindCall.isRunning())
         return;
-    QObject *context = m_remindCall.start();
     m_session.requests().remind(
-        m_request.id, client::makeIdempotencyKey(), context,
-        m_remindCall.ending<api::AccessRequest>(
-            [this](const ApiResult<api::AccessRequest> &answer) {
-                Q_EMIT told({.text = answer ? tr("The server sends the approvers a reminder.")
-                                            : problemText(answer.error()),
-                             .tone = answer ? Tone::Info : Tone::Bad});
-                Q_EMIT changed();
-            }));
+        m_request.id, client::makeIdempotencyKey(), m_remindCall, [this](const auto &answer) {
+            Q_EMIT told({.text = answer ? tr("The server sends the approvers a reminder.")
+                                        : problemText(answer.error()),
+                         .tone = answer ? Tone::Info : Tone::Bad});
+            Q_EMIT changed();
+        });
 }
 
 void RequestThread::confirmCall()

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "console/parts/timeline.h"
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/widgets/notice_bar.h"
 #include "console/widgets/text_block.h"
+#include "shared/client/call_slot.h"
 
 #include <QPushButton>
 
@@ -39,8 +39,8 @@ private:
     /// The steps that have not happened yet.
     std::vector<TimelineEntry> m_coming;
     std::vector<api::Comment> m_comments;
-    CallSlot m_commentCall{this};
-    CallSlot m_remindCall{this};
+    client::CallSlot m_commentCall{this};
+    client::CallSlot m_remindCall{this};
     Timeline *m_entries;
     TextBlock *m_reminder;
     TextBlock *m_onCall;

@@ -67,13 +67,10 @@ void RequestWatch::fetchNext()
         return;
     due->isDue = false;
     const QUuid id = due->known.id;
-    QObject *context = m_call.start();
-    m_session.requests().get(id, context,
-                             m_call.ending<api::AccessRequest>(
-                                 [this, id](const client::ApiResult<api::AccessRequest> &answer) {
-                                     take(id, answer);
-                                     fetchNext();
-                                 }));
+    m_session.requests().get(id, m_call, [this, id](const auto &answer) {
+        take(id, answer);
+        fetchNext();
+    });
 }
 
 void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequest> &answer)

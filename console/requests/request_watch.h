@@ -1,8 +1,8 @@
 // Follows the requests that the user has sent or approved, until nothing more happens to them.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
+#include "shared/client/call_slot.h"
 
 #include <vector>
 
@@ -40,7 +40,7 @@ private:
 
     Session &m_session;
     std::vector<Followed> m_followed;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     /// A call has failed, so no event tells what was missed.
     bool m_isBehind = false;
 };

@@ -19,12 +19,13 @@ std::chrono::milliseconds restAfter(std::chrono::milliseconds load,
                                                  shortest, longest);
 }
 
-ChangeFollower::ChangeFollower(Session &session, CallSlot &call, std::function<void()> reload)
+ChangeFollower::ChangeFollower(Session &session, client::CallSlot &call,
+                               std::function<void()> reload)
     : m_session(session), m_call(call), m_reload(std::move(reload))
 {
     m_rest.setSingleShot(true);
     connect(&m_rest, &QTimer::timeout, this, &ChangeFollower::reloadIfDue);
-    connect(&m_call, &CallSlot::runningChanged, this, [this](bool isRunning) {
+    connect(&m_call, &client::CallSlot::runningChanged, this, [this](bool isRunning) {
         if (isRunning)
             return m_rest.stop();
         // Queued, because the call's callback may go on with the next page of a list.

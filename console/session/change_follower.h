@@ -2,7 +2,7 @@
 // consoles do not overload the server.
 #pragma once
 
-#include "console/session/call_slot.h"
+#include "shared/client/call_slot.h"
 
 #include <chrono>
 #include <functional>
@@ -24,7 +24,7 @@ class ChangeFollower : public QObject
 public:
     /// `reload` starts the view's call in `call`. Any other call there ends the rest, because the
     /// user has acted. `session` and `call` must outlive this object.
-    ChangeFollower(Session &session, CallSlot &call, std::function<void()> reload);
+    ChangeFollower(Session &session, client::CallSlot &call, std::function<void()> reload);
 
     /// All changes during a call or a rest lead to one more load.
     void noteChange();
@@ -37,7 +37,7 @@ private:
     void noteEndOfCall();
 
     Session &m_session;
-    CallSlot &m_call;
+    client::CallSlot &m_call;
     std::function<void()> m_reload;
     bool m_isStale = false;
     /// Valid during a load for a change.

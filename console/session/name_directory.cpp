@@ -28,11 +28,11 @@ NameDirectory::NameDirectory(Session &session, QObject *parent)
     : QObject(parent), m_session(session)
 {}
 
-CallSlot &NameDirectory::slotOf(Kind kind)
+client::CallSlot &NameDirectory::slotOf(Kind kind)
 {
-    CallSlot *&slot = m_calls[static_cast<int>(kind)];
+    client::CallSlot *&slot = m_calls[static_cast<int>(kind)];
     if (!slot)
-        slot = new CallSlot(this);
+        slot = new client::CallSlot(this);
     return *slot;
 }
 

@@ -2,8 +2,8 @@
 // names have arrived.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
+#include "shared/client/call_slot.h"
 
 #include <optional>
 #include <utility>
@@ -66,13 +66,13 @@ private:
     template <typename T, typename Name>
     auto receiving(Kind kind, Name name, std::function<void(client::PageRequest)> next);
     void fetch(Kind kind, const client::PageRequest &page);
-    CallSlot &slotOf(Kind kind);
+    client::CallSlot &slotOf(Kind kind);
     void sortGrantsByUser();
     /// Returns its name.
     QString noteEnvironment(const api::Environment &environment);
 
     Session &m_session;
-    QHash<int, CallSlot *> m_calls;
+    QHash<int, client::CallSlot *> m_calls;
     QHash<int, std::vector<Entry>> m_entries;
     QHash<int, std::vector<Entry>> m_coming;
     QHash<QUuid, QString> m_names;

@@ -30,7 +30,7 @@ private:
 
     const Session &m_session;
     std::unique_ptr<client::BrowserLogin> m_login;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
 };
 
 } // namespace sb::console

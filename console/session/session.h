@@ -3,12 +3,12 @@
 #pragma once
 
 #include "console/session/broker_apis.h"
-#include "console/session/call_slot.h"
 #include "console/session/connection_profile.h"
 #include "console/session/event_effects.h"
 #include "console/session/live_updates.h"
 #include "console/session/proof_queue.h"
 #include "shared/api/signed_in_user.h"
+#include "shared/client/call_slot.h"
 
 #include <functional>
 #include <optional>
@@ -178,7 +178,7 @@ private:
     /// Runs after a first successful reply, because the next call may fail again.
     QTimer m_settle;
     QTimer m_permissionCheck;
-    CallSlot m_question{this};
+    client::CallSlot m_question{this};
     QPointer<QObject> m_endingCall;
     LiveUpdates m_live{m_random, this};
     ProofQueue m_proofs;

@@ -9,6 +9,7 @@ sb_add_library(sb_client
         backoff.cpp
         base_url.cpp
         browser_login.cpp
+        call_slot.cpp
         certificate_fault.cpp
         effect_listener.cpp
         env_text.cpp

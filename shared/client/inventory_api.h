@@ -48,6 +48,14 @@ public:
 
     void secrets(const SecretFilter &filter, const PageRequest &page, QObject *context,
                  PeopleCallback<Page<api::DiscoveredSecret>> callback) const;
+
+    void secrets(const SecretFilter &filter, const PageRequest &page, CallSlot &slot,
+                 PeopleCallback<Page<api::DiscoveredSecret>> callback) const
+    {
+        QObject *context = slot.start();
+        secrets(filter, page, context, slot.ending(std::move(callback)));
+    }
+
     /// Newest first.
     const Method<Page<api::Job>, JobFilter, PageRequest> jobs;
     const Method<api::Job, QUuid> job;

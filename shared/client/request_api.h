@@ -99,6 +99,14 @@ public:
     /// Returns all events, oldest first.
     void timeline(const QUuid &id, QObject *context,
                   PeopleCallback<Page<api::TimelineEvent>> callback) const;
+
+    void timeline(const QUuid &id, CallSlot &slot,
+                  PeopleCallback<Page<api::TimelineEvent>> callback) const
+    {
+        QObject *context = slot.start();
+        timeline(id, context, slot.ending(std::move(callback)));
+    }
+
     const Method<api::Explanation, QUuid> explain;
     /// Returns the values that the requester may reveal, oldest first.
     const Method<Page<api::WrapInfo>, QUuid> wraps;

@@ -1,6 +1,7 @@
 // The methods of typed clients, such as RequestApi, and the values that they return.
 #pragma once
 
+#include "shared/client/call_slot.h"
 #include "shared/client/people_api.h"
 
 #include <utility>
@@ -52,6 +53,13 @@ public:
                     PeopleCallback<Answered> callback) const
     {
         m_send(given..., context, std::move(callback));
+    }
+
+    /// Cancels the call that runs in the slot.
+    void operator()(const Given &...given, CallSlot &slot, PeopleCallback<Answered> callback) const
+    {
+        QObject *context = slot.start();
+        m_send(given..., context, slot.ending(std::move(callback)));
     }
 
 private:

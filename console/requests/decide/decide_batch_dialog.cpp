@@ -163,7 +163,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     }
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideBatchDialog::offerButton);
-    connect(&call(), &CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
+    connect(&call(), &client::CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         for (Row &row : m_rows)
             row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
@@ -323,23 +323,19 @@ void DecideBatchDialog::lookNext()
     if (row == m_rows.end() || m_look.isRunning() || call().isRunning())
         return;
     row->isDue = false;
-    QObject *context = m_look.start();
-    m_session.requests().get(
-        row->request.id, context,
-        m_look.ending<AccessRequest>([this, row](const ApiResult<AccessRequest> &answer) {
-            if (call().isRunning())
-                row->isDue = true;
-            else if (answer)
-                follow(*row, *answer);
-            else if (row->state == State::Loading)
-                endRow(
-                    *row, State::Closed,
-                    tr("Left out, because it was not loaded. %1").arg(problemText(answer.error())));
-            // The name of the project may have arrived meanwhile.
-            showCommon();
-            showEffect();
-            lookNext();
-        }));
+    m_session.requests().get(row->request.id, m_look, [this, row](const auto &answer) {
+        if (call().isRunning())
+            row->isDue = true;
+        else if (answer)
+            follow(*row, *answer);
+        else if (row->state == State::Loading)
+            endRow(*row, State::Closed,
+                   tr("Left out, because it was not loaded. %1").arg(problemText(answer.error())));
+        // The name of the project may have arrived meanwhile.
+        showCommon();
+        showEffect();
+        lookNext();
+    });
 }
 
 void DecideBatchDialog::follow(Row &row, const AccessRequest &request)

@@ -83,7 +83,7 @@ private:
     Headline *m_headline;
     QPlainTextEdit *m_text;
     Banner *m_effect;
-    CallSlot m_look{this};
+    client::CallSlot m_look{this};
     QTimer m_settling;
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;

@@ -99,7 +99,7 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
             look();
     });
     // FormDialog enables the button after each call.
-    connect(&call(), &CallSlot::runningChanged, this, [this] {
+    connect(&call(), &client::CallSlot::runningChanged, this, [this] {
         if (m_settling.isActive())
             sendButton().setEnabled(false);
     });
@@ -219,23 +219,20 @@ void DecideRequestDialog::look()
     // A running call reports the outcome.
     if (m_isOver || call().isRunning())
         return;
-    QObject *context = m_look.start();
-    m_session.requests().get(
-        m_request.id, context,
-        m_look.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
-            // The page's facts can be five minutes old, and may lack a warning.
-            if (!answer && !m_hasLooked && m_decision == Decision::Approve)
-                return tellNotLoaded(answer.error());
-            // The user has been reading the page's facts meanwhile.
-            if (!m_hasLooked && !problem().isEmpty()) {
-                clearProblem();
-                settle();
-            }
-            if (answer && !call().isRunning())
-                follow(*answer);
-            m_hasLooked = true;
-            settled();
-        }));
+    m_session.requests().get(m_request.id, m_look, [this](auto answer) {
+        // The page's facts can be five minutes old, and may lack a warning.
+        if (!answer && !m_hasLooked && m_decision == Decision::Approve)
+            return tellNotLoaded(answer.error());
+        // The user has been reading the page's facts meanwhile.
+        if (!m_hasLooked && !problem().isEmpty()) {
+            clearProblem();
+            settle();
+        }
+        if (answer && !call().isRunning())
+            follow(*answer);
+        m_hasLooked = true;
+        settled();
+    });
 }
 
 void DecideRequestDialog::tellNotLoaded(const client::ApiError &error)

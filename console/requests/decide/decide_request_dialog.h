@@ -53,7 +53,7 @@ private:
     RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
-    CallSlot m_look{this};
+    client::CallSlot m_look{this};
     QTimer m_settling;
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
     QTimer m_lookPause;

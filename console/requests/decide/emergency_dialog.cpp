@@ -66,11 +66,7 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
 
 void EmergencyDialog::look()
 {
-    QObject *context = m_look.start();
-    m_session.requests().get(
-        m_requestId, context,
-        m_look.ending<api::AccessRequest>(
-            [this](const client::ApiResult<api::AccessRequest> &answer) { take(answer); }));
+    m_session.requests().get(m_requestId, m_look, [this](const auto &answer) { take(answer); });
 }
 
 void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &answer)

@@ -36,7 +36,7 @@ private:
     RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
-    CallSlot m_look{this};
+    client::CallSlot m_look{this};
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
     QTimer m_lookPause;
     /// An approval waits for the first fetch, because the page's facts can be five minutes old.

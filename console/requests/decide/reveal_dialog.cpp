@@ -23,7 +23,6 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::ApiResult;
 
 namespace {
 
@@ -123,7 +122,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
         if (state == Session::State::SignedIn)
             list();
     });
-    connect(&m_listCall, &CallSlot::slowChanged, busy, &BusyBar::setBusy);
+    connect(&m_listCall, &client::CallSlot::slowChanged, busy, &BusyBar::setBusy);
     resize(usualWidth(), 240);
     list();
 }
@@ -164,18 +163,14 @@ void RevealDialog::list()
 {
     if (!m_order)
         return m_problem->show(Tone::Bad, m_order.error().message);
-    QObject *context = m_listCall.start();
-    m_session.requests().wraps(m_request.id, context,
-                               m_listCall.ending<client::Page<api::WrapInfo>>(
-                                   [this](ApiResult<client::Page<api::WrapInfo>> answer) {
-                                       if (answer)
-                                           showValues(answer->items);
-                                       // Cancelled for a login. The values are listed again after
-                                       // it.
-                                       else if (answer.error().kind !=
-                                                client::ApiError::Kind::Cancelled)
-                                           m_problem->show(Tone::Bad, problemText(answer.error()));
-                                   }));
+    m_session.requests().wraps(m_request.id, m_listCall, [this](auto answer) {
+        if (answer)
+            showValues(answer->items);
+        // Cancelled for a login. The values are listed again after
+        // it.
+        else if (answer.error().kind != client::ApiError::Kind::Cancelled)
+            m_problem->show(Tone::Bad, problemText(answer.error()));
+    });
 }
 
 void RevealDialog::showValues(const std::vector<api::WrapInfo> &wraps)

@@ -48,7 +48,7 @@ private:
     Session &m_session;
     api::AccessRequest m_request;
     core::Result<OrderOfValues> m_order = orderToReveal(m_request);
-    CallSlot m_listCall{this};
+    client::CallSlot m_listCall{this};
     Banner *m_problem;
     QLabel *m_empty;
     QVBoxLayout *m_list;

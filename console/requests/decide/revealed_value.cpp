@@ -41,7 +41,7 @@ RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api
     column->addLayout(head);
     column->addWidget(m_secret);
     connect(m_reveal, &QPushButton::clicked, this, &RevealedValue::reveal);
-    connect(&m_call, &CallSlot::runningChanged, this, &RevealedValue::followCall);
+    connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::followCall);
     connect(m_left, &CountdownLabel::ended, this, &RevealedValue::wipe);
     connect(m_secret, &SecretReveal::forgotten, this, [this] {
         wipe();

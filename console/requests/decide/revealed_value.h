@@ -2,10 +2,10 @@
 #pragma once
 
 #include "console/locks/sealed_values.h"
-#include "console/session/call_slot.h"
 #include "console/session/session.h"
 #include "console/widgets/countdown_label.h"
 #include "console/widgets/secret_reveal.h"
+#include "shared/client/call_slot.h"
 
 namespace sb::console {
 
@@ -59,7 +59,7 @@ private:
     api::WrapInfo m_wrap;
     OrderOfValues m_order;
     QString m_name;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     QLabel *m_state;
     CountdownLabel *m_left;
     QPushButton *m_reveal;

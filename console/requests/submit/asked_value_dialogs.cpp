@@ -43,16 +43,14 @@ ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const
 
 void ValueLinkDialog::send()
 {
-    QObject *context = call().start();
     session().requests().createLink(
-        m_requestId, m_key->currentData().toString(), context,
-        call().ending<client::NewLink>([this](client::ApiResult<client::NewLink> answer) {
+        m_requestId, m_key->currentData().toString(), call(), [this](auto answer) {
             if (!answer)
                 return fail(answer.error());
             showSecret(tr("Link"),
                        tr("It works once, until %1.").arg(exactText(answer->link.expiresAt)),
                        std::move(answer->url));
-        }));
+        });
 }
 
 DeclineValueDialog::DeclineValueDialog(Session &session, const api::WantedValue &wanted,

@@ -90,7 +90,7 @@ private:
     std::vector<api::AccessRequest> m_created;
     /// A value has changed while the form waits for the locks.
     bool m_isEdited = false;
-    CallSlot m_preview{this};
+    client::CallSlot m_preview{this};
     QTimer m_previewPause;
 };
 

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "console/locks/request_sender.h"
-#include "console/session/call_slot.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/placed_draft.h"
+#include "shared/client/call_slot.h"
 
 #include <QPushButton>
 #include <QTimer>
@@ -52,7 +52,7 @@ private:
     /// The keys that the secret is known to have.
     QStringList m_secretKeys;
     api::PlacedDraft m_draft;
-    CallSlot m_call{this};
+    client::CallSlot m_call{this};
     QTimer m_pause;
     bool m_hasKeyStates = false;
     bool m_isStopped = false;

@@ -10,7 +10,6 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::ApiResult;
 
 namespace {
 
@@ -161,44 +160,35 @@ void PlaceFields::followProject()
     const auto project = core::uuidFromText(m_project->currentData().toString());
     if (!project)
         return m_environments.cancel();
-    QObject *context = m_environments.start();
-    m_session.apis().projects.environments(
-        *project, context,
-        m_environments.ending<client::Page<api::Environment>>(
-            [this](const ApiResult<client::Page<api::Environment>> &answer) {
-                // Without the list, the user can type a name.
-                if (!answer)
-                    return;
-                const QString kept = m_environment->currentText();
-                for (const api::Environment &environment : answer->items)
-                    m_environment->addItem(environment.name);
-                m_environment->setEditText(kept);
-            }));
+    m_session.apis().projects.environments(*project, m_environments, [this](const auto &answer) {
+        // Without the list, the user can type a name.
+        if (!answer)
+            return;
+        const QString kept = m_environment->currentText();
+        for (const api::Environment &environment : answer->items)
+            m_environment->addItem(environment.name);
+        m_environment->setEditText(kept);
+    });
 }
 
 void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
 {
     if (!m_session.may(model::permissions::agentList))
         return;
-    QObject *context = m_agents.start();
-    m_session.agents().list({.limit = 1000}, context,
-                            m_agents.ending<client::Page<api::Agent>>(
-                                [this, hasPath](const ApiResult<client::Page<api::Agent>> &answer) {
-                                    const QSet<QString> served =
-                                        answer ? servedProviders(answer->items) : QSet<QString>();
-                                    const bool isChosen = hasPath() || hasPlace();
-                                    const QString chosen = isChosen ? provider() : QString();
-                                    const QString shown = m_provider->currentText();
-                                    for (int at = m_provider->count() - 1;
-                                         at >= 0 && !served.isEmpty(); --at) {
-                                        const QString type = m_provider->itemData(at).toString();
-                                        if (!served.contains(type) && type != chosen)
-                                            m_provider->removeItem(at);
-                                    }
-                                    // Removing an entry replaces a typed text.
-                                    if (isChosen)
-                                        m_provider->setCurrentText(shown);
-                                }));
+    m_session.agents().list({.limit = 1000}, m_agents, [this, hasPath](const auto &answer) {
+        const QSet<QString> served = answer ? servedProviders(answer->items) : QSet<QString>();
+        const bool isChosen = hasPath() || hasPlace();
+        const QString chosen = isChosen ? provider() : QString();
+        const QString shown = m_provider->currentText();
+        for (int at = m_provider->count() - 1; at >= 0 && !served.isEmpty(); --at) {
+            const QString type = m_provider->itemData(at).toString();
+            if (!served.contains(type) && type != chosen)
+                m_provider->removeItem(at);
+        }
+        // Removing an entry replaces a typed text.
+        if (isChosen)
+            m_provider->setCurrentText(shown);
+    });
 }
 
 void PlaceFields::fill(const Place &place)

@@ -2,10 +2,10 @@
 // environment.
 #pragma once
 
-#include "console/session/call_slot.h"
 #include "console/session/name_directory.h"
 #include "console/session/session.h"
 #include "shared/api/provider_types.h"
+#include "shared/client/call_slot.h"
 
 #include <functional>
 #include <vector>
@@ -112,8 +112,8 @@ private:
     QString m_unnamedStoreType;
     QComboBox *m_project;
     QComboBox *m_environment;
-    CallSlot m_environments{this};
-    CallSlot m_agents{this};
+    client::CallSlot m_environments{this};
+    client::CallSlot m_agents{this};
     bool m_isTyped = false;
 };
 

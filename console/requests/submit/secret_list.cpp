@@ -44,7 +44,7 @@ QString submissionResult(const client::ApiResult<api::AccessRequest> &answer)
     return text.arg(problemText(answer.error()));
 }
 
-SecretList::SecretList(CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
+SecretList::SecretList(client::CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);

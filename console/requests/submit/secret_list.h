@@ -1,7 +1,7 @@
 // The secrets for which one form creates a request each, and what has become of each.
 #pragma once
 
-#include "console/session/call_slot.h"
+#include "shared/client/call_slot.h"
 #include "shared/client/idempotency_key.h"
 
 #include <functional>
@@ -27,7 +27,7 @@ public:
                                       client::PeopleCallback<api::AccessRequest>)>;
 
     /// `call` must outlive the list.
-    SecretList(CallSlot &call, QWidget *parent);
+    SecretList(client::CallSlot &call, QWidget *parent);
 
     /// Takes the path and the place of `secret`, unless they are listed. False if the list is full.
     [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText);
@@ -68,7 +68,7 @@ private:
     void submitFrom(std::size_t at, const client::RequestDraft &form, const Submit &submit);
     void takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &answer);
 
-    CallSlot &m_call;
+    client::CallSlot &m_call;
     std::vector<Entry> m_entries;
     std::vector<api::AccessRequest> m_created;
 };

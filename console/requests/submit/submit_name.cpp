@@ -21,25 +21,22 @@ void SubmitRequestDialog::resolveName(const std::function<void()> &then)
         return;
     const QString name = m_secret->text().trimmed();
     const QString provider = m_place.provider();
-    QObject *context = m_naming.start();
     m_session.apis().inventory.resolveName(
-        name, context,
-        m_naming.ending<api::ResolvedSecret>(
-            [this, name, provider, then](const client::ApiResult<api::ResolvedSecret> &answer) {
-                if (!lacksPlace() || name != m_secret->text().trimmed() ||
-                    provider != m_place.provider())
-                    return;
-                if (answer) {
-                    takeResolved(name, *answer);
-                } else if (client::isMissingFeature(answer.error())) {
-                    // An older server prints no names, so the text is a path.
-                    m_isPlaceOfPath = true;
-                } else if (!api::isPlainPath(name)) {
-                    showFault(u"/target_secret_ref"_s, problemText(answer.error()));
-                }
-                if (then && !lacksPlace())
-                    then();
-            }));
+        name, m_naming, [this, name, provider, then](const auto &answer) {
+            if (!lacksPlace() || name != m_secret->text().trimmed() ||
+                provider != m_place.provider())
+                return;
+            if (answer) {
+                takeResolved(name, *answer);
+            } else if (client::isMissingFeature(answer.error())) {
+                // An older server prints no names, so the text is a path.
+                m_isPlaceOfPath = true;
+            } else if (!api::isPlainPath(name)) {
+                showFault(u"/target_secret_ref"_s, problemText(answer.error()));
+            }
+            if (then && !lacksPlace())
+                then();
+        });
 }
 
 void SubmitRequestDialog::takeResolved(const QString &name, const api::ResolvedSecret &secret)

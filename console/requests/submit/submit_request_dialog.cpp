@@ -237,26 +237,24 @@ void SubmitRequestDialog::search(const QString &words)
 {
     if (!m_session.may(model::permissions::secretList))
         return;
-    QObject *context = m_search.start();
     m_session.apis().inventory.secrets(
-        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, context,
-        m_search.ending<client::Page<api::DiscoveredSecret>>(
-            [this](ApiResult<client::Page<api::DiscoveredSecret>> answer) {
-                // Without suggestions, the user can type the path.
-                if (!answer)
-                    return;
-                const QString path = m_secret->text().trimmed();
-                const bool isKnown =
-                    std::any_of(answer->items.begin(), answer->items.end(),
-                                [&path](const api::DiscoveredSecret &each) {
-                                    return each.secretRef == path || each.secretName == path;
-                                });
-                m_unknownPath = isKnown ? QString() : path;
-                m_isOffering = !answer->items.empty();
-                m_secret->suggest(std::move(answer->items), std::cref(m_directory),
-                                  !m_place.hasPlace());
-                explainPlace();
-            }));
+        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, m_search,
+        [this](auto answer) {
+            // Without suggestions, the user can type the path.
+            if (!answer)
+                return;
+            const QString path = m_secret->text().trimmed();
+            const bool isKnown =
+                std::any_of(answer->items.begin(), answer->items.end(),
+                            [&path](const api::DiscoveredSecret &each) {
+                                return each.secretRef == path || each.secretName == path;
+                            });
+            m_unknownPath = isKnown ? QString() : path;
+            m_isOffering = !answer->items.empty();
+            m_secret->suggest(std::move(answer->items), std::cref(m_directory),
+                              !m_place.hasPlace());
+            explainPlace();
+        });
 }
 
 void SubmitRequestDialog::choose(const api::DiscoveredSecret &secret)

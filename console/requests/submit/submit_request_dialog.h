@@ -148,8 +148,8 @@ private:
     QLabel *m_hint = makeLabel(TextRole::Muted, {}, this);
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
-    CallSlot m_search{this};
-    CallSlot m_naming{this};
+    client::CallSlot m_search{this};
+    client::CallSlot m_naming{this};
     /// The place was filled in for the current path: by a known secret, a request or the draft.
     bool m_isPlaceOfPath = false;
     /// Path for which the server has found no secret.

@@ -70,24 +70,21 @@ void UndoDialog::reject()
 
 void UndoDialog::fetchWarnings()
 {
-    QObject *context = m_preview.start();
-    m_session.requests().previewUndo(m_undoneId, context,
-                                     m_preview.ending<api::UndoPreview>(
-                                         [this](const client::ApiResult<api::UndoPreview> &answer) {
-                                             if (!answer)
-                                                 return fail(answer.error());
-                                             m_shown = *answer;
-                                             clearProblem();
-                                             QStringList texts;
-                                             for (const QString &code : answer->warnings) {
-                                                 // The note of the effect says that.
-                                                 if (code != "restores_secret"_L1)
-                                                     texts.append(model::warningText(code));
-                                             }
-                                             if (!texts.isEmpty())
-                                                 m_warnings->show(Tone::Bad, texts.join(u'\n'));
-                                             fit();
-                                         }));
+    m_session.requests().previewUndo(m_undoneId, m_preview, [this](const auto &answer) {
+        if (!answer)
+            return fail(answer.error());
+        m_shown = *answer;
+        clearProblem();
+        QStringList texts;
+        for (const QString &code : answer->warnings) {
+            // The note of the effect says that.
+            if (code != "restores_secret"_L1)
+                texts.append(model::warningText(code));
+        }
+        if (!texts.isEmpty())
+            m_warnings->show(Tone::Bad, texts.join(u'\n'));
+        fit();
+    });
 }
 
 void UndoDialog::send()

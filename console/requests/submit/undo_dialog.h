@@ -45,7 +45,7 @@ private:
     std::optional<QUuid> m_correctedId;
     /// Nothing is sent before the user has seen its warnings.
     std::optional<api::UndoPreview> m_shown;
-    CallSlot m_preview{this};
+    client::CallSlot m_preview{this};
     Banner *m_warnings;
     QPlainTextEdit *m_justification;
     ScheduleField *m_later;

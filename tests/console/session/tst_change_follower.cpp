@@ -33,7 +33,7 @@ struct FollowingView
     }
 
     int loads = 0;
-    console::CallSlot call{nullptr};
+    console::client::CallSlot call{nullptr};
     console::ChangeFollower changes;
 };
 

@@ -9,7 +9,7 @@
 #include <QObject>
 #include <QTimer>
 
-namespace sb::console {
+namespace sb::client {
 
 class CallSlot : public QObject
 {
@@ -19,7 +19,8 @@ public:
     explicit CallSlot(QObject *parent);
     ~CallSlot() override;
 
-    /// Cancels the running call and returns the context for the next one.
+    /// Cancels the running call and returns the context for the next one. A `Method` that is given
+    /// the slot calls `start` and `ending` itself. They are for chains of calls.
     [[nodiscard]] QObject *start();
     /// No callback runs afterwards.
     void cancel();
@@ -28,10 +29,9 @@ public:
 
     /// Wraps the callback of the call that `start` began. The slot is free again before the
     /// callback runs.
-    template <typename T> client::PeopleCallback<T> ending(client::PeopleCallback<T> callback)
+    template <typename T> PeopleCallback<T> ending(PeopleCallback<T> callback)
     {
-        return [this, context = m_context,
-                callback = std::move(callback)](client::ApiResult<T> answer) {
+        return [this, context = m_context, callback = std::move(callback)](ApiResult<T> answer) {
             // Reply to a cancelled call.
             if (context != m_context)
                 return;
@@ -53,4 +53,4 @@ private:
     bool m_isSlow = false;
 };
 
-} // namespace sb::console
+} // namespace sb::client

@@ -1,6 +1,6 @@
-#include "console/session/call_slot.h"
+#include "shared/client/call_slot.h"
 
-namespace sb::console {
+namespace sb::client {
 
 namespace {
 
@@ -47,6 +47,6 @@ void CallSlot::finish()
     Q_EMIT runningChanged(false);
 }
 
-} // namespace sb::console
+} // namespace sb::client
 
 #include "moc_call_slot.cpp"
