@@ -42,6 +42,8 @@ public:
     /// Later requests then have the real id of the object that this call has created.
     void noteResponse(std::size_t at, const Response &response);
 
+    [[nodiscard]] const NewIds &newIds() const { return m_newIds; }
+
     /// Returns the place of a call in the outer body.
     [[nodiscard]] static QString pointerTo(std::size_t at);
 

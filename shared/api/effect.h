@@ -106,10 +106,13 @@ template <HasFields Object> struct WithEffect : Object
 struct EffectAnswer
 {
     std::optional<Effect> effect = {};
+    /// After a series: the ID of each new object, by the `new_id` of its call.
+    QJsonObject newIds = {};
 
     static constexpr auto fields()
     {
-        return FieldList{field("effect", &EffectAnswer::effect).readable()};
+        return FieldList{field("effect", &EffectAnswer::effect).readable(),
+                         field("new_ids", &EffectAnswer::newIds).readableIfSet()};
     }
 };
 

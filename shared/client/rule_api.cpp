@@ -52,16 +52,29 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
     return QJsonDocument(members).toJson(QJsonDocument::Compact);
 }
 
-ApiCall dryRunOfAll(const std::vector<api::DryRunCall> &calls)
+void writeCalls(codec::JsonWriter &json, const std::vector<api::DryRunCall> &calls)
 {
-    codec::JsonWriter json;
-    json.beginObject().key(u"calls").beginArray();
+    json.key(u"calls").beginArray();
     for (const api::DryRunCall &call : calls) {
         json.beginObject();
         api::writeNewFields(json, call);
         json.endObject();
     }
     json.endArray();
+}
+
+ApiCall applying(const api::ApplyInput &input, const KeyText &key)
+{
+    codec::JsonWriter json;
+    writeCalls(json.beginObject(), input.calls);
+    json.field(u"fail_if_weaker", input.failIfWeaker).endObject();
+    return creation(contract::pathOf(routes::apply), key, json.take());
+}
+
+ApiCall dryRunOfAll(const std::vector<api::DryRunCall> &calls)
+{
+    codec::JsonWriter json;
+    writeCalls(json.beginObject(), calls);
     json.endObject();
     return {.method = "POST", .path = contract::pathOf(routes::dryRun), .body = json.take()};
 }
@@ -174,7 +187,8 @@ RuleApi::RuleApi(const PeopleApi &people)
                                       api::changeBody(changed), tag);
                     }),
       removePolicy(people, deletionAt(routes::policy)), lint(people, callAt(routes::policiesLint)),
-      tryCalls(people, dryRunOfAll), coverage(people, callAt(routes::coverage)),
+      tryCalls(people, dryRunOfAll), apply(people, applying),
+      coverage(people, callAt(routes::coverage)),
       folders(people,
               [](const QString &search) {
                   return ApiCall{.path = contract::pathOf(routes::coverageFolders) +

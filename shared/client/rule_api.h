@@ -35,6 +35,8 @@ public:
     const Method<Page<api::LintFinding>> lint;
     /// Tries the calls and changes nothing. The answer has their effect.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryCalls;
+    /// Saves all calls or none. An error points at its call, as in `/calls/1`.
+    const Method<api::EffectAnswer, api::ApplyInput, KeyText> apply;
     const Method<api::Coverage> coverage;
     /// Returns the discovered folders whose names contain the text.
     const Method<api::FolderList, QString> folders;
