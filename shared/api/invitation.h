@@ -80,11 +80,14 @@ struct Invitee
     QString email = {};
     /// Is granted without a scope and an end.
     std::optional<QUuid> roleId = {};
+    /// For a new account. A renewal keeps the name, and an identity provider has its own.
+    QString displayName = {};
 
     static constexpr auto fields()
     {
         return FieldList{field("email", &Invitee::email).requiredToCreate().ofLength(3, 254),
-                         field("role_id", &Invitee::roleId).creatable()};
+                         field("role_id", &Invitee::roleId).creatable(),
+                         field("display_name", &Invitee::displayName).creatable().ofLength(0, 200)};
     }
 };
 

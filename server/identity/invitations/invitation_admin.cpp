@@ -8,6 +8,7 @@
 #include "server/identity/users/account_takeover.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/email_rules.h"
+#include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "shared/contract/browser_routes.h"
@@ -28,9 +29,9 @@ namespace {
 
 /// Creates the account, or locks the one whose invitation the actor may renew. Returns its ID.
 Result<QUuid> accountToInvite(Transaction &tx, const domain::Caller &actor, const QString &email,
-                              std::vector<AuditEvent> &events)
+                              const QString &name, std::vector<AuditEvent> &events)
 {
-    const api::User user{.id = QUuid::createUuid(), .email = email};
+    const api::User user{.id = QUuid::createUuid(), .email = email, .displayName = name};
     if (storage::users::insert(tx, user, {})) {
         events.push_back({.action = u"user.create"_s,
                           .resource = userResource(user.id),
@@ -94,7 +95,7 @@ core::SecretBytes InvitationAdmin::makeLink(storage::InvitationRow &row) const
 
 Result<Audited<api::WithAccess<api::Invitation>>>
 InvitationAdmin::inviteIn(Transaction &tx, const domain::CallContext &call,
-                          storage::InvitationRow row, const std::optional<QUuid> &roleId) const
+                          storage::InvitationRow row, const api::Invitee &invitee) const
 {
     // The lock keeps account and role from gaining permissions between their checks and the link.
     storage::user_roles::lockChanges(tx);
@@ -109,14 +110,16 @@ InvitationAdmin::inviteIn(Transaction &tx, const domain::CallContext &call,
         if (!usable)
             return failure(usable);
     } else {
-        const auto userId = accountToInvite(tx, *actor, row.email, events);
+        const auto userId =
+            accountToInvite(tx, *actor, row.email, invitee.displayName.trimmed(), events);
         if (!userId)
             return failure(userId);
         row.userId = *userId;
     }
     std::optional<api::AccessResult> access;
-    if (roleId) {
-        const auto granted = grantToInvitee(tx, call, *actor, row.userId.value(), *roleId, events);
+    if (invitee.roleId) {
+        const auto granted =
+            grantToInvitee(tx, call, *actor, row.userId.value(), *invitee.roleId, events);
         if (!granted)
             return failure(granted);
         access = *granted;
@@ -138,6 +141,10 @@ Result<CreatedInvitation> InvitationAdmin::invite(const domain::CallContext &cal
     const auto email = domain::checkEmail(invitee.email, u"/email"_s);
     if (!email)
         return failure(email);
+    if (!invitee.displayName.isEmpty()) {
+        if (const auto name = domain::checkName(invitee.displayName, u"/display_name"_s); !name)
+            return failure(name);
+    }
     if (m_settings.hasMailServer && !domain::mailboxOf(*email))
         return failure(ErrorCode::InvalidValue,
                        u"No mail can go to %1. Before the @, mails take only ASCII characters that "
@@ -159,8 +166,8 @@ Result<CreatedInvitation> InvitationAdmin::invite(const domain::CallContext &cal
     core::SecretBytes url =
         hasProvider() ? core::SecretBytes::copyOf(m_settings.providerLoginUrl.toStdString())
                       : makeLink(row);
-    auto made = m_unitOfWork.write(
-        call, [&](Transaction &tx) { return inviteIn(tx, call, row, invitee.roleId); });
+    auto made =
+        m_unitOfWork.write(call, [&](Transaction &tx) { return inviteIn(tx, call, row, invitee); });
     if (!made)
         return failure(made);
     if (row.hasMail)

@@ -53,7 +53,7 @@ private:
     [[nodiscard]] core::SecretBytes makeLink(storage::InvitationRow &row) const;
     [[nodiscard]] core::Result<Audited<api::WithAccess<api::Invitation>>>
     inviteIn(storage::Transaction &tx, const domain::CallContext &call, storage::InvitationRow row,
-             const std::optional<QUuid> &roleId) const;
+             const api::Invitee &invitee) const;
 
     const UnitOfWork &m_unitOfWork;
     crypto::RandomSource &m_random;
