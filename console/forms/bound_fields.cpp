@@ -340,7 +340,7 @@ void BoundFields::showNeededFields()
         field.isShown = !field.isShown;
         m_dialog.forgetFault(*field.widget);
         m_dialog.setFieldVisible(*field.widget, field.isShown);
-        m_dialog.fit();
+        m_dialog.makeRoom();
     }
 }
 

@@ -164,14 +164,14 @@ void EditDialogBase::showConflict(const QStringList &differences)
                         "here.\n%1\nSave again to replace their version.")
                          .arg(changes),
                      tr("Use &their version"));
-    fit();
+    makeRoom();
 }
 
 void EditDialogBase::takeTheirVersion()
 {
     m_bound->fill(m_base.object);
     m_conflict->hide();
-    fit();
+    makeRoom();
 }
 
 } // namespace sb::console

@@ -9,7 +9,8 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-FormArea::FormArea(QWidget *parent) : QScrollArea(parent), m_column(new QVBoxLayout)
+FormArea::FormArea(QWidget *parent)
+    : QScrollArea(parent), m_whole(new QVBoxLayout), m_column(new QVBoxLayout)
 {
     setWidgetResizable(true);
     setFrameShape(NoFrame);
@@ -17,7 +18,11 @@ FormArea::FormArea(QWidget *parent) : QScrollArea(parent), m_column(new QVBoxLay
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto *content = new QWidget;
     content->setProperty("role", u"scrolled"_s);
-    content->setLayout(m_column);
+    m_column->setSpacing(spacing::one);
+    m_whole->setContentsMargins(0, 0, 0, 0);
+    m_whole->addLayout(m_column);
+    m_whole->addStretch(1);
+    content->setLayout(m_whole);
     setWidget(content);
     connect(qApp, &QApplication::focusChanged, this,
             [this](QWidget *, QWidget *focused) { follow(focused); });
@@ -37,26 +42,27 @@ void FormArea::follow(QWidget *focused)
 
 int FormArea::heightNeeded(int width) const
 {
-    return m_column->hasHeightForWidth() ? m_column->totalHeightForWidth(width)
-                                         : m_column->totalSizeHint().height();
+    return m_whole->hasHeightForWidth() ? m_whole->totalHeightForWidth(width)
+                                        : m_whole->totalSizeHint().height();
 }
 
 QSize FormArea::sizeHint() const
 {
-    return m_column->totalSizeHint();
+    return m_whole->totalSizeHint();
 }
 
 QSize FormArea::minimumSizeHint() const
 {
     // There is no horizontal scroll bar, so the whole width of the form must fit.
-    return {m_column->totalMinimumSize().width(),
-            std::min(m_column->totalMinimumSize().height(), spacing::four * 4)};
+    return {m_whole->totalMinimumSize().width(),
+            std::min(m_whole->totalMinimumSize().height(), spacing::four * 4)};
 }
 
 bool FormArea::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPassedOn = QScrollArea::eventFilter(watched, event);
     if (watched == widget() && event->type() == QEvent::LayoutRequest) {
+        shareFreeRoom();
         updateGeometry();
         offerScrollBar();
     }
@@ -65,11 +71,24 @@ bool FormArea::eventFilter(QObject *watched, QEvent *event)
 
 void FormArea::resizeEvent(QResizeEvent *event)
 {
+    shareFreeRoom();
     QScrollArea::resizeEvent(event);
     offerScrollBar();
     // A form that grows while it is placed keeps its old layout, although Qt has resized it.
-    if (m_column->geometry() != widget()->rect())
-        m_column->setGeometry(widget()->rect());
+    if (m_whole->geometry() != widget()->rect())
+        m_whole->setGeometry(widget()->rect());
+}
+
+void FormArea::shareFreeRoom()
+{
+    bool stretches = false;
+    for (int at = 0; at < m_column->count(); ++at) {
+        QLayoutItem &item = *m_column->itemAt(at);
+        stretches =
+            stretches || (m_column->stretch(at) > 0 && (item.spacerItem() || !item.isEmpty()));
+    }
+    m_whole->setStretch(0, stretches ? 1 : 0);
+    m_whole->setStretch(1, stretches ? 0 : 1);
 }
 
 void FormArea::offerScrollBar()

@@ -32,7 +32,10 @@ private:
     void follow(QWidget *focused);
     /// Shows the scroll bar only if the form does not fit without it.
     void offerScrollBar();
+    /// Free room stays below the form, unless a part of `column` has a stretch factor.
+    void shareFreeRoom();
 
+    QVBoxLayout *m_whole;
     QVBoxLayout *m_column;
 };
 

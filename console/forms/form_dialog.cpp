@@ -3,9 +3,7 @@
 #include "console/forms/change_preview.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
-#include "console/widgets/button_box.h"
 #include "console/widgets/button_key.h"
-#include "console/widgets/first_size.h"
 #include "console/widgets/tab_order.h"
 
 #include <algorithm>
@@ -15,19 +13,14 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
-#include <QScreen>
 #include <QSpinBox>
 #include <QTimer>
-#include <QWindow>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Set at a field that stays hidden when “Advanced” opens.
-constexpr const char *leftOutProperty = "leftOut";
 
 bool holdsWidget(QLayoutItem &item, const QWidget &widget)
 {
@@ -51,43 +44,19 @@ void enableWidgets(QLayoutItem &item, bool areEnabled)
 } // namespace
 
 FormDialog::FormDialog(const QString &title, const QString &sendText, Enter enter, QWidget *parent)
-    : PlainDialog(parent), m_enter(enter), m_area(new FormArea(this)),
-      m_heading(makeLabel(TextRole::Heading, title, this)), m_form(new QFormLayout),
-      m_problem(new Banner(this)), m_busy(new BusyBar(this)),
-      m_buttons(new ButtonBox(QDialogButtonBox::Cancel, this)),
-      m_send(m_buttons->addButton(sendText, QDialogButtonBox::AcceptRole))
+    : FormFrame(title, parent), m_enter(enter), m_form(makeFormLayout()),
+      m_send(buttons().addButton(sendText, QDialogButtonBox::AcceptRole))
 {
-    setWindowTitle(title);
-    m_problem->setObjectName(u"problem"_s);
     m_send->setObjectName(u"send"_s);
     setTone(*m_send, u"primary"_s);
     m_send->setAutoDefault(enter == Enter::Sends);
     m_send->setDefault(enter == Enter::Sends);
-    QPushButton *cancel = m_buttons->button(QDialogButtonBox::Cancel);
-    cancel->setText(tr("Cancel"));
-    cancel->setAutoDefault(false);
     m_send->setToolTip(enter == Enter::Sends ? tr("Press Enter in a field to do the same")
                                              : tr("Press Ctrl+Enter in a field to do the same"));
-    cancel->setToolTip(tr("Closes this window without any change (Esc)"));
-    m_form->setRowWrapPolicy(QFormLayout::WrapAllRows);
-    m_form->setVerticalSpacing(spacing::half);
-    m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    column().setContentsMargins(spacing::three, spacing::two, spacing::three, spacing::two);
-    column().setSpacing(spacing::one);
-    m_heading->setWordWrap(true);
-    column().addWidget(m_heading);
     column().addLayout(m_form);
-    auto *outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
-    outer->addWidget(m_busy);
-    outer->addWidget(m_area, 1);
-    outer->addWidget(m_problem);
-    addFooter(*outer, *m_buttons);
-    connect(&m_call, &client::CallSlot::slowChanged, m_busy, &BusyBar::setBusy);
+    connect(&m_call, &client::CallSlot::slowChanged, &busyBar(), &BusyBar::setBusy);
     connect(&m_call, &client::CallSlot::runningChanged, this, &FormDialog::followCall);
     connect(m_send, &QPushButton::clicked, this, &FormDialog::sendIfSeen);
-    connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
 FormDialog::~FormDialog()
@@ -99,7 +68,7 @@ FormDialog::~FormDialog()
 
 QString FormDialog::problem() const
 {
-    return m_problem->isHidden() ? QString() : m_problem->text();
+    return problemNote().isHidden() ? QString() : problemNote().text();
 }
 
 void FormDialog::addRow(const QString &label, QWidget *field, const QString &hint)
@@ -117,8 +86,6 @@ void FormDialog::addField(const QString &pointer, const QString &label, QWidget 
     fault->hide();
     placeField(label, field, hint, fault);
     m_fields.push_back({.pointer = pointer, .widget = field, .fault = fault});
-    if (m_fold)
-        showFormRow(m_form->rowCount() - 1, m_fold->isChecked());
     followInput(field, field);
     for (QWidget *part : field->findChildren<QWidget *>())
         followInput(part, field);
@@ -151,7 +118,6 @@ void FormDialog::forgetFault(const QWidget &field)
         clearProblem();
     else
         unmark(*own);
-    fit();
 }
 
 void FormDialog::placeField(const QString &label, QWidget *field, const QString &hint,
@@ -202,19 +168,24 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
     m_form->addRow(name, both);
 }
 
-int FormDialog::rowOfField(const QWidget &field) const
+std::pair<QFormLayout *, int> FormDialog::rowOfField(const QWidget &field) const
 {
-    for (int row = 0; row < m_form->rowCount(); ++row) {
-        QLayoutItem *item = m_form->itemAt(row, QFormLayout::FieldRole);
-        if (item && holdsWidget(*item, field))
-            return row;
+    for (QFormLayout *rows : m_forms) {
+        for (int row = 0; row < rows->rowCount(); ++row) {
+            QLayoutItem *item = rows->itemAt(row, QFormLayout::FieldRole);
+            if (item && holdsWidget(*item, field))
+                return {rows, row};
+        }
     }
-    return -1;
+    return {};
 }
 
-void FormDialog::showFormRow(int row, bool isVisible)
+void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
 {
-    m_form->setRowVisible(row, isVisible);
+    const auto [rows, row] = rowOfField(field);
+    if (!rows)
+        return;
+    rows->setRowVisible(row, isVisible);
     // The layout also shows the label of an error that does not exist.
     for (const Field &each : m_fields) {
         if (each.fault->text().isEmpty())
@@ -222,20 +193,10 @@ void FormDialog::showFormRow(int row, bool isVisible)
     }
 }
 
-void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
-{
-    const int row = rowOfField(field);
-    if (row < 0)
-        return;
-    field.setProperty(leftOutProperty, !isVisible);
-    const bool isFolded = m_fold && row >= m_firstFoldedRow && !m_fold->isChecked();
-    showFormRow(row, isVisible && !isFolded);
-}
-
 void FormDialog::addBeside(QWidget &field, QPushButton &button)
 {
-    auto *both = static_cast<QVBoxLayout *>(
-        m_form->itemAt(rowOfField(field), QFormLayout::FieldRole)->layout());
+    const auto [rows, row] = rowOfField(field);
+    auto *both = static_cast<QVBoxLayout *>(rows->itemAt(row, QFormLayout::FieldRole)->layout());
     both->removeWidget(&field);
     auto *line = new QHBoxLayout;
     line->setSpacing(spacing::one);
@@ -243,59 +204,70 @@ void FormDialog::addBeside(QWidget &field, QPushButton &button)
     line->addWidget(&field, 1);
     line->addWidget(&button);
     button.setAutoDefault(false);
-    // The row may be folded away already.
-    if (!m_form->isRowVisible(rowOfField(field)))
+    if (!rows->isRowVisible(row))
         button.hide();
 }
 
-void FormDialog::fold(const QString &tip)
+void FormDialog::addBesideLabel(QWidget &field, const QList<QWidget *> &widgets)
 {
-    m_fold = new QToolButton(this);
-    m_fold->setObjectName(u"advanced"_s);
-    m_fold->setText(tr("Advanced"));
-    m_fold->setToolTip(tip);
-    m_fold->setCheckable(true);
-    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_fold->setArrowType(Qt::RightArrow);
-    m_form->addRow(m_fold);
-    m_firstFoldedRow = m_form->rowCount();
-    connect(m_fold, &QToolButton::toggled, this, &FormDialog::showFolded);
+    const auto [rows, row] = rowOfField(field);
+    auto *both = static_cast<QVBoxLayout *>(rows->itemAt(row, QFormLayout::FieldRole)->layout());
+    // The layout of a form gives a label only the width of its text.
+    QWidget *label = rows->itemAt(row, QFormLayout::LabelRole)->widget();
+    rows->removeWidget(label);
+    both->removeWidget(&field);
+    auto *labelled = new QVBoxLayout;
+    both->insertLayout(0, labelled);
+    auto *line = new QHBoxLayout;
+    line->setSpacing(spacing::one);
+    labelled->addLayout(line);
+    labelled->addWidget(&field);
+    line->addWidget(label, 1);
+    for (QWidget *widget : widgets)
+        line->addWidget(widget, 0, Qt::AlignBottom);
 }
 
-void FormDialog::showFolded(bool areShown)
+Fold &FormDialog::fold(const QString &tip, const QString &title)
 {
-    m_fold->setArrowType(areShown ? Qt::DownArrow : Qt::RightArrow);
-    for (int row = m_firstFoldedRow; row < m_form->rowCount(); ++row)
-        showFormRow(row, areShown);
-    for (const Field &each : m_fields) {
-        if (each.widget->property(leftOutProperty).toBool())
-            setFieldVisible(*each.widget, false);
-    }
-    fit();
-    if (!areShown)
-        return;
-    // On a low screen, the new rows are below the edge.
-    QTimer::singleShot(0, this, [this] {
-        if (m_fold->hasFocus())
-            m_area->ensureVisible(0, m_fold->y() + m_area->height() / 2, 0, m_area->height() / 2);
+    auto *added = new Fold(u"advanced"_s, title, tip, this);
+    m_forms.front()->addRow(added);
+    continueIn(*added);
+    return *added;
+}
+
+void FormDialog::continueIn(Fold &fold)
+{
+    continueIn(fold.form());
+    connect(&fold.button(), &QToolButton::toggled, this, [this, &fold](bool isOpen) {
+        if (!isOpen)
+            return;
+        makeRoom();
+        // On a low screen, the new rows are below the edge.
+        QTimer::singleShot(0, this, [this, &fold] {
+            if (!fold.button().hasFocus())
+                return;
+            area().ensureWidgetVisible(&fold, 0, spacing::one);
+            area().ensureWidgetVisible(&fold.button(), 0, spacing::one);
+        });
     });
+}
+
+void FormDialog::continueIn(QFormLayout &form)
+{
+    m_form = &form;
+    m_forms.push_back(m_form);
 }
 
 void FormDialog::setFieldsEnabled(bool areEnabled)
 {
-    for (int row = 0; row < m_form->rowCount(); ++row) {
-        QLayoutItem *item = m_form->itemAt(row, QFormLayout::FieldRole);
-        // Errors and hints stand below the field, and stay readable.
-        if (item)
-            enableWidgets(item->layout() ? *item->layout()->itemAt(0) : *item, areEnabled);
+    for (const QFormLayout *rows : m_forms) {
+        for (int row = 0; row < rows->rowCount(); ++row) {
+            QLayoutItem *item = rows->itemAt(row, QFormLayout::FieldRole);
+            // Errors and hints stand below the field, and stay readable.
+            if (item)
+                enableWidgets(item->layout() ? *item->layout()->itemAt(0) : *item, areEnabled);
+        }
     }
-}
-
-void FormDialog::addBelowForm(QWidget &widget)
-{
-    auto *outer = static_cast<QVBoxLayout *>(layout());
-    outer->insertWidget(outer->indexOf(m_problem), &widget);
-    m_belowForm.push_back(&widget);
 }
 
 void FormDialog::addEffect(Tone tone, const QString &text)
@@ -317,9 +289,9 @@ ChangePreview &FormDialog::addPreview(Session &session)
         m_isSendWaiting = false;
         // The offer to go on was about the earlier input.
         if (m_preview->lacksEffect())
-            m_problem->hide();
+            problemNote().hide();
     });
-    connect(m_problem, &Banner::actionTriggered, this, [this] {
+    connect(&problemNote(), &Banner::actionTriggered, this, [this] {
         if (!m_send->isEnabled())
             return;
         clearProblem();
@@ -329,10 +301,11 @@ ChangePreview &FormDialog::addPreview(Session &session)
     connect(m_preview, &ChangePreview::answered, this, [this](bool isNews) {
         if (!std::exchange(m_isSendWaiting, false) || !isVisible() || !m_send->isEnabled())
             return;
+        makeRoom();
         if (!isNews || m_preview->refuses() || m_preview->lacksEffect())
             return sendUnlessDead();
-        m_problem->show(Tone::Info, tr("Nothing is saved yet. Read the effect, and press “%1”.")
-                                        .arg(m_send->text().remove(u'&')));
+        problemNote().show(Tone::Info, tr("Nothing is saved yet. Read the effect, and press “%1”.")
+                                           .arg(m_send->text().remove(u'&')));
     });
     return *m_preview;
 }
@@ -355,26 +328,21 @@ void FormDialog::sendUnlessDead()
         return showProblem(tr("This path can never match a secret. Correct it before you save."));
     // A button of its own, which neither a double click nor a second Enter presses.
     if (m_preview && m_preview->lacksEffect())
-        return m_problem->show(Tone::Warning,
-                               tr("Nothing is saved yet. Press “%1” to try again. If you go on "
-                                  "anyway, you see the effect only afterwards.")
-                                   .arg(m_send->text().remove(u'&')),
-                               tr("Go on anyway"));
+        return problemNote().show(Tone::Warning,
+                                  tr("Nothing is saved yet. Press “%1” to try again. If you go on "
+                                     "anyway, you see the effect only afterwards.")
+                                      .arg(m_send->text().remove(u'&')),
+                                  tr("Go on anyway"));
     send();
 }
 
 void FormDialog::hideForm()
 {
-    for (int row = 0; row < m_form->rowCount(); ++row)
-        m_form->setRowVisible(row, false);
-    for (QWidget *widget : m_belowForm)
-        widget->hide();
-}
-
-void FormDialog::setHeading(const QString &text)
-{
-    setWindowTitle(text);
-    m_heading->setText(text);
+    for (QFormLayout *rows : m_forms) {
+        for (int row = 0; row < rows->rowCount(); ++row)
+            rows->setRowVisible(row, false);
+    }
+    hideNotes();
 }
 
 bool FormDialog::markField(const QString &pointer, const QString &what)
@@ -388,8 +356,7 @@ bool FormDialog::markField(const QString &pointer, const QString &what)
         // The pointer is below the field's, so the text names the part that is wrong.
         if (pointer != field.pointer)
             text = u"%1: %2"_s.arg(pointer.mid(field.pointer.size() + 1), what);
-        if (m_fold && rowOfField(*field.widget) >= m_firstFoldedRow)
-            m_fold->setChecked(true);
+        Fold::uncover(*field.widget);
         const bool isFirst = field.fault->isHidden();
         if (isFirst)
             field.description = field.widget->accessibleDescription();
@@ -414,8 +381,13 @@ void FormDialog::focusFirstMarked()
 {
     const auto marked = std::find_if(m_fields.begin(), m_fields.end(),
                                      [](const Field &field) { return !field.fault->isHidden(); });
-    if (marked != m_fields.end())
-        marked->widget->setFocus();
+    if (marked == m_fields.end())
+        return;
+    marked->widget->setFocus();
+    // After the layout has made room for the error.
+    QTimer::singleShot(0, this, [this, fault = marked->fault] {
+        area().ensureWidgetVisible(fault, 0, spacing::one);
+    });
 }
 
 void FormDialog::showRefusal(const client::ApiError &error)
@@ -449,102 +421,29 @@ void FormDialog::fail(const client::ApiError &error)
 void FormDialog::showProblem(const QString &text)
 {
     m_isServerAway = false;
-    m_problem->show(Tone::Bad, text);
-    fit();
+    problemNote().show(Tone::Bad, text);
+    makeRoom();
 }
 
 void FormDialog::noticeServerIsBack()
 {
-    if (!std::exchange(m_isServerAway, false) || m_problem->isHidden())
+    if (!std::exchange(m_isServerAway, false) || problemNote().isHidden())
         return;
-    m_problem->show(Tone::Info, tr("The server responds again. Try again."));
-    fit();
-}
-
-void FormDialog::fit()
-{
-    // Labels with word wrap know their height only after the layout has set their width.
-    QTimer::singleShot(0, this, [this] {
-        m_contentHeight = heightNeeded();
-        setHeight(m_contentHeight);
-    });
-}
-
-int FormDialog::heightNeeded() const
-{
-    int height = 0;
-    for (int at = 0; at < layout()->count(); ++at) {
-        const QLayoutItem &item = *layout()->itemAt(at);
-        if (layout()->itemAt(at)->widget() == m_area)
-            height += m_area->heightNeeded(width());
-        else if (!item.isEmpty())
-            height +=
-                item.hasHeightForWidth() ? item.heightForWidth(width()) : item.sizeHint().height();
-    }
-    return height;
-}
-
-QSize FormDialog::sizeHint() const
-{
-    return isWindow() ? QDialog::sizeHint() : QSize(minimumWidth(), heightNeeded());
-}
-
-bool FormDialog::hasHeightForWidth() const
-{
-    return isWindow() && PlainDialog::hasHeightForWidth();
-}
-
-void FormDialog::setHeight(int height)
-{
-    if (!isWindow())
-        return updateGeometry();
-    resize(sizeOnScreen(*this, {width(), height}));
-    // Until the window manager has placed the window, its position is not known.
-    if (!windowHandle() || !windowHandle()->isExposed())
-        return;
-    // Keeps the bottom edge on the screen after growing.
-    const QRect room = screen()->availableGeometry();
-    const int below = frameGeometry().bottom() - room.bottom();
-    if (below > 0)
-        move(x(), std::max(room.top(), y() - below));
-}
-
-void FormDialog::growWithContent()
-{
-    const int before = std::exchange(m_contentHeight, heightNeeded());
-    if (isVisible() && m_contentHeight > before)
-        setHeight(std::max(m_contentHeight, height()));
-}
-
-bool FormDialog::event(QEvent *event)
-{
-    const bool isHandled = PlainDialog::event(event);
-    if (event->type() == QEvent::LayoutRequest)
-        growWithContent();
-    return isHandled;
+    problemNote().show(Tone::Info, tr("The server responds again. Try again."));
+    makeRoom();
 }
 
 void FormDialog::setVisible(bool isVisible)
 {
-    if (isVisible && !this->isVisible())
-        setMinimumWidth(usualWidth());
-    // The window manager places a window by its first size, so the size is final before that.
-    if (isVisible && !this->isVisible() && isWindow()) {
-        // A dialog that returns after a lock keeps the width that the user has given it.
-        if (!windowHandle())
-            resize(minimumWidth(), height());
-        m_contentHeight = heightNeeded();
-        setHeight(m_contentHeight);
-    }
     const QWidget *wanted = focusWidget();
-    QDialog::setVisible(isVisible);
+    FormFrame::setVisible(isVisible);
     if (!isVisible)
         return;
     // QDialog may have passed the focus on to the send button.
     const QWidget *now = focusWidget();
     if (wanted == this)
         setFocus();
-    else if (!now || now == this || (!wanted && m_buttons->isAncestorOf(now)))
+    else if (!now || now == this || (!wanted && buttons().isAncestorOf(now)))
         focusFirstField();
 }
 
@@ -557,7 +456,7 @@ void FormDialog::showEvent(QShowEvent *event)
 
 void FormDialog::focusFirstField()
 {
-    for (QWidget *field : tabOrderIn(*m_area)) {
+    for (QWidget *field : tabOrderIn(area())) {
         if (field->isEnabled() && (field->focusPolicy() & Qt::TabFocus))
             return field->setFocus();
     }
@@ -576,13 +475,13 @@ void FormDialog::followCall(bool isRunning)
         return;
     }
     m_send->setEnabled(true);
-    if (m_focusBefore && (focusWidget() == this || m_buttons->isAncestorOf(focusWidget())))
+    if (m_focusBefore && (focusWidget() == this || buttons().isAncestorOf(focusWidget())))
         m_focusBefore->setFocus();
 }
 
 void FormDialog::clearProblem()
 {
-    m_problem->hide();
+    problemNote().hide();
     for (const Field &field : m_fields) {
         if (!field.fault->isHidden())
             unmark(field);
@@ -623,7 +522,7 @@ void FormDialog::keyPressEvent(QKeyEvent *event)
             m_send->click();
         return;
     }
-    PlainDialog::keyPressEvent(event);
+    FormFrame::keyPressEvent(event);
 }
 
 } // namespace sb::console

@@ -1,12 +1,9 @@
-// Base of dialogs that send a form. It provides a heading, the form, an error banner, progress and
-// a send button. Enter can be disabled for dangerous actions. With the window flag Qt::Widget, the
-// form is a part of another window.
+// Base of dialogs that send a form. It provides the fields with their errors, progress and a send
+// button. Enter can be disabled for dangerous actions.
 #pragma once
 
-#include "console/forms/form_area.h"
-#include "console/forms/plain_dialog.h"
-#include "console/widgets/banner.h"
-#include "console/widgets/busy_bar.h"
+#include "console/forms/fold.h"
+#include "console/forms/form_frame.h"
 #include "shared/client/call_slot.h"
 #include "shared/client/idempotency_key.h"
 
@@ -24,7 +21,7 @@ namespace sb::console {
 class ChangePreview;
 class Session;
 
-class FormDialog : public PlainDialog
+class FormDialog : public FormFrame
 {
     Q_OBJECT
 
@@ -41,23 +38,16 @@ public:
     void noticeServerIsBack();
 
     void setVisible(bool isVisible) override;
-    /// In another window, the form is as high as its content.
-    [[nodiscard]] QSize sizeHint() const override;
-    /// False in another window, whose layout then uses `sizeHint`.
-    [[nodiscard]] bool hasHeightForWidth() const override;
 
 Q_SIGNALS:
     /// The server has created the object with this ID.
     void made(const QUuid &id);
 
 protected:
-    [[nodiscard]] QVBoxLayout &column() { return m_area->column(); }
-
+    /// The layout that gets the next row.
     [[nodiscard]] QFormLayout &form() { return *m_form; }
 
     [[nodiscard]] QPushButton &sendButton() { return *m_send; }
-
-    [[nodiscard]] QDialogButtonBox &buttons() { return *m_buttons; }
 
     [[nodiscard]] client::CallSlot &call() { return m_call; }
 
@@ -93,17 +83,19 @@ protected:
     void setFieldVisible(QWidget &field, bool isVisible);
     /// Puts a button to the right of a field of `addField`.
     void addBeside(QWidget &field, QPushButton &button);
-    /// The rows that follow are hidden under “Advanced”, until the user opens it or one of them has
-    /// an error. `tip` says what they are.
-    void fold(const QString &tip);
+    /// Puts links or a hint at the right end of the label's line, for a field of `addField`.
+    void addBesideLabel(QWidget &field, const QList<QWidget *> &widgets);
+    /// The rows that follow are hidden, until the user opens the fold or one of them has an error.
+    /// `tip` says what they are.
+    Fold &fold(const QString &tip, const QString &title = tr("Advanced"));
+    /// The rows that follow go into a fold or a layout that the caller has placed.
+    void continueIn(Fold &fold);
+    void continueIn(QFormLayout &form);
     void setFieldsEnabled(bool areEnabled);
-    /// Adds a widget above the buttons, where it stays visible while the form scrolls.
-    void addBelowForm(QWidget &widget);
     /// Says what the button causes, in a note after all that the form has so far.
     void addEffect(Tone tone, const QString &text);
     /// Adds the effect of the form below it. The form is not sent before the user has seen that.
     ChangePreview &addPreview(Session &session);
-    void setHeading(const QString &text);
     void showProblem(const QString &text);
     /// Shows each error at its field. Errors without a field go to the banner.
     void showRefusal(const client::ApiError &error);
@@ -121,13 +113,9 @@ protected:
     /// Called when the user presses the button and no call is running.
     virtual void send() = 0;
 
-    /// Resizes the dialog to its content, limited by the screen. Call it after the content changed.
-    void fit();
-
     /// Sets the focus to the first enabled field, or to the dialog if there is none.
     void focusFirstField();
 
-    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
@@ -146,10 +134,6 @@ private:
     /// `part` is the field itself or a widget in it.
     void followInput(QWidget *part, const QWidget *field);
     void placeField(const QString &label, QWidget *field, const QString &hint, QLabel *fault);
-    [[nodiscard]] int heightNeeded() const;
-    void setHeight(int height);
-    /// Grows the dialog when its content has become higher.
-    void growWithContent();
     void sendIfSeen();
     void sendUnlessDead();
     void followCall(bool isRunning);
@@ -157,29 +141,19 @@ private:
     bool markField(const QString &pointer, const QString &what);
     static void unmark(const Field &field);
     void focusFirstMarked();
-    /// Returns -1 if the form does not have it.
-    [[nodiscard]] int rowOfField(const QWidget &field) const;
-    void showFormRow(int row, bool isVisible);
-    void showFolded(bool areShown);
+    /// Returns the layout and the number of the row, or nullptr if the form does not have it.
+    [[nodiscard]] std::pair<QFormLayout *, int> rowOfField(const QWidget &field) const;
 
     std::vector<Field> m_fields;
     Enter m_enter;
-    int m_contentHeight = 0;
     client::CallSlot m_call{this};
     client::IdempotencyKey m_idempotencyKey;
-    FormArea *m_area;
-    QLabel *m_heading;
     QFormLayout *m_form;
-    Banner *m_problem;
-    BusyBar *m_busy;
-    QDialogButtonBox *m_buttons;
+    std::vector<QFormLayout *> m_forms{m_form};
     QPushButton *m_send;
-    std::vector<QWidget *> m_belowForm;
     ChangePreview *m_preview = nullptr;
     /// The user has pressed the button before the preview was there.
     bool m_isSendWaiting = false;
-    QToolButton *m_fold = nullptr;
-    int m_firstFoldedRow = 0;
     bool m_isServerAway = false;
     /// Focus when the running call began.
     QPointer<QWidget> m_focusBefore;

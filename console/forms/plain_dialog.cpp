@@ -9,13 +9,13 @@
 
 namespace sb::console {
 
-int PlainDialog::usualWidth() const
+int PlainDialog::usualWidth(int side) const
 {
     ensurePolished();
     const int needed = layout()->totalMinimumSize().width();
     // Only a very long name needs more than the screen has. Such a name widens nothing.
     const bool fits = sizeOnScreen(*this, {needed, 0}).width() == needed;
-    return std::max(sizeOnScreen(*this, {scaled(560), 0}).width(), fits ? needed : 0);
+    return std::max(sizeOnScreen(*this, {scaled(560) + side, 0}).width(), fits ? needed : 0);
 }
 
 void PlainDialog::addFooter(QBoxLayout &column, QWidget &buttons)

@@ -15,8 +15,9 @@ public:
     using QDialog::QDialog;
 
 protected:
-    /// Returns the width of all forms, or more if the content cannot be so narrow.
-    [[nodiscard]] int usualWidth() const;
+    /// Returns the width of all forms, or more if the content cannot be so narrow. `side` is the
+    /// width of a second column.
+    [[nodiscard]] int usualWidth(int side = 0) const;
     /// Ends `column`, which has no margins, with a bar for the buttons.
     void addFooter(QBoxLayout &column, QWidget &buttons);
 

@@ -63,7 +63,7 @@ public:
         setFieldVisible(*only, false);
         connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
             setFieldVisible(*only, !isAll);
-            fit();
+            makeRoom();
         });
         constexpr std::int64_t month = 30 * 86'400;
         fillFields({.lifetimeSeconds = month});

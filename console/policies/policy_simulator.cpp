@@ -176,7 +176,7 @@ void PolicySimulator::showResult(const api::Explanation &explanation)
                          .leadRole = TextRole::Body,
                          .text = triedText(tried, std::cref(m_names))});
     m_tried->show(lines, {});
-    fit();
+    makeRoom();
     if (explanation.policy)
         Q_EMIT decided(explanation.policy->id);
 }
