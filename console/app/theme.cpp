@@ -20,8 +20,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool takesWheelAsInput(const QObject *object)
+{
+    return object->inherits("QComboBox") || object->inherits("QAbstractSpinBox");
+}
+
 /// Gives message boxes, also those of Qt itself, the icons of the console. Underlines access keys
-/// only in menus, and while Alt is held.
+/// only in menus, and while Alt is held. Keeps the wheel from editing a field.
 class ConsoleStyle final : public QProxyStyle
 {
 public:
@@ -35,9 +40,23 @@ public:
         return QProxyStyle::styleHint(hint, option, widget, more);
     }
 
+    using QProxyStyle::polish;
+
+    void polish(QWidget *widget) override
+    {
+        QProxyStyle::polish(widget);
+        if (takesWheelAsInput(widget) && widget->focusPolicy() == Qt::WheelFocus)
+            widget->setFocusPolicy(Qt::StrongFocus);
+    }
+
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         const QEvent::Type type = event->type();
+        if (type == QEvent::Wheel && takesWheelAsInput(watched)) {
+            // Passes it on to the form, which scrolls.
+            event->ignore();
+            return true;
+        }
         const bool isAlt = (type == QEvent::KeyPress || type == QEvent::KeyRelease) &&
                            static_cast<QKeyEvent *>(event)->key() == Qt::Key_Alt;
         const bool isHeld = type == QEvent::KeyPress;

@@ -18,9 +18,10 @@ QFormLayout *makeFormLayout()
 }
 
 Fold::Fold(const QString &name, const QString &title, const QString &tip, QWidget *parent)
-    : QFrame(parent), m_button(new QToolButton(this)),
-      m_summary(new LineLabel(TextRole::Muted, this)), m_form(makeFormLayout())
+    : QFrame(parent), m_button(new QToolButton(this)), m_summary(new LineLabel(this)),
+      m_form(makeFormLayout())
 {
+    applyRole(*m_summary, TextRole::Muted);
     m_button->setObjectName(name);
     m_button->setProperty("role", u"fold"_s);
     m_button->setText(title);

@@ -67,7 +67,12 @@ private:
 template <typename T, typename Dialog> class FormFields : public Dialog
 {
 public:
+    using Dialog::addBesideLabel;
+    using Dialog::addEffect;
+    using Dialog::continueIn;
     using Dialog::fold;
+    using Dialog::reserveRoom;
+    using Dialog::setSubheading;
 
     /// Adds a widget of any kind. `changed` is its signal.
     template <typename Widget, typename Changed>

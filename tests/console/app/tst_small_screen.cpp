@@ -9,10 +9,10 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/every_dialog.h"
+#include "tests/console/support/screen.h"
 #include "tests/console/support/settle.h"
 
 #include <QApplication>
-#include <QFile>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -242,14 +242,7 @@ private Q_SLOTS:
 
 int main(int argc, char *argv[])
 {
-    const QTemporaryDir directory;
-    QFile screens(directory.filePath(u"screens.json"_s));
-    if (!screens.open(QIODevice::WriteOnly))
-        return 1;
-    screens.write(R"({"screens":[{"name":"small","x":0,"y":0,"width":1920,"height":1080,)"
-                  R"("logicalDpi":96,"logicalBaseDpi":96,"dpr":1}]})");
-    screens.close();
-    qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" + screens.fileName().toUtf8());
+    const test::OffscreenDisplay display({1920, 1080});
     qputenv("QT_SCALE_FACTOR", "2");
     const QApplication application(argc, argv);
     TestSmallScreen test;

@@ -102,10 +102,11 @@ console::InboxPage *ConsoleFixture::allRequests()
 
 QString ConsoleFixture::awaitPreview(QWidget *dialog)
 {
-    auto *preview =
-        dialog->findChild<console::ChangePreview *>(QString(), Qt::FindDirectChildrenOnly);
-    if (!preview)
+    auto previews = dialog->findChildren<console::ChangePreview *>();
+    previews.removeIf([dialog](const QWidget *each) { return each->window() != dialog; });
+    if (previews.isEmpty())
         return {};
+    console::ChangePreview *preview = previews.front();
     const auto isThere = [preview] {
         if (preview->isPending())
             preview->hurry();

@@ -1,0 +1,169 @@
+// What holds for every dialog on a laptop's screen. SB_TEST_PICTURES=FOLDER saves a picture of
+// each.
+#include "console/forms/fold.h"
+#include "console/forms/form_area.h"
+#include "tests/console/support/every_dialog.h"
+#include "tests/console/support/screen.h"
+#include "tests/console/support/settle.h"
+
+#include <QAccessible>
+#include <QApplication>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QRadioButton>
+#include <QScreen>
+#include <QScrollBar>
+#include <QSpinBox>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+bool isInput(const QWidget &widget)
+{
+    return std::ranges::any_of(std::array{"QAbstractButton", "QLineEdit", "QComboBox",
+                                          "QAbstractSpinBox", "QPlainTextEdit",
+                                          "QAbstractItemView"},
+                               [&](const char *kind) { return widget.inherits(kind); });
+}
+
+/// Leaves out the parts of an input, such as the line of a list.
+QList<QWidget *> inputsIn(const QDialog &dialog)
+{
+    auto inputs = dialog.findChildren<QWidget *>();
+    inputs.removeIf([&](const QWidget *each) {
+        return !isInput(*each) || isInput(*each->parentWidget()) || !each->isVisible() ||
+               !each->isEnabled() || each->window() != &dialog;
+    });
+    return inputs;
+}
+
+QString nameOf(const QWidget &input)
+{
+    return u"%1 “%2”"_s.arg(QLatin1StringView(input.metaObject()->className()), input.objectName());
+}
+
+QStringList sizeErrors(const QDialog &dialog)
+{
+    QStringList errors;
+    if (!dialog.screen()->availableGeometry().contains(dialog.frameGeometry()))
+        errors.append(u"is partly off the screen"_s);
+    for (const auto *area : dialog.findChildren<console::FormArea *>()) {
+        if (area->verticalScrollBar()->isVisible() && area->height() > 0)
+            errors.append(
+                u"must be scrolled by %1 pixels"_s.arg(area->verticalScrollBar()->maximum()));
+    }
+    return errors;
+}
+
+bool isChangedByWheel(QWidget &input)
+{
+    const auto value = [&] {
+        return QVariantList{input.property("text"), input.property("currentText")};
+    };
+    const QVariantList before = value();
+    input.setFocus();
+    return std::ranges::any_of(std::array{-120, 120}, [&](int turn) {
+        QWheelEvent wheel({}, {}, {}, {0, turn}, Qt::NoButton, {}, Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(&input, &wheel);
+        return value() != before;
+    });
+}
+
+QSet<const QWidget *> reachedByTab(QDialog &dialog)
+{
+    QSet<const QWidget *> reached;
+    // Links are further stops.
+    for (qsizetype left = 2 * inputsIn(dialog).size() + 10; left > 0; --left) {
+        QTest::keyClick(dialog.focusWidget() ? dialog.focusWidget() : &dialog, Qt::Key_Tab);
+        reached.insert(dialog.focusWidget());
+        // The arrow keys lead to the others.
+        if (const auto *radio = qobject_cast<QRadioButton *>(dialog.focusWidget())) {
+            for (const auto *other : radio->parent()->findChildren<QRadioButton *>())
+                reached.insert(other);
+        }
+    }
+    return reached;
+}
+
+QStringList inputErrors(QDialog &dialog)
+{
+    QStringList errors;
+    const auto reached = reachedByTab(dialog);
+    for (QWidget *input : inputsIn(dialog)) {
+        if (!reached.contains(input->focusProxy() ? input->focusProxy() : input))
+            errors.append(u"the keyboard does not reach "_s + nameOf(*input));
+        if (QAccessible::queryAccessibleInterface(input)->text(QAccessible::Name).isEmpty())
+            errors.append(u"no accessible name: "_s + nameOf(*input));
+        if (isChangedByWheel(*input))
+            errors.append(u"the wheel changes "_s + nameOf(*input));
+    }
+    return errors;
+}
+
+QStringList errorsOf(test::ConsoleFixture &fixture, QDialog &dialog)
+{
+    QStringList errors = sizeErrors(dialog);
+    for (auto *fold : dialog.findChildren<console::Fold *>())
+        fold->button().setChecked(true);
+    test::settle(fixture.session());
+    const QSize size = dialog.size();
+    errors += inputErrors(dialog);
+    const auto lines = dialog.findChildren<QLineEdit *>();
+    for (const auto &line : QList<QPointer<QLineEdit>>(lines.begin(), lines.end())) {
+        if (line && line->isVisible())
+            QTest::keyClick(line.data(), 'a');
+    }
+    while (QWidget *popup = QApplication::activePopupWidget())
+        popup->close();
+    test::ConsoleFixture::awaitPreview(&dialog);
+    test::settle(fixture.session());
+    if (dialog.size() != size)
+        errors.append(u"typing changes its size"_s);
+    return errors;
+}
+
+} // namespace
+
+class TestEveryDialog : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void fitsAndWorksByKeyboardButNotByWheel()
+    {
+        test::ConsoleFixture fixture;
+        fixture.window().resize(1280, 700);
+        const test::SeededData data = test::seed(fixture.broker);
+        fixture.signIn(u"ann"_s);
+        console::NameDirectory names(fixture.session());
+        const QString pictures = qEnvironmentVariable("SB_TEST_PICTURES");
+        QStringList errors;
+        int number = 0;
+        for (const auto &dialog : test::everyDialog(fixture, names, data)) {
+            const QString name = u"%1-%2"_s.arg(++number, 2, 10, '0'_L1).arg(dialog->objectName());
+            dialog->show();
+            QVERIFY(QTest::qWaitForWindowActive(dialog.get(), test::deadlineMs));
+            test::settle(fixture.session());
+            if (!pictures.isEmpty())
+                QVERIFY(dialog->grab().save(u"%1/%2.png"_s.arg(pictures, name)));
+            for (const QString &error : errorsOf(fixture, *dialog))
+                errors.append(name + u": "_s + error);
+            dialog->hide();
+        }
+        QVERIFY2(errors.isEmpty(), qPrintable(errors.join(u'\n')));
+    }
+};
+
+int main(int argc, char *argv[])
+{
+    const test::OffscreenDisplay display({1366, 768});
+    const QApplication application(argc, argv);
+    TestEveryDialog test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_every_dialog.moc"
