@@ -1,5 +1,5 @@
 // The types of secret stores, and their options in `target_provider_config`. Server, agents, sbctl,
-// the console and the published schemas use this table. “How to add a provider” in CONTRIBUTING.md
+// the console and the published schemas use this table. “How to add a provider” in agent/README.md
 // says what else a new type needs.
 #pragma once
 

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(now.routes >= lastRelease.routes && now.settings >= lastRelease.settings);
         QVERIFY2(mayFollow(now, lastRelease),
                  "There are new migrations, routes or settings. Raise the version, see “How to "
-                 "release” in CONTRIBUTING.md.");
+                 "release” in packaging/README.md.");
     }
 
     void eachKindOfNewsCounts()
