@@ -347,26 +347,30 @@ void FormDialog::hideForm()
 
 bool FormDialog::markField(const QString &pointer, const QString &what)
 {
-    for (Field &field : m_fields) {
-        if (pointer != field.pointer && !pointer.startsWith(field.pointer + u'/'))
-            continue;
-        QString text = what;
-        if (!text.isEmpty())
-            text.front() = text.front().toUpper();
-        // The pointer is below the field's, so the text names the part that is wrong.
-        if (pointer != field.pointer)
-            text = u"%1: %2"_s.arg(pointer.mid(field.pointer.size() + 1), what);
-        Fold::uncover(*field.widget);
-        const bool isFirst = field.fault->isHidden();
-        if (isFirst)
-            field.description = field.widget->accessibleDescription();
-        field.fault->setText(isFirst ? text : field.fault->text() + u'\n' + text);
-        field.fault->show();
-        field.widget->setAccessibleDescription(field.fault->text());
-        setTone(*field.widget, u"bad"_s);
-        return true;
+    Field *nearest = nullptr;
+    for (Field &each : m_fields) {
+        const bool covers = pointer == each.pointer || pointer.startsWith(each.pointer + u'/');
+        if (covers && (!nearest || each.pointer.size() > nearest->pointer.size()))
+            nearest = &each;
     }
-    return false;
+    if (!nearest)
+        return false;
+    Field &field = *nearest;
+    QString text = what;
+    if (!text.isEmpty())
+        text.front() = text.front().toUpper();
+    // The pointer is below the field's, so the text names the part that is wrong.
+    if (pointer != field.pointer)
+        text = u"%1: %2"_s.arg(pointer.mid(field.pointer.size() + 1), what);
+    Fold::uncover(*field.widget);
+    const bool isFirst = field.fault->isHidden();
+    if (isFirst)
+        field.description = field.widget->accessibleDescription();
+    field.fault->setText(isFirst ? text : field.fault->text() + u'\n' + text);
+    field.fault->show();
+    field.widget->setAccessibleDescription(field.fault->text());
+    setTone(*field.widget, u"bad"_s);
+    return true;
 }
 
 void FormDialog::showFault(const QString &pointer, const QString &what)

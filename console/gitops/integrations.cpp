@@ -134,11 +134,14 @@ public:
         m_token->setObjectName(u"token"_s);
         addField(u"/token_b64"_s, tr("&Token"), m_token,
                  tr("A token that can only read applications. It is never shown again."));
+        fold(tr("Shows the fields for a certificate of your own authority"), tr("Certificate"));
         addCertificate();
         line(u"tls_server_name"_s, tr("Certi&ficate name"), &ArgocdEndpoint::tlsServerName,
              {.hint = tr("Optional. The name in the server's certificate, if it differs from the "
                          "address."),
               .placeholder = tr("The host in the address")});
+        addEffect(Tone::Info,
+                  tr("Nothing is checked until you map an application of this server."));
     }
 
     void forget() override
@@ -536,6 +539,16 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
     form->line(
         u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
         {.tip = tr("Its name in ArgoCD"), .whenEmpty = tr("Enter the name of the application.")});
+    // The empty pointer matches every error that no other field shows.
+    // The call sends the rules as they are typed, so the mapping need not have them.
+    ScopeEditor *rules = form->bounds(
+        {}, tr("&Uses secrets"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
+        {u"provider_type"_s, u"secret_ref_prefix"_s, u"environment"_s, u"project_id"_s,
+         u"cluster_name"_s},
+        names,
+        {.tip = tr("Which secrets the application reads"),
+         .whenEmpty = tr("Say which secrets it uses, for example by their folder.")});
+    form->fold(tr("Shows where the application is in ArgoCD"), tr("Namespace and project"));
     form->line(u"application_namespace"_s, tr("Name&space"),
                &GitopsAppMapping::applicationNamespace,
                {.hint = tr("Optional. The namespace of the Application resource."),
@@ -543,16 +556,8 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
     form->line(u"project_name"_s, tr("Argo&CD project"), &GitopsAppMapping::projectName,
                {.hint = tr("Optional. If set, the application must belong to it."),
                 .placeholder = tr("Any project")});
-    // Must stay the last field: its empty pointer matches every error that no other field shows.
-    // The call sends the rules as they are typed, so the mapping need not have them.
-    ScopeEditor *rules = form->bounds(
-        {}, tr("&Uses secrets"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
-        {u"provider_type"_s, u"secret_ref_prefix"_s, u"environment"_s, u"project_id"_s,
-         u"cluster_name"_s},
-        names,
-        {.hint = tr("Fill in at least one field. After a change of a matching secret, the "
-                    "application is checked until it uses the new values."),
-         .whenEmpty = tr("Fill in at least one field.")});
+    form->addEffect(Tone::Info, tr("After a change of one of these secrets, its request shows "
+                                   "whether the application has been deployed since."));
     if (!mapping.applicationName.isEmpty())
         rules->setFocus();
     const auto create = [&session, rules](const GitopsAppMapping &typed, const QString &key,

@@ -76,10 +76,9 @@ QDialog *newTrust(Session &session, const api::User &account, QWidget *parent)
     auto *form = new RecordForm<Trust>(u"newTrustDialog"_s,
                                        tr("Create trust for %1").arg(oneLine(account.email)),
                                        tr("&Create trust"), {}, parent);
-    form->line(u"name"_s, tr("&Name"), &Trust::name,
-               {.hint = tr("Name the pipeline, for example deploy. It keeps the permissions that "
-                           "the account has today."),
-                .whenEmpty = tr("Enter a name.")});
+    form->line(
+        u"name"_s, tr("&Name"), &Trust::name,
+        {.hint = tr("Name the pipeline, for example deploy."), .whenEmpty = tr("Enter a name.")});
     form->line(u"issuer"_s, tr("&Issuer"), &Trust::issuer,
                {.hint = tr("For GitHub, https://token.actions.githubusercontent.com. For GitLab, "
                            "its address."),
@@ -90,6 +89,9 @@ QDialog *newTrust(Session &session, const api::User &account, QWidget *parent)
                                .arg(core::alternatives(api::claimsOfPipelines())),
                    .placeholder = u"repository_id=456789"_s,
                    .whenEmpty = tr("Enter a claim that names the pipeline.")});
+    form->addEffect(Tone::Info, tr("Each pipeline with these claims can sign in as this account, "
+                                   "with the permissions that the account has today."));
+    form->fold(tr("For an issuer that the server cannot reach"), tr("Public keys"));
     addTrustLines(*form, u"keys"_s, tr("&Keys"), &Trust::keys, typedKeys,
                   {.hint = tr("Optional. The issuer's public keys as JSON. Leave empty if the "
                               "server can reach the issuer.")});
