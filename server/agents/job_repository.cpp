@@ -246,21 +246,32 @@ void jobs::insert(Transaction &tx, const api::Job &job)
 
 bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule)
 {
+    // The lock waits for a merge, which may delete the store.
     static const QString insertScheduledJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload, correlation_id,
                                store_id, secret_id, is_automatic, required_ability, discover_target)
-        SELECT ?::uuid, ?, ?::jsonb, ?, ?, ?::uuid, ?::jsonb, ?::uuid, ?::uuid, ?::uuid, ?::boolean, ?, new.target
+        SELECT ?::uuid, ?, ?::jsonb, ?, ?, ?::uuid, ?::jsonb, ?::uuid, :store::uuid, ?::uuid, ?::boolean, ?, new.target
         FROM (VALUES (?::text)) AS new (target)
         WHERE NOT EXISTS (SELECT FROM sync_jobs j
                           WHERE j.discover_target = new.target
                             AND j.created_at > now() - ? * interval '1 millisecond')
+          AND (:store::uuid IS NULL OR EXISTS (SELECT FROM stores WHERE id = :store::uuid FOR KEY SHARE))
         ON CONFLICT (discover_target) WHERE status IN ('queued', 'claimed') DO NOTHING)"_s;
 
-    return tx.execute(insertScheduledJob,
-                      {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
-                       job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.correlationId,
-                       job.storeId, job.secretId, job.isAutomatic, schedule.requiredAbility,
-                       schedule.target, schedule.recent.count()}) == 1;
+    return tx.execute(insertScheduledJob, {job.id,
+                                           job.type.text(),
+                                           jsonText(job.agentScope),
+                                           job.scopeProvider,
+                                           job.scopeCluster,
+                                           job.scopeAgent,
+                                           jsonText(job.payload),
+                                           job.correlationId,
+                                           {"store", job.storeId},
+                                           job.secretId,
+                                           job.isAutomatic,
+                                           schedule.requiredAbility,
+                                           schedule.target,
+                                           schedule.recent.count()}) == 1;
 }
 
 std::optional<api::Job> jobs::find(Transaction &tx, const QUuid &id)

@@ -260,12 +260,14 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             if (!checked)
                 return failure(checked);
             const std::optional<storage::StoreRow> &other = *checked;
-            const QUuid kept =
-                other && (other->agentCount > 0 || store->isForgotten) ? other->id : id;
+            // A merge rewrites each request and job of the store that goes, and the older store
+            // usually has far more of them.
+            const QUuid kept = other && other->createdAt < store->createdAt ? other->id : id;
             QJsonObject told{{u"previous_name"_s, store->name}};
             if (other) {
                 const QUuid gone = kept == id ? other->id : id;
-                storage::store_merges::merge(tx, gone, kept);
+                const QUuid served = other->agentCount > 0 || store->isForgotten ? other->id : id;
+                storage::store_merges::merge(tx, gone, kept, served);
                 told.insert(u"merged_store_id"_s, core::toText(gone));
             }
             storage::store_links::rename(tx, kept, edit.name);

@@ -6,7 +6,48 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into)
+namespace {
+
+/// Removes from the store `idle` all that would compete with what the store `served` has.
+void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
+{
+    static const QString dropTwins = uR"(
+        WITH links AS (DELETE FROM store_agents WHERE store_id = :idle AND agent_id IN (SELECT agent_id FROM store_agents WHERE store_id = :served))
+        DELETE FROM discoveries d USING discoveries twin
+        WHERE d.store_id = :idle AND twin.store_id = :served
+          AND (coalesce(d.kv_mount, ''), d.prefix, d.labels::text) = (coalesce(twin.kv_mount, ''), twin.prefix, twin.labels::text))"_s;
+    // A store has one automatic discovery at a time, and this one may wait for a former agent.
+    static const QString endService = uR"(
+        WITH links AS (UPDATE store_agents SET is_current = false WHERE store_id = :idle::uuid)
+        UPDATE sync_jobs SET discover_target = NULL WHERE discover_target = 'store:' || :idle::uuid AND status IN ('queued', 'claimed'))"_s;
+
+    tx.execute(dropTwins, {{"idle", idle}, {"served", served}});
+    tx.execute(endService, {{"idle", idle}});
+}
+
+/// Lets the discoveries of `from` go on for `into`, and gives `into` the settings of `from`.
+void takeOverService(Transaction &tx, const QUuid &from, const QUuid &into)
+{
+    static const QString copySettings = uR"(
+        UPDATE stores s
+        SET default_mount = o.default_mount, default_mount_since = o.default_mount_since, auto_discover = o.auto_discover,
+            discover_interval_seconds = o.discover_interval_seconds, last_discovery_at = o.last_discovery_at,
+            discovery_note = o.discovery_note, is_forgotten = o.is_forgotten
+        FROM stores o WHERE o.id = ? AND s.id = ?)"_s;
+    static const QString moveSchedule =
+        u"UPDATE sync_jobs SET discover_target = 'store:' || ?::uuid WHERE discover_target = 'store:' || ?::uuid"_s;
+    static const QString moveListings = uR"(
+        UPDATE sync_jobs SET listing = listing || jsonb_build_object('store_id', ?::uuid)
+        WHERE status = 'claimed' AND job_type = 'discover' AND (listing ->> 'store_id')::uuid = ?::uuid)"_s;
+
+    tx.execute(copySettings, {from, into});
+    tx.execute(moveSchedule, {into, from});
+    tx.execute(moveListings, {into, from});
+}
+
+} // namespace
+
+void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, const QUuid &served)
 {
     // Each statement sees the approvals and claims for which the one before it has waited.
     static const QString lockRequests = uR"(
@@ -18,25 +59,31 @@ void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into)
         UPDATE access_requests r SET store_id = NULL
         WHERE r.store_id IN (?, ?) AND r.status IN ('pending', 'approved')
           AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.id = r.job_id AND j.store_id IS NOT NULL))"_s;
+    // An agent's report locks its job before the store, too. A discovery by hand has no `store_id`.
+    static const QString lockDiscoveries = uR"(
+        SELECT FROM sync_jobs
+        WHERE status = 'claimed' AND job_type = 'discover' AND claimed_by IN (SELECT agent_id FROM store_agents WHERE store_id IN (?, ?))
+        ORDER BY id FOR NO KEY UPDATE)"_s;
+    // From here on, no new secret or job can refer to `from`.
+    static const QString lockStores =
+        u"SELECT FROM stores WHERE id IN (?, ?) ORDER BY id FOR UPDATE"_s;
     static const QString moveRest = uR"(
         WITH requests AS (UPDATE access_requests SET store_id = :into WHERE store_id = :from),
         jobs AS (UPDATE sync_jobs SET store_id = :into WHERE store_id = :from),
         aliases AS (UPDATE store_aliases SET store_id = :into WHERE store_id = :from),
         named AS (INSERT INTO store_aliases (provider_type, name, store_id) SELECT provider_type, name, :into FROM stores WHERE id = :from),
-        listed AS (
-            INSERT INTO discoveries (store_id, kv_mount, prefix, labels, not_listed, started_at, finished_at)
-            SELECT :into, kv_mount, prefix, labels, not_listed, started_at, finished_at FROM discoveries WHERE store_id = :from
-            ON CONFLICT DO NOTHING),
-        served AS (
-            INSERT INTO store_agents (agent_id, store_id, reported_name, meant_name, takes_scope, is_current)
-            SELECT agent_id, :into, reported_name, meant_name, takes_scope, false FROM store_agents WHERE store_id = :from
-            ON CONFLICT DO NOTHING)
-        UPDATE stores SET created_at = least(created_at, (SELECT created_at FROM stores WHERE id = :from)) WHERE id = :into)"_s;
+        listed AS (UPDATE discoveries SET store_id = :into WHERE store_id = :from)
+        UPDATE store_agents SET store_id = :into WHERE store_id = :from)"_s;
     static const QString deleteStore = u"DELETE FROM stores WHERE id = ?"_s;
 
     (void)tx.query(lockRequests, {from, into});
     tx.execute(unplaceJobs, {from, into});
     tx.execute(unplaceRequests, {from, into});
+    (void)tx.query(lockDiscoveries, {from, into});
+    (void)tx.query(lockStores, {from, into});
+    giveWay(tx, served == from ? into : from, served);
+    if (served == from)
+        takeOverService(tx, from, into);
     tx.execute(moveRest, {{"from", from}, {"into", into}});
     secret_identity::moveInto(tx, into, from, std::nullopt);
     tx.execute(deleteStore, {from});

@@ -271,6 +271,12 @@ class RenameStore(Step):
 @dataclass
 class MergeStores(Step):
     """The store without a name lives on as a second store of the server. It may be forgotten by now."""
+    # The older store stays. NameStore always makes the served store the newer one, so this swaps their ages first.
+    is_served_older: bool = False
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.labels % 2 == 1)
 
     @staticmethod
     def weight(model):
@@ -285,8 +291,17 @@ class MergeStores(Step):
 
     def run(self, company):
         model, store = company.model, company.model.unnamed
-        former = next(row["id"] for row in company.admin("GET /stores?with_forgotten=true") if not row["name"])
-        company.admin(f"PUT /stores/{former}/name", {"name": store.name, "merge": True})
+        rows = {row["name"]: row for row in company.admin("GET /stores?with_forgotten=true")}
+        former, served = rows[""], rows[store.name]
+        if self.is_served_older:
+            database, both = company.server.database, (former["id"], served["id"])
+            database.administer(f"UPDATE stores s SET created_at = o.created_at FROM stores o WHERE s.id IN {both} AND o.id IN {both} "
+                                "AND o.id <> s.id", database.name)
+        merged = company.admin(f"PUT /stores/{former['id']}/name", {"name": store.name, "merge": True})
+        wanted = served | {"id": (served if self.is_served_older else former)["id"]}
+        for member in ("id", "agent_count", "default_mount", "auto_discover", "is_forgotten"):
+            company.judge.check(merged.get(member) == wanted.get(member), "merge",
+                                f"The merged store has {member} {merged.get(member)}, not {wanted.get(member)}.")
         for secret in store.secrets.values():
             secret.merge_pages(is_forgotten="" not in model.known)
         if model.known.pop("", None):
@@ -299,7 +314,7 @@ class MergeStores(Step):
         company.take_store_changes()
 
     def text(self, model):
-        return f"admin$ sbctl store rename {model.type} '' {model.unnamed.name} --merge"
+        return f"admin$ sbctl store rename {model.type} '' {model.unnamed.name} --merge" + ("  # as if '' were newer" if self.is_served_older else "")
 
 
 @dataclass

@@ -15,6 +15,7 @@ PROMISES = {
     "effect": "A request ends once, and changes its secret once and as approved. A stopped one has no effect (S2).",
     "order": "Changes of a secret are written in the order of their approval (S2). A read comes after the changes approved before it.",
     "progress": "A permitted request for a store that works is accepted and executed.",
+    "merge": "A merged store has the ID of the older store, and the agents and settings of the served one.",
     "reveal": "A reveal has the values that its store had, and its request shows their version.",
     "presence": "A secret is listed as its own store has last shown it.",
     "age": "The age of a secret is that of its value. It is a lower bound if, and only if, the store does not tell more.",

@@ -83,8 +83,8 @@ REPAIRED = [
     # The store without a name could not be chosen beside an older one.
     ("vault", [AddAgent("p", "prod"), AddAgent("d", "dev", "unnamed"), Discover("prod"), Discover("dev"), Read("r", ""), Approve("r"), Work()]),
     # A store that came back with a name lost its history and its waiting requests.
-    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("c", None), Approve("c"), Work(), Change("w", None), Approve("w"), NameStore(),
-               Discover("prod"), MergeStores(), Work()]),
+    *[("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("c", None), Approve("c"), Work(), Change("w", None), Approve("w"), NameStore(),
+                 Discover("prod"), MergeStores(is_served_older), Work()]) for is_served_older in (False, True)],
     # A forgotten store without a name could not be merged. Its waiting request must not pass the rules that it gets.
     ("vault", [*UNNAMED_AND_DEV, Read("r", None), Approve("r"), NameStore(), SetPolicy("cluster_name=prod", 2), ForgetStore(""), MergeStores()]),
     # The judge did not know that a misspelt name can mean the half without a name, whose requests wait for the merge.

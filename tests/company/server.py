@@ -55,8 +55,8 @@ class Database:
         self.url = f"postgresql://sb_owner@/{self.name}?connect_timeout={DEADLINE_SECONDS}&host={self.host}"
         self.administer(f"CREATE DATABASE {self.name}" + (f" TEMPLATE {template.name}" if template else ""))
 
-    def administer(self, statement):
-        subprocess.run(["psql", "-Xq", "-h", self.host, "-U", "sb_owner", "-d", "postgres", "-c", statement], check=True)
+    def administer(self, statement, database="postgres"):
+        subprocess.run(["psql", "-Xq", "-h", self.host, "-U", "sb_owner", "-d", database, "-c", statement], check=True)
 
     def drop(self):
         self.administer(f"DROP DATABASE {self.name} WITH (FORCE)")

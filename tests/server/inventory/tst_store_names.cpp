@@ -320,8 +320,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->read(u"/stores?with_forgotten=true"_s)[0]["is_forgotten"_L1], true);
 
         QCOMPARE(rename("", u"prod"_s).status, 409);
+        const QString newer = pathOf("prod");
         QCOMPARE(rename("", u"prod"_s, true).status, 200);
-        QCOMPARE(m_fixture->send("PUT", path + u"/name"_s, {{u"name"_s, u"eu"_s}}).status, 404);
+        QCOMPARE(pathOf("prod"), path);
+        QCOMPARE(m_fixture->send("PUT", newer + u"/name"_s, {{u"name"_s, u"eu"_s}}).status, 404);
         QCOMPARE(historyIn("prod"), 1);
         QCOMPARE(QJsonValue(next.claim(u"patch"_s))["payload"_L1]["request_id"_L1], waiting);
         QCOMPARE(m_fixture->submit(changeIn("")).value("cluster_name"_L1), u"prod"_s);
