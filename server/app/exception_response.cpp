@@ -31,6 +31,11 @@ core::Error faultResponse(const std::exception &fault, const domain::CallContext
                     u"The database accepts no changes: it is read-only. Try again, or tell an "
                     "administrator."_s,
                 .retryAfterSeconds = 5};
+    if (storage && storage->sqlState() == "57014"_L1)
+        return {.code = core::ErrorCode::Unavailable,
+                .message = u"The database took too long for this call. Try again, and tell an "
+                           "administrator if it keeps happening."_s,
+                .retryAfterSeconds = 2};
     if (storage && storage->isUnavailable())
         return {.code = core::ErrorCode::Unavailable,
                 .message = u"The database is not available. Try again."_s,

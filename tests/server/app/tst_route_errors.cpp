@@ -1,5 +1,7 @@
 // Invalid input on every route: the response names the invalid part, and the data stays unchanged.
 #include "server/app/exception_response.h"
+#include "server/platform/database/database.h"
+#include "server/platform/database/storage_error.h"
 #include "server/platform/http/router.h"
 #include "tests/server/app/route_bodies.h"
 #include "tests/support/broker/broker_fixture.h"
@@ -52,6 +54,7 @@ private Q_SLOTS:
     void otherMethodsAndPaths();
     void requestIdIsEchoed();
     void shortMemoryMayPass();
+    void aSlowStatementIsNoOutage();
     void cleanupTestCase();
 
 private:
@@ -384,6 +387,23 @@ void TestRouteErrors::shortMemoryMayPass()
     QCOMPARE(told.code, core::ErrorCode::Unavailable);
     QVERIFY(told.retryAfterSeconds >= 1);
     QCOMPARE(app::faultResponse(std::runtime_error("x"), {}).code, core::ErrorCode::Internal);
+}
+
+void TestRouteErrors::aSlowStatementIsNoOutage()
+{
+    const test::TestDatabase db;
+    const storage::Database database({.url = db.url});
+    core::Error told;
+    try {
+        storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
+        (void)tx.query(u"SELECT set_config('statement_timeout', '1', true)"_s);
+        (void)tx.query(u"SELECT FROM pg_sleep(60)"_s);
+    } catch (const storage::StorageError &fault) {
+        told = app::faultResponse(fault, {});
+    }
+    QCOMPARE(told.code, core::ErrorCode::Unavailable);
+    QCOMPARE(told.retryAfterSeconds, 2);
+    QVERIFY2(told.message.contains(u"took too long"), qPrintable(told.message));
 }
 
 void TestRouteErrors::cleanupTestCase()
