@@ -200,8 +200,9 @@ Result<void> JobQueue::prepareClaim(const domain::CallContext &call, const Claim
         if (!taken)
             return failure(taken);
     }
+    // Pending requests get their store, too, or their voters would not be warned of this job.
     if (state.hasRequestWithoutStore)
-        placeWaitingRequests(m_unitOfWork, call, RequestStatus::Approved);
+        placeWaitingRequests(m_unitOfWork, call);
     return {};
 }
 

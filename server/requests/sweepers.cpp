@@ -34,8 +34,8 @@ void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfW
     constexpr std::chrono::milliseconds interval{5000};
     sweepers.add(u"requests-placed"_s, std::min(interval, discoverInterval.value_or(interval)),
                  [&unitOfWork] {
-                     return Swept{.changed = services::placeWaitingRequests(
-                                      unitOfWork, systemCall(), std::nullopt)};
+                     return Swept{.changed =
+                                      services::placeWaitingRequests(unitOfWork, systemCall())};
                  });
 }
 

@@ -170,11 +170,10 @@ std::optional<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
 
 } // namespace
 
-int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext &call,
-                         const std::optional<RequestStatus> &status)
+int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext &call)
 {
     const auto waiting =
-        unitOfWork.readOnce([&](Transaction &tx) { return storage::placements::list(tx, status); });
+        unitOfWork.readOnce([](Transaction &tx) { return storage::placements::list(tx); });
     int changed = 0;
     for (const QUuid &id : waiting) {
         const auto done = unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {

@@ -4,16 +4,11 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request.h"
-
-#include <optional>
 
 namespace sb::services {
 
 /// Places or fails each open request without a store whose type has stores now, each in its own
-/// transaction. With `status`, only requests in that status. Returns how many requests were placed
-/// or have failed.
-int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext &call,
-                         const std::optional<domain::RequestStatus> &status);
+/// transaction. Returns how many requests were placed or have failed.
+int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext &call);
 
 } // namespace sb::services

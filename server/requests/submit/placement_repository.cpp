@@ -4,23 +4,21 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::vector<QUuid> placements::list(Transaction &tx,
-                                    const std::optional<domain::RequestStatus> &status)
+std::vector<QUuid> placements::list(Transaction &tx)
 {
     static const QString listRequests = uR"(
         SELECT r.id
         FROM access_requests r CROSS JOIN LATERAL (
             SELECT coalesce((SELECT s.store_id FROM secrets s WHERE s.id = r.secret_id), sb_store_called(r.target_provider_type, r.cluster_name))
                 AS store_id OFFSET 0) AS found
-        WHERE r.store_id IS NULL AND r.status IN ('pending', 'approved') AND r.status IN (coalesce(:status, 'pending'), coalesce(:status, 'approved'))
+        WHERE r.store_id IS NULL AND r.status IN ('pending', 'approved')
           AND r.target_provider_type IN (SELECT provider_type FROM stores WHERE NOT is_forgotten)
           AND (found.store_id IS NOT NULL OR r.cluster_name IS NULL)
           AND (SELECT j.status FROM sync_jobs j WHERE j.id = r.job_id) IS DISTINCT FROM 'claimed'
         ORDER BY r.created_at)"_s;
 
-    const auto word = status ? std::optional(api::toWord(*status)) : std::nullopt;
     std::vector<QUuid> found;
-    for (const Row &row : tx.query(listRequests, {{"status", word}}))
+    for (const Row &row : tx.query(listRequests))
         found.push_back(row.uuid("id"_L1));
     return found;
 }

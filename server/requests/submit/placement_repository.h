@@ -13,8 +13,7 @@ namespace placements {
 
 /// Lists the open requests without a store that can be placed or failed now, oldest first. Leaves
 /// out requests whose job an agent holds. The rows are not locked.
-[[nodiscard]] std::vector<QUuid> list(Transaction &tx,
-                                      const std::optional<domain::RequestStatus> &status);
+[[nodiscard]] std::vector<QUuid> list(Transaction &tx);
 /// Returns the store that the secret of the request has, if any.
 [[nodiscard]] std::optional<QUuid> findStoreOfSecret(Transaction &tx,
                                                      const domain::AccessRequest &request);

@@ -72,7 +72,7 @@ private:
     int place()
     {
         return services::placeWaitingRequests(m_fixture->unitOfWork,
-                                              m_fixture->as(m_fixture->admin), std::nullopt);
+                                              m_fixture->as(m_fixture->admin));
     }
 
     void addStrictPolicy()
@@ -457,6 +457,15 @@ private Q_SLOTS:
         QVERIFY(misspelt.warningTexts.at(misspelt.warnings.indexOf(code))
                     .endsWith(u"You may use the store “eu” or “us”."));
         QVERIFY(warningsOf(misspelt.id).contains(code));
+    }
+
+    void aPendingRequestHasItsStoreBeforeANewerChangeRuns()
+    {
+        const QUuid older = submit(JobFixture::aPatch()).value().id;
+        approved(JobFixture::aPatch());
+        QVERIFY(gets(started(u"eu"_s), u"eu"_s));
+        QVERIFY(warningsOf(older).contains(u"other_request_waits"_s));
+        QCOMPARE(place(), 0);
     }
 
     void aRequestFromBeforeTheStoresFailsIfSeveralFit()
