@@ -80,6 +80,10 @@ int asOwner(const CommandLine &line, const std::function<bool(const QString &url
         if (!config || !hasDatabase(*config))
             return exit_codes::usage;
         served = config->databaseUrl;
+        // A failed connection throws the cause. pg_dump would print a part of the password, and
+        // `administratorsUrl` would take that part for another machine.
+        if (storage::mayShowPassword(served))
+            (void)ownerOfTables(served);
         if (!usesService || isEnough(served))
             return work(served);
     }

@@ -44,21 +44,6 @@ bool isUrl(const QString &url)
     return url.startsWith("postgresql://"_L1) || url.startsWith("postgres://"_L1);
 }
 
-/// libpq ends the password at the first `@`, and finds none after a `/`. It reads the remaining
-/// text as host, port and database. The query after them may contain both characters.
-bool mayShowPassword(const QString &url)
-{
-    if (!isUrl(url))
-        return false;
-    const QStringView rest = QStringView(url).sliced(url.indexOf("://"_L1) + 3);
-    const qsizetype at = rest.indexOf(u'@');
-    const qsizetype slash = rest.indexOf(u'/');
-    const bool hasUser = at >= 0 && (slash < 0 || at < slash);
-    const qsizetype query = rest.indexOf(u'?', hasUser ? at : 0);
-    const QStringView place = query < 0 ? rest : rest.first(query);
-    return place.count(u'@') > (hasUser ? 1 : 0);
-}
-
 /// Returns a value in libpq's keyword form.
 QString quoted(QString value)
 {
@@ -83,6 +68,21 @@ QString validateConninfo(const QString &url)
                 QLatin1StringView(option->keyword));
     }
     return {};
+}
+
+/// libpq ends the password at the first `@`, and finds none after a `/`. It reads the remaining
+/// text as host, port and database. The query after them may contain both characters.
+bool mayShowPassword(const QString &url)
+{
+    if (!isUrl(url))
+        return false;
+    const QStringView rest = QStringView(url).sliced(url.indexOf("://"_L1) + 3);
+    const qsizetype at = rest.indexOf(u'@');
+    const qsizetype slash = rest.indexOf(u'/');
+    const bool hasUser = at >= 0 && (slash < 0 || at < slash);
+    const qsizetype query = rest.indexOf(u'?', hasUser ? at : 0);
+    const QStringView place = query < 0 ? rest : rest.first(query);
+    return place.count(u'@') > (hasUser ? 1 : 0);
 }
 
 QString connectErrorOf(const QString &url, const QString &said)

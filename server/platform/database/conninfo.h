@@ -15,6 +15,10 @@ namespace sb::storage {
 /// because it may contain a password.
 [[nodiscard]] QString validateConninfo(const QString &url);
 
+/// Returns whether libpq may read a part of the password as host, port or database. Such a URL can
+/// still be right, because the name of a database may contain `@`.
+[[nodiscard]] bool mayShowPassword(const QString &url);
+
 /// Returns the reason for a failed connection in one line. `said` is libpq's message. It is left
 /// out if it may quote a part of the password that libpq read as host, port or database.
 [[nodiscard]] QString connectErrorOf(const QString &url, const QString &said);

@@ -41,6 +41,7 @@ class TestDependencyChecks : public QObject
 private Q_SLOTS:
     void databaseFaultsNameTheSetting_data();
     void databaseFaultsNameTheSetting();
+    void noCommandPrintsAPartOfThePassword();
     void anotherProgramsDatabaseIsLeftAlone();
     void aRoleWithoutAccessIsNamed();
     void oldStringsAreRefused();
@@ -80,6 +81,31 @@ void TestDependencyChecks::databaseFaultsNameTheSetting()
         QVERIFY2(said.contains("DATABASE_URL") && said.contains(told), said.constData());
         QVERIFY2(!said.contains("pass@") && !said.contains("my") && !said.contains("\n\n"),
                  said.constData());
+    }
+}
+
+void TestDependencyChecks::noCommandPrintsAPartOfThePassword()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"file"_s);
+    const QList<QStringList> commands{
+        {u"backup"_s, u"--file"_s, file},
+        {u"restore"_s, u"--file"_s, file},
+        {u"archive"_s, u"--before"_s, u"2020-01-01"_s, u"--file"_s, file},
+        {u"recover"_s},
+        {u"user"_s, u"add"_s, u"--email"_s, u"a@example.org"_s}};
+    for (const QString &password : {u"qzx/xzq"_s, u"qzx@xzq"_s, u"qzx%xzq"_s}) {
+        // With hostaddr, libpq does not look up what it takes for the host.
+        const QString url =
+            u"postgresql://u:"_s + password + u"@127.0.0.1:1/db?hostaddr=127.0.0.1"_s;
+        for (const QStringList &command : commands) {
+            const Ended ended = runServer(command, complete(url));
+            const QByteArray said = command.first().toUtf8() + ": " + ended.out + ended.error;
+            QVERIFY(ended.exitCode == 1 || ended.exitCode == 2);
+            QVERIFY2(said.contains("DATABASE_URL") && said.contains("percent-encoded"),
+                     said.constData());
+            QVERIFY2(!said.contains("qzx") && !said.contains("xzq"), said.constData());
+        }
     }
 }
 
