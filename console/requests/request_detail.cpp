@@ -226,7 +226,10 @@ void RequestDetail::makeSections()
                tr("Opens the request that this one has replaced"),
                [this] { return m_request.correctsId; });
     addRelated(u"undoneRequest"_s, tr("Show the change that this undoes"), tr("Opens that request"),
-               [this] { return m_request.undoesId; });
+               [this] {
+                   return m_request.undone.value(u"is_hidden").toBool() ? std::nullopt
+                                                                        : m_request.undoesId;
+               });
     addRelated(u"itsUndo"_s, tr("Show the undo"),
                tr("Opens the request that has undone this change"),
                [this] { return m_request.undo.value_or(api::Undo()).requestId; });
@@ -293,6 +296,7 @@ void RequestDetail::show(const api::AccessRequest &request, const RequestSet &se
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
         m_request.mayUndo = fetched.mayUndo;
+        m_request.undone = std::move(fetched.undone);
         m_request.maySeeSecret = fetched.maySeeSecret;
         m_request.keyChanges = std::move(fetched.keyChanges);
         m_request.reminders = std::move(fetched.reminders);

@@ -35,7 +35,8 @@ function remarks(request) {
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
-    link(request.undoes_id, `Show the ${request.restores_secret ? 'delete' : 'change'} that this undoes`), link(request.undo?.request_id, 'Show the undo'),
+    !request.undone?.is_hidden && link(request.undoes_id, `Show the ${request.restores_secret ? 'delete' : 'change'} that this undoes`),
+    link(request.undo?.request_id, 'Show the undo'),
     ...texts('accent', [historyText(request), request.note, missedTimeText(request)]), commentNote && h('p', {class: 'remark accent for-phones'}, commentNote),
     ...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request')];
 }

@@ -180,7 +180,7 @@ interface AccessRequest extends Warned {
   undoes_id?: string;
   /** The signed text, for a locked secret. */
   order?: string;
-  undone?: {version_before: string};
+  undone?: {version_before: string, is_hidden?: boolean};
   undo?: Undo;
   version_before?: string;
   may_undo?: boolean;

@@ -87,13 +87,16 @@ std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
 
 std::optional<domain::SecretDeletion> secret_pages::findDeletion(Transaction &tx, const QUuid &id)
 {
+    // A delete does not explain the loss of a secret that an agent has seen since. A listing from
+    // before the delete can arrive late and move `last_seen_at`, but it leaves `missing_at`.
     static const QString findLatest = uR"(
         SELECT n.id, u.display_name, u.email, n.finished_at, n.status = 'executed' AS is_certain
         FROM access_requests n JOIN users u ON u.id = n.requester_id
-        WHERE n.secret_id = ANY (sb_same_secrets(?)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+        WHERE n.secret_id = ANY (sb_same_secrets(:id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+          AND n.finished_at >= (SELECT least(s.last_seen_at, s.missing_at) FROM secrets s WHERE s.id = :id)
         ORDER BY n.finished_at DESC LIMIT 1)"_s;
 
-    const auto row = tx.queryRow(findLatest, {id});
+    const auto row = tx.queryRow(findLatest, {{"id", id}});
     if (!row)
         return std::nullopt;
     return domain::SecretDeletion{.requestId = row->uuid("id"_L1),

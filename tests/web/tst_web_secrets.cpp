@@ -361,6 +361,13 @@ private Q_SLOTS:
         broker().approve(
             broker().value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
         QTRY_VERIFY(m_fixture->secret(ref).contains(u"PASSWORD"_s));
+
+        // As if a colleague had requested the delete.
+        broker().sql("UPDATE access_requests SET requester_id = (SELECT id FROM users WHERE email "
+                     "LIKE 'admin@%') WHERE deletes_secret");
+        const QString undo = broker().value("SELECT id FROM access_requests WHERE restores_secret");
+        visit(u"developer"_s, u"/requests/"_s + undo).see(u"still needed"_s);
+        person.miss(u"Show the delete that this undoes"_s);
     }
 };
 

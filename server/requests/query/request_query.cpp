@@ -14,8 +14,9 @@
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_visibility.h"
-#include "server/requests/submit/undo_rules.h"
+#include "server/requests/submit/undo_permission.h"
 #include "server/requests/values/asked_value_rules.h"
+#include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/api/literal_names.h"
 #include "shared/api/store_rules.h"
@@ -119,6 +120,31 @@ storage::RequestFilter withSecretNamesRead(Transaction &tx, storage::RequestFilt
     return filter;
 }
 
+/// People can undo a delete that they may not see. Clients then offer no link to it.
+void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
+{
+    if (!request.undoesId)
+        return;
+    const auto undone = storage::requests::find(tx, *request.undoesId);
+    if (!undone || !mayRead(tx, caller, *undone))
+        request.undone.insert(u"is_hidden"_s, true);
+}
+
+/// Such an access still counts as running, so that people can end it before an undo revives it.
+void markPausedAccess(Transaction &tx, AccessRequest &request)
+{
+    if (!request.accessIsRunning.value_or(false) ||
+        !storage::timed_access::hasLostSecret(tx, request.accessRequestId.value_or(request.id)))
+        return;
+    request.mayRevealAgain = false;
+    if (request.status != RequestStatus::Executed)
+        return;
+    const QString pause = u"The access is paused by a delete of the secret. It allows no further "
+                          "read until that delete is undone."_s;
+    request.progressText =
+        request.valuesExpireAt ? QString(request.progressText + u' ' + pause) : pause;
+}
+
 } // namespace
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
@@ -181,7 +207,11 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     auto opened = storage::requests::open(tx, id, extras);
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
-    return complete(std::move(*opened), call.actor);
+    AccessRequest request = complete(std::move(*opened), call.actor);
+    request.mayUndo = offersUndo(tx, call.actor, request);
+    markHiddenUndone(tx, call.actor, request);
+    markPausedAccess(tx, request);
+    return request;
 }
 
 domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,
@@ -239,8 +269,6 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
         (domain::checkIsVoter(caller, request) || domain::actsAsSupplier(request, caller));
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
-    request.mayUndo = !request.undo && domain::maySee(caller, request) &&
-                      domain::checkMayUndo(request, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
     if (request.accessIsRunning.value_or(false)) {
         request.mayRevealAgain = domain::checkMayRevealAgain(request, caller).has_value();

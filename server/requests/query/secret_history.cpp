@@ -5,7 +5,7 @@
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
-#include "server/requests/submit/undo_rules.h"
+#include "server/requests/submit/undo_permission.h"
 #include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
@@ -131,8 +131,8 @@ QString approvalText(const AccessRequest &request)
                            : u"Approved by %1."_s.arg(core::enumeration(names));
 }
 
-SecretHistoryEntry entryOf(AccessRequest request, const storage::ReadValues &values,
-                           const domain::Caller &caller)
+SecretHistoryEntry entryOf(storage::Transaction &tx, AccessRequest request,
+                           const storage::ReadValues &values, const domain::Caller &caller)
 {
     const HistoryKind kind = kindOf(request);
     domain::hideUndo(caller, request);
@@ -151,7 +151,7 @@ SecretHistoryEntry entryOf(AccessRequest request, const storage::ReadValues &val
             .justification = request.justification,
             .approvalText = approvalText(request),
             .undo = request.undo,
-            .mayUndo = !request.undo && domain::checkMayUndo(request, caller).has_value()};
+            .mayUndo = offersUndo(tx, caller, request)};
 }
 
 SecretHistoryEntry entryOf(const storage::HistoryItem &change)
@@ -191,7 +191,7 @@ Result<domain::Page<SecretHistoryEntry>> listSecretHistory(const UnitOfWork &uni
             for (const storage::HistoryItem &item : items.items)
                 history.items.push_back(
                     item.outsideKind.isEmpty()
-                        ? entryOf(requests.value(item.id), item.values, call.actor)
+                        ? entryOf(tx, requests.value(item.id), item.values, call.actor)
                         : entryOf(item));
             return history;
         });

@@ -1,9 +1,9 @@
 #include "server/requests/submit/request_undo.h"
 
-#include "server/inventory/secret_pages.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/submit/undo_permission.h"
 #include "server/requests/submit/undo_rules.h"
 
 namespace sb::services {
@@ -14,25 +14,13 @@ using core::Result;
 using domain::AccessRequest;
 using storage::Transaction;
 
-namespace {
-
-/// Judges by the environment that claims the secret today.
-bool mayRequestDelete(Transaction &tx, const domain::Caller &caller, const QUuid &secretId)
-{
-    const auto secret = findListableSecret(tx, caller, secretId);
-    return secret && domain::checkMayRequest(caller, secret->place);
-}
-
-} // namespace
-
 Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::CallContext &call,
                                                 const QUuid &id) const
 {
     auto request = storage::requests::find(tx, id);
     if (!request)
         return notVisible(u"request");
-    const bool mayRestore = domain::mayHaveDeleted(*request) &&
-                            mayRequestDelete(tx, call.actor, request->secretId.value());
+    const bool mayRestore = mayRepeatDelete(tx, call.actor, *request);
     if (!mayRestore && !domain::maySee(call.actor, *request))
         return notVisible(u"request");
     // The refusal below would advise an undo of the later delete.

@@ -340,7 +340,10 @@ private Q_SLOTS:
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
         QVERIFY(failureAtClaim(broker, read).contains(u"The secret was deleted"));
-        QCOMPARE(broker.request(access)[u"access_is_running"], true);
+        const QJsonObject paused = broker.request(access, developer);
+        QVERIFY(paused[u"progress_text"].toString().startsWith(u"The access is paused"));
+        QCOMPARE(paused[u"may_reveal_again"], false);
+        QCOMPARE(paused[u"may_end_access"], true);
 
         const auto statusOfNewRead = [&] {
             return broker.statusOf(idIn(broker.trySubmit(broker.readOf(oldRef, {u"A"_s}))));
@@ -352,7 +355,72 @@ private Q_SLOTS:
         QVERIFY(refusalIn(again).contains(u"was deleted"));
         broker.agent.discover({});
         broker.executedRestore(id);
+        QCOMPARE(broker.request(access, developer)[u"may_reveal_again"], true);
         QCOMPARE(statusOfNewRead(), u"approved"_s);
+    }
+
+    void anUndoIsOfferedByTodaysPlace_data()
+    {
+        QTest::addColumn<bool>("isHersToday");
+        QTest::newRow("her project has got the secret") << true;
+        QTest::newRow("her project has lost the secret") << false;
+    }
+
+    void anUndoIsOfferedByTodaysPlace()
+    {
+        QFETCH(bool, isHersToday);
+        DeletingBroker broker;
+        const QString pia = u"pia"_s;
+        const QString shop = broker.watchShop({{u"outside_changes"_s, true}});
+        const QString crm =
+            broker.create(u"/projects"_s, {{u"name"_s, u"crm"_s}}).value(u"id").toString();
+        broker.create(u"/roles"_s,
+                      {{u"name"_s, u"reader"_s},
+                       {u"permissions"_s, QJsonArray{u"secret.list"_s, u"request.read_all"_s}}});
+        broker.grant(broker.addUser(pia, {u"reader"_s}), developer,
+                     R"({"project_id":")" + (isHersToday ? crm : shop).toUtf8() + "\"}");
+        const QString id = broker.executedDelete();
+        broker.sql("UPDATE environments SET project_id = '" + crm.toUtf8() + "'");
+
+        QCOMPARE(broker.request(id, pia)[u"may_undo"], isHersToday);
+        const QString history = u"/secrets/%1/history"_s.arg(broker.secretId(oldRef));
+        QCOMPARE(broker.read(history, pia)[0][u"may_undo"], isHersToday);
+        const Reply undo = broker.send("POST", u"/requests/%1/undo"_s.arg(id),
+                                       {{u"justification"_s, u"mine"_s}}, pia);
+        QCOMPARE(undo.status, isHersToday ? 201 : 403);
+    }
+
+    void aColleaguesUndoSaysThatSheCannotOpenTheDelete()
+    {
+        DeletingBroker broker;
+        const QString pia = u"pia"_s;
+        broker.addUser(pia, {developer});
+        const QString id = broker.executedDelete();
+        const QString undo = idIn(broker.send("POST", u"/requests/%1/undo"_s.arg(id),
+                                              {{u"justification"_s, u"mine"_s}}, pia));
+        QCOMPARE(broker.get(u"/api/v1/requests/"_s + id, pia).status, 404);
+        const QJsonObject undone = broker.request(undo, pia).value(u"undone").toObject();
+        QCOMPARE(undone[u"is_hidden"], true);
+        QCOMPARE(undone.keys().join(u' '),
+                 u"executed_at is_hidden requested_at version_after version_before"_s);
+        QVERIFY(!broker.request(undo).value(u"undone").toObject().contains(u"is_hidden"));
+    }
+
+    void aDeleteIsNotBlamedForTheLossOfALaterSecret()
+    {
+        DeletingBroker broker;
+        const auto text = [&] { return broker.page().value(u"keys_text").toString(); };
+        const QJsonObject late = broker.agent.beginDiscovery();
+        const QString id = broker.executedDelete();
+        broker.agent.list(late, {{oldRef, 7}});
+        broker.agent.complete(late);
+        broker.agent.discover({});
+        QVERIFY2(text().endsWith(id), qPrintable(text()));
+
+        broker.agent.discover({{oldRef, 8}});
+        broker.agent.discover({});
+        QVERIFY2(text().contains(u"does not exist") && !text().contains(u"request"),
+                 qPrintable(text()));
     }
 
     void aKnownValueIsUnclearUntilTheRestore()
