@@ -27,8 +27,9 @@ constexpr int rowsPerLook = 5000;
 constexpr int rowsPerSlice = 50'000;
 
 /// Waits until the horizon has passed the matching rows that are committed now. Rows of later
-/// transactions do not count, because a busy server always has some beyond the horizon.
-Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const storage::AuditFilter &filter)
+/// transactions do not count, because a busy server always has some beyond the horizon. Neither do
+/// rows after the export's limit.
+Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const ExportRequest &request)
 {
     using Clock = std::chrono::steady_clock;
     const auto deadline = Clock::now() + std::chrono::seconds(3);
@@ -36,8 +37,11 @@ Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const storage::AuditFil
     const auto isHeldBack = [&](Transaction &tx) -> Result<bool> {
         if (!end)
             end = storage::audit_stream::afterCommitted(tx);
-        const auto held = storage::audit_stream::firstHeldBack(tx, filter);
-        return held && held->position < *end;
+        const auto held = storage::audit_stream::firstHeldBack(tx, request.filter);
+        if (!held || held->position >= *end)
+            return false;
+        return !request.limit ||
+               !storage::audit_stream::hasVisibleMatches(tx, request.filter, *request.limit);
     };
     while (unitOfWork.read(isHeldBack).value()) {
         if (Clock::now() >= deadline)
@@ -72,7 +76,7 @@ Result<void> AuditExport::check() const
         return {};
     });
     // A reader with a cursor comes again, and then gets the rest.
-    return !fits || m_request.after ? fits : awaitHeldRows(m_unitOfWork, m_request.filter);
+    return !fits || m_request.after ? fits : awaitHeldRows(m_unitOfWork, m_request);
 }
 
 Result<std::vector<domain::ChangeEvent>> AuditExport::next()

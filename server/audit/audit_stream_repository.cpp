@@ -11,6 +11,16 @@ namespace {
 
 const QString selectEvents = u"SELECT e.xid::text AS xid, e.seq, "_s + auditEventColumns();
 
+QString matchesAuditFilter()
+{
+    return uR"((:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
+        AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)
+        AND )"_s +
+           isOfSecret + u" AND "_s + isNoJobStep + uR"(
+        AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
+        AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until)))"_s;
+}
+
 domain::EventPosition positionFrom(const Row &row)
 {
     return {.xid = row.text("xid"_L1).toULongLong(), .seq = row.integer("seq"_L1)};
@@ -49,6 +59,27 @@ std::optional<domain::ChangeEvent> audit_stream::firstHeldBack(Transaction &tx,
 {
     const auto held = listMatching(tx, filter, horizon(tx), std::numeric_limits<int>::max(), 1);
     return held.empty() ? std::nullopt : std::optional(held.front());
+}
+
+bool audit_stream::hasVisibleMatches(Transaction &tx, const AuditFilter &filter, qint64 count)
+{
+    static const QString findLastWanted = uR"(
+        SELECT 1 FROM audit_events WHERE xid < ?::xid8 AND )"_s +
+                                          matchesAuditFilter() + u" OFFSET ?::bigint LIMIT 1"_s;
+
+    const QString end = xidText(horizon(tx));
+    tx.planForTheseValues();
+    const auto row = tx.queryRow(findLastWanted, {end,
+                                                  {"actor", filter.actor},
+                                                  {"action", filter.action},
+                                                  {"resource", filter.resource},
+                                                  {"secret", filter.secretId},
+                                                  {"without_steps", filter.withoutJobSteps},
+                                                  {"correlation_id", filter.correlationId},
+                                                  {"since", filter.since},
+                                                  {"until", filter.until},
+                                                  count - 1});
+    return row.has_value();
 }
 
 domain::EventPosition audit_stream::origin(Transaction &tx)
@@ -170,12 +201,8 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
         FROM (SELECT *, api_request_id AS request_id
               FROM (SELECT * FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) AS ahead
-              WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
-                AND (:resource::text IS NULL OR resource = :resource) AND (:correlation_id::uuid IS NULL OR correlation_id = :correlation_id)
-                AND )"_s + isOfSecret +
-                                      u" AND "_s + isNoJobStep + uR"(
-                AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
-                AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
+              WHERE )"_s + matchesAuditFilter() +
+                                      uR"(
               ORDER BY xid, seq
               LIMIT ?) e)"_s + joinActors +
                                       uR"(

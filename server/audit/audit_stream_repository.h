@@ -42,6 +42,8 @@ inline const QString whyHeldBack = QStringLiteral(
 /// Returns the first matching row that is committed, but lies beyond the horizon.
 [[nodiscard]] std::optional<domain::ChangeEvent> firstHeldBack(Transaction &tx,
                                                                const AuditFilter &filter);
+/// Returns whether at least `count` matching rows lie before the horizon. `count` is positive.
+[[nodiscard]] bool hasVisibleMatches(Transaction &tx, const AuditFilter &filter, qint64 count);
 /// Returns the position at which the trail has continued after the database's last move.
 [[nodiscard]] domain::EventPosition origin(Transaction &tx);
 [[nodiscard]] bool hasRowAt(Transaction &tx, domain::EventPosition position);

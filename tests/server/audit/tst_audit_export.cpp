@@ -306,6 +306,21 @@ private Q_SLOTS:
         QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
     }
 
+    void aLimitBeforeHeldEventsIsReached()
+    {
+        BrokerFixture fixture;
+        addRows(fixture, 3);
+        QCOMPARE(exported(fixture).status, 200);
+        const test::TestDatabase other;
+        storage::Transaction import(other.database.connection());
+        (void)import.query(u"SELECT pg_current_xact_id()"_s);
+        addRows(fixture, 2);
+        const Reply reached = exported(fixture, u"?action=test.row&limit=3"_s);
+        QCOMPARE(reached.status, 200);
+        QCOMPARE(numbersOf(linesOf(reached)), upTo(1, 3));
+        QCOMPARE(exported(fixture, u"?action=test.row&limit=4"_s).status, 503);
+    }
+
     void anExportWaitsForAShortTransaction()
     {
         BrokerFixture fixture;
