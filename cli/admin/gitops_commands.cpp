@@ -80,7 +80,8 @@ Form mappingForm()
          {u"--project"_s, u"PROJECT"_s, u"Only for requests of this project"_s, u"project_id"_s},
          {u"--environment"_s, u"ENVIRONMENT"_s, u"Only for requests of this environment"_s,
           u"environment"_s, text},
-         {u"--namespace"_s, u"NAME"_s, u"Namespace of the application in Kubernetes"_s,
+         {u"--namespace"_s, u"NAME"_s,
+          u"The column NAMESPACE of “sbctl argocd apps”, not the namespace of the pods (default: ArgoCD's own)"_s,
           u"application_namespace"_s, text},
          {u"--argocd-project"_s, u"NAME"_s, u"ArgoCD project of the application"_s,
           u"project_name"_s, text}});

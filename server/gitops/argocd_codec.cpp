@@ -102,10 +102,15 @@ ArgocdApplication applicationFrom(const JsonNode &node)
     application.state = {.healthStatus = application.healthStatus,
                          .healthMessage = textAt(node, {u"status", u"health", u"message"}),
                          .syncStatus = application.syncStatus,
-                         .syncRevision = revisionAt(node),
-                         .operationPhase = textAt(node, {u"status", u"operationState", u"phase"}),
-                         .operationFinishedAt =
-                             timeAt(node, {u"status", u"operationState", u"finishedAt"})};
+                         .syncRevision = revisionAt(node)};
+    // A dry run deploys nothing, so it is neither evidence nor a failure.
+    const auto dryRun =
+        nodeAt(node, {u"status", u"operationState", u"operation", u"sync", u"dryRun"});
+    if (dryRun && dryRun->isBool() && dryRun->toBool())
+        return application;
+    application.state.operationPhase = textAt(node, {u"status", u"operationState", u"phase"});
+    application.state.operationFinishedAt =
+        timeAt(node, {u"status", u"operationState", u"finishedAt"});
     return application;
 }
 

@@ -25,7 +25,13 @@ void checkApplication(const api::GitopsAppMapping &mapping, std::vector<core::Er
                  u"must be a Kubernetes name: at most %1 of the characters a-z, 0-9, “-” and “.”"_s
                      .arg(longest)});
     };
-    check(u"/application_name"_s, mapping.applicationName, 253);
+    // ArgoCD's own tools print NAMESPACE/NAME.
+    if (mapping.applicationName.contains(u'/'))
+        faults.push_back(
+            {u"/application_name"_s,
+             u"must not contain a slash. Give the namespace separately, in sbctl with --namespace"_s});
+    else
+        check(u"/application_name"_s, mapping.applicationName, 253);
     if (!mapping.applicationNamespace.isEmpty())
         check(u"/application_namespace"_s, mapping.applicationNamespace, 63);
     if (!mapping.projectName.isEmpty())

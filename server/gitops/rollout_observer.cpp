@@ -35,6 +35,14 @@ QJsonObject resourceJson(const domain::RolloutResource &resource)
     return json;
 }
 
+core::Error withNamespaceAdvice(core::Error error)
+{
+    if (error.code == core::ErrorCode::NotFound || error.code == core::ErrorCode::Forbidden)
+        error.message +=
+            u" Check the mapping's namespace (--namespace). It is the column NAMESPACE of “sbctl argocd apps”."_s;
+    return error;
+}
+
 } // namespace
 
 Result<domain::RolloutState> observeRollout(const ArgocdClient &client,
@@ -43,7 +51,7 @@ Result<domain::RolloutState> observeRollout(const ArgocdClient &client,
 {
     auto application = client.application(ref, stop);
     if (!application)
-        return failure(application);
+        return failure(withNamespaceAdvice(application.error()));
     if (!ref.projectName.isEmpty() && application->project != ref.projectName)
         return failure(core::ErrorCode::Forbidden,
                        u"The application belongs to another ArgoCD project."_s);

@@ -21,6 +21,14 @@ bool isWorkload(const RolloutResource &resource)
     return kinds.contains(resource.kind);
 }
 
+bool hasNewWorkload(const RolloutState &state, core::Timestamp executedAt, QLatin1StringView health)
+{
+    return std::ranges::any_of(state.resources, [&](const RolloutResource &resource) {
+        return isWorkload(resource) && resource.health == health && resource.createdAt &&
+               *resource.createdAt > executedAt;
+    });
+}
+
 bool isFailure(const QString &operationPhase)
 {
     return operationPhase == "Failed"_L1 || operationPhase == "Error"_L1;
@@ -49,11 +57,7 @@ evidenceIn(const RolloutState &state, const RolloutProgress &progress, core::Tim
     if (state.operationPhase == "Succeeded"_L1 && state.operationFinishedAt &&
         *state.operationFinishedAt > executedAt)
         return api::RolloutEvidence::OperationFinished;
-    const bool isRestarted =
-        std::any_of(state.resources.begin(), state.resources.end(), [&](const auto &resource) {
-            return isWorkload(resource) && resource.createdAt && *resource.createdAt > executedAt;
-        });
-    if (isRestarted)
+    if (hasNewWorkload(state, executedAt, "Healthy"_L1))
         return api::RolloutEvidence::WorkloadCreated;
     if (progress.stablePolls >= stablePollsWanted)
         return api::RolloutEvidence::StablePolls;
@@ -74,7 +78,10 @@ RolloutJudgement judgeRollout(const RolloutState &state, const RolloutProgress &
         !state.syncRevision.isEmpty() && state.syncRevision != progress.baselineRevision;
     progress.movedOn = progress.movedOn || isElsewhere;
     const bool hasDriftedBack = progress.movedOn && !isElsewhere;
-    const bool mayBeApplied = isSettled(state) && !hasDriftedBack;
+    // The health of an application covers only its direct children, and not their pods.
+    const bool awaitsWorkload = hasNewWorkload(state, executedAt, "Progressing"_L1) ||
+                                hasNewWorkload(state, executedAt, "Degraded"_L1);
+    const bool mayBeApplied = isSettled(state) && !awaitsWorkload && !hasDriftedBack;
     const bool isSoaked = soak && now >= executedAt.plusSeconds(soak->count());
     progress.stablePolls = mayBeApplied && isSoaked ? progress.stablePolls + 1 : 0;
 

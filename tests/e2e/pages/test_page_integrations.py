@@ -37,7 +37,8 @@ class ArgoCd(http.server.BaseHTTPRequestHandler):
         application = {"metadata": {"name": "checkout", "namespace": "argocd"},
                        "spec": {"project": "payments", "destination": {"name": "prod-eu", "namespace": "shop"}},
                        "status": {"health": {"status": "Healthy"}, "sync": {"status": "Synced", "revision": "4be1f07"}}}
-        pod = {"kind": "Pod", "name": "checkout-1", "createdAt": datetime.datetime.now(datetime.timezone.utc).isoformat()}
+        pod = {"kind": "Pod", "name": "checkout-1", "health": {"status": "Healthy"},
+               "createdAt": datetime.datetime.now(datetime.timezone.utc).isoformat()}
         answers = {"applications": {"items": [application]}, "checkout": application, "resource-tree": {"nodes": [pod]}}
         body = json.dumps(answers[self.path.split("?")[0].split("/")[-1]]).encode()
         self.send_response(200 if self.headers["Authorization"] == "Bearer the-token" else 401)

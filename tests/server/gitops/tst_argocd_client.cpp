@@ -46,6 +46,7 @@ private Q_SLOTS:
     void certificates();
     void addressesAreJudged();
     void observes();
+    void aDryRunIsNoOperation();
     void oddAnswers();
     void theProjectIsSaid();
     void severalSourcesHaveOneRevision();
@@ -91,6 +92,9 @@ void TestArgocdClient::namespacesAndOddNamesAreSent()
     QCOMPARE(client.application({.name = u"shop"_s}).error().code, ErrorCode::NotFound);
     // Mappings reject such names. The client still encodes them.
     QVERIFY(!client.application({.name = u"../../version?x=/"_s}));
+    QVERIFY(gitops::observeRollout(client, {.name = u"shop"_s}, {})
+                .error()
+                .message.contains(u"--namespace"_s));
     const auto seen = server.requests();
     QCOMPARE(seen.at(0).target, "/api/v1/applications/shop?appNamespace=team-a"_ba);
     QCOMPARE(seen.at(1).target, "/api/v1/applications/shop/resource-tree?appNamespace=team-a"_ba);
@@ -282,6 +286,18 @@ void TestArgocdClient::observes()
                  .error()
                  .code,
              ErrorCode::Forbidden);
+}
+
+void TestArgocdClient::aDryRunIsNoOperation()
+{
+    const auto phaseWith = [](const QByteArray &dryRun) {
+        const QByteArray json =
+            R"({"metadata":{"name":"a"},"status":{"operationState":{"phase":"Succeeded","operation":{"sync":{"dryRun":)" +
+            dryRun + "}}}}}";
+        return gitops::applicationFromJson(json).value().state.operationPhase;
+    };
+    QCOMPARE(phaseWith("true"), QString());
+    QCOMPARE(phaseWith("false"), u"Succeeded"_s);
 }
 
 void TestArgocdClient::oddAnswers()

@@ -129,7 +129,8 @@ void TestGitopsRollout::appliedByAWorkload()
     const QString id = watched();
     QVERIFY(!m_fixture->polled(id).isEmpty());
     ArgocdApp app;
-    app.resources = {{.kind = u"Pod"_s, .name = u"p"_s, .createdAt = inSeconds(5)}};
+    app.resources = {
+        {.kind = u"Pod"_s, .name = u"p"_s, .health = u"Healthy"_s, .createdAt = inSeconds(5)}};
     m_fixture->argocd.set(u"shop"_s, app);
     const QJsonObject seen = m_fixture->inState(id, u"applied"_s);
     QCOMPARE(seen.value("evidence"_L1).toString(), u"workload_created"_s);

@@ -37,11 +37,12 @@ RolloutState operation(const QString &phase, std::optional<int> finishedSecond,
     return state;
 }
 
-RolloutState with(const QString &kind, int createdSecond)
+RolloutState with(const QString &kind, int createdSecond, const QString &health = u"Healthy"_s,
+                  RolloutState state = settled())
 {
-    RolloutState state = settled();
     state.resources.push_back({.kind = u"ConfigMap"_s, .name = u"c"_s});
-    state.resources.push_back({.kind = kind, .name = u"x"_s, .createdAt = at(createdSecond)});
+    state.resources.push_back(
+        {.kind = kind, .name = u"x"_s, .health = health, .createdAt = at(createdSecond)});
     return state;
 }
 
@@ -71,6 +72,7 @@ private Q_SLOTS:
     void judges_data();
     void judges();
     void withoutASoakStayingSettledProvesNothing();
+    void aNewWorkloadMustBeHealthy();
     void words();
 };
 
@@ -190,6 +192,24 @@ void TestRolloutVerdict::withoutASoakStayingSettledProvesNothing()
     QCOMPARE(judgement.verdict, RolloutVerdict::Waiting);
     judgement = judgeRollout(with(u"Pod"_s, 1790), judgement.progress, executedAt, at(1800), {});
     QCOMPARE(judgement.verdict, RolloutVerdict::Applied);
+}
+
+void TestRolloutVerdict::aNewWorkloadMustBeHealthy()
+{
+    const auto verdictOf = [](const RolloutState &state, int stablePolls) {
+        return judgeRollout(state, {.stablePolls = stablePolls}, executedAt, at(90),
+                            std::chrono::minutes(1))
+            .verdict;
+    };
+    for (const QString &health : {QString(), u"Suspended"_s})
+        QCOMPARE(verdictOf(with(u"Job"_s, 2, health), 0), RolloutVerdict::Waiting);
+    for (const QString &health : {u"Progressing"_s, u"Degraded"_s}) {
+        for (const RolloutState &evidence :
+             {settled(), with(u"Pod"_s, 1), operation(u"Succeeded"_s, 3)}) {
+            QCOMPARE(verdictOf(with(u"Pod"_s, 2, health, evidence), 2), RolloutVerdict::Waiting);
+            QCOMPARE(verdictOf(with(u"Pod"_s, -2, health, evidence), 2), RolloutVerdict::Applied);
+        }
+    }
 }
 
 void TestRolloutVerdict::words()
