@@ -200,12 +200,8 @@ groups:
           description: "The metrics of requests, jobs, agents and secrets show old values. Check the database."
 
       - alert: SecretBrokerAgentCreated
-        # The second part finds the first agent since the start of a server, for which increase() has no
-        # earlier sample.
         expr: |
           (sum by (instance) (increase(sb_audit_events_total{action="agent.mint", status="success"}[10m])) > 0)
-          or (sum by (instance) (sb_audit_events_total{action="agent.mint", status="success"})
-              unless sum by (instance) (sb_audit_events_total{action="agent.mint", status="success"} offset 10m))
           or (sum by (instance) (increase(sb_access_changes_total{action="agent.rotate"}[10m])) > 0)
         labels:
           severity: info
@@ -222,11 +218,7 @@ groups:
           description: "Such a change can lead into an account, or make somebody an approver. sbctl audit --action {{ $labels.action }} shows who changed what. Take back a change that nobody expected."
 
       - alert: SecretBrokerRulesWeakened
-        # The second part finds the first such change since the start of a server.
-        expr: |
-          (sum by (instance) (increase(sb_audit_events_total{action="protection.weaken", status="success"}[10m])) > 0)
-          or (sum by (instance) (sb_audit_events_total{action="protection.weaken", status="success"})
-              unless sum by (instance) (sb_audit_events_total{action="protection.weaken", status="success"} offset 10m))
+        expr: sum by (instance) (increase(sb_audit_events_total{action="protection.weaken", status="success"}[10m])) > 0
         labels:
           severity: warning
         annotations:

@@ -401,7 +401,7 @@ tests:
       - series: 'sb_audit_events_total{instance="a", action="agent.mint", status="success"}'
         values: '1x20 2x20'
       - series: 'sb_audit_events_total{instance="b", action="agent.mint", status="success"}'
-        values: '_x30 1x20'
+        values: '_x28 0 0 1x20'
       - series: 'sb_audit_events_total{instance="b", action="request.submit", status="success"}'
         values: '0+5x50'
     alert_rule_test:
@@ -456,7 +456,7 @@ tests:
       - series: 'sb_audit_events_total{instance="a", action="protection.weaken", status="success"}'
         values: '1x20 2x20'
       - series: 'sb_audit_events_total{instance="b", action="protection.weaken", status="success"}'
-        values: '_x30 1x20'
+        values: '_x28 0 0 1x20'
       - series: 'sb_audit_events_total{instance="b", action="policy.update", status="success"}'
         values: '0+5x50'
     alert_rule_test:
@@ -475,6 +475,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations: *weakened
+
+  - interval: 1m
+    name: a failed scrape is no new event
+    input_series:
+      - series: 'sb_audit_events_total{instance="a", action="protection.weaken", status="success"}'
+        values: '1x30 stale 1x40'
+      - series: 'sb_audit_events_total{instance="a", action="agent.mint", status="success"}'
+        values: '1x30 stale 1x40'
+    alert_rule_test:
+      - eval_time: 41m
+        alertname: SecretBrokerRulesWeakened
+        exp_alerts: []
+      - eval_time: 41m
+        alertname: SecretBrokerAgentCreated
+        exp_alerts: []
 
   - interval: 1m
     name: refused calls

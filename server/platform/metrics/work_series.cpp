@@ -64,6 +64,9 @@ Metrics::WorkSeries::WorkSeries(prometheus::Registry &registry)
       kmsDurations(histograms(registry, "sb_kms_call_duration_seconds",
                               "Duration of a call to the key service."))
 {
+    // Alerts watch these with increase(), which needs a sample from before the first event.
+    for (const char *action : {"agent.mint", "protection.weaken"})
+        auditEvents.Add({{"action", action}, {"status", "success"}});
     for (const char *outcome :
          {"posted", "fetched", "fetched_again", "revealed", "expired", "refused"})
         wraps.Add({{"outcome", outcome}});

@@ -134,6 +134,10 @@ void TestMetricsRoutes::changesOfAccessByHandAreCounted()
     const auto idOf = [&](const QString &name) {
         return fixture.idOf(name).toString(QUuid::WithoutBraces);
     };
+    for (const QByteArray &action : {"agent.mint"_ba, "protection.weaken"_ba})
+        QCOMPARE(valueOf(scraped(fixture),
+                         "sb_audit_events_total{action=\"" + action + "\",status=\"success\"}"),
+                 0.0);
     // The server itself gives this role, and the agent renews its own secret.
     fixture.addUser(u"pat"_s, {u"approver"_s});
     const auto agent = fixture.mintAgent();
