@@ -89,6 +89,11 @@ core::Failure deniedBy(const QString &message, const AwsCall &call)
                 ErrorCode::Forbidden,
                 u"A %1 in AWS denies the agent this secret. Allow %2 there."_s.arg(barrier, right));
     }
+    if (message.contains("explicit deny"_L1))
+        return failure(
+            ErrorCode::Forbidden,
+            u"A policy in AWS explicitly denies the agent %1 for this secret, so allowing it does not help. Exempt the agent from that Deny, in the secret's resource policy or the agent's IAM policy."_s
+                .arg(right));
     return failure(ErrorCode::Forbidden,
                    u"AWS denies the agent this secret in the region %1. Allow %2 for it in the IAM "
                    "policy of the agent."_s.arg(call.region, right));

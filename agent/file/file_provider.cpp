@@ -420,7 +420,8 @@ Result<StoredSecret> FileProvider::read(const Target &target, const std::stop_to
     if (!kept)
         return failure(kept);
     if (!kept->isEmpty())
-        stored->kept = KeptVersion{.version = *kept};
+        stored->kept =
+            KeptVersion{.version = *kept, .fileName = QFile::decodeName(deletedNameOf(target))};
     return stored;
 }
 
@@ -450,6 +451,10 @@ Result<void> FileProvider::probeWriting(const std::stop_token &)
 WriteResult FileProvider::write(const Target &target, const StoredSecret &before,
                                 const SecretBytes &content, const std::stop_token &stop)
 {
+    if (content.size() > std::size_t{largestBundle})
+        return notWritten(failure(
+            ErrorCode::InvalidValue,
+            u"The secret would be larger than the agent can read: 64 MiB with all its keys."_s));
     auto written = replace(target, before, content, stop);
     const bool isFinal = !written && written.error().code == ErrorCode::InvalidValue;
     if (!isFinal)

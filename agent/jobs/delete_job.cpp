@@ -130,6 +130,10 @@ Result<DeleteJob::Next> DeleteJob::nextOfRestore(const StoredSecret &now) const
                            otherVersionText(now.shownVersion)));
     if (now.kept && isNamed(now.kept->version, now.kept->times))
         return Next::Send;
+    if (now.kept && !now.kept->fileName.isEmpty())
+        return refusal(
+            u"The time of the deleted file has changed. Somebody has edited or copied it, or it came from a backup. If you want it back, rename “%1” to “%2.json” in the secret's directory."_s
+                .arg(now.kept->fileName, m_work.target.secretRef.section(u'/', -1)));
     if (now.kept)
         return refusal(u"The deleted secret is not the one that the request has deleted: it %1. "
                        "If you want that secret back, restore it in the store."_s.arg(

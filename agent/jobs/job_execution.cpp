@@ -102,6 +102,20 @@ Result<QString> postAll(const JobTools &tools, const ParsedJob &job, const Work 
     return noteOf(u"Skipped because of their names"_s, leftOut);
 }
 
+/// Removes the values that the server would refuse, because sending one takes many times its size
+/// in memory. Returns their quoted keys.
+QStringList dropLargeValues(std::vector<Bundle::Value> &values)
+{
+    QStringList keys;
+    std::erase_if(values, [&](const Bundle::Value &value) {
+        const bool isLarge = value.bytes.size() > contract::maxValueBytes;
+        if (isLarge)
+            keys.append(core::quoted(value.key));
+        return isLarge;
+    });
+    return keys;
+}
+
 Result<void> sealAll(SignedJob &order, std::vector<Bundle::Value> &values)
 {
     for (Bundle::Value &value : values) {
@@ -139,12 +153,18 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
             u"The secret has %1 keys, but a request can read at most %2. Request only the keys "
             "that you need."_s.arg(core::withCommas(values.size()),
                                    core::withCommas(contract::maxKeysOfRead)));
+    const QStringList large = dropLargeValues(values);
+    if (values.empty() || (!large.isEmpty() && !work->keys.isEmpty()))
+        return failure(ErrorCode::InvalidValue,
+                       noteOf(u"A request cannot read a value of more than 1 MiB"_s, large));
     if (const auto sealed = tools.order ? sealAll(*tools.order, values) : Result<void>(); !sealed)
         return failure(sealed);
-    auto note = postAll(tools, job, *work, values, stop);
+    const auto note = postAll(tools, job, *work, values, stop);
     if (!note)
         return failure(note);
-    return JobResult{.note = std::move(*note), .secret = state.lastRead};
+    QStringList notes{*note, noteOf(u"Skipped because they have more than 1 MiB"_s, large)};
+    notes.removeAll(QString());
+    return JobResult{.note = notes.join(u". "_s), .secret = state.lastRead};
 }
 
 } // namespace

@@ -93,6 +93,8 @@ struct KeptVersion
     /// A `shownVersion`.
     QString version = {};
     VersionTimes times = {};
+    /// In a store of files: its name in the secret's directory.
+    QString fileName = {};
 };
 
 struct StoredSecret

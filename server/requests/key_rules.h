@@ -13,7 +13,7 @@
 
 namespace sb::domain {
 
-constexpr std::size_t maxValueBytes = std::size_t{1024} * 1024;
+constexpr std::size_t maxValueBytes = contract::maxValueBytes;
 constexpr qsizetype maxKeys = contract::maxKeysOfRequest;
 constexpr qsizetype maxJustificationCharacters = 4000;
 

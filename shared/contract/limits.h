@@ -11,4 +11,6 @@ inline constexpr std::ptrdiff_t maxKeysOfRequest = 100;
 /// Largest number of keys that a read request may return if it names none.
 inline constexpr std::size_t maxKeysOfRead = 1000;
 
+inline constexpr std::size_t maxValueBytes = std::size_t{1024} * 1024;
+
 } // namespace sb::contract

@@ -643,6 +643,17 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), first);
     }
 
+    void aDeletedFileFromABackupIsNamed()
+    {
+        Scene scene(u"file"_s);
+        VERIFY_SUCCESS(scene.endOf(scene.addDelete()));
+        const QString deleted = u".deleted-"_s + scene.deleteRequest;
+        QFile file(scene.fixture.root.filePath(deleted));
+        QVERIFY(file.open(QIODevice::ReadOnly) &&
+                file.setFileTime(QDateTime::fromSecsSinceEpoch(1), QFile::FileModificationTime));
+        QVERIFY(failsWith(scene.endOf(scene.addRestore()), deleted + u"” to “old.json”"_s));
+    }
+
     void anAgentWithALockFileNeitherAnnouncesNorRunsTheJobs()
     {
         Scene scene(u"file"_s);

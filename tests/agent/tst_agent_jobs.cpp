@@ -89,6 +89,24 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.postedFor(job), expected);
     }
 
+    void aValueThatIsTooLargeIsNotSent()
+    {
+        const QByteArray most(1024 * 1024, 'x');
+        m_fixture->writeSecret(u"app"_s, R"({"A":")" + most + R"(","BIG":"x)" + most + "\"}");
+        m_fixture->writeSecret(u"only"_s, R"({"BIG":"x)" + most + "\"}");
+        const QUuid all = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        const QUuid named = m_fixture->plane.addRead(u"file"_s, u"app"_s, {u"A"_s, u"BIG"_s});
+        const QUuid only = m_fixture->plane.addRead(u"file"_s, u"only"_s, {});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(all).note, u"Skipped because they have more than 1 MiB: “BIG”"_s);
+        QCOMPARE(m_fixture->plane.postedFor(all).size(), std::size_t(1));
+        for (const QUuid &job : {named, only}) {
+            QCOMPARE(m_fixture->endOf(job).error,
+                     u"A request cannot read a value of more than 1 MiB: “BIG”"_s);
+            QVERIFY(m_fixture->plane.postedFor(job).empty());
+        }
+    }
+
     void aReadOfTooManyKeysPostsNone()
     {
         QByteArray bundle = "{";

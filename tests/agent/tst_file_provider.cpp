@@ -177,6 +177,16 @@ private Q_SLOTS:
         QCOMPARE(facts.st_uid, mayGive ? other : ::geteuid());
     }
 
+    void aSecretThatCouldNotBeReadIsNotWritten()
+    {
+        FileProvider provider(m_root->path());
+        const auto written =
+            provider.write({.secretRef = u"huge"_s}, {}, SecretBytes(64 * 1024 * 1024 + 1), {});
+        QVERIFY(!written && !written.error().mayHaveWritten);
+        QCOMPARE(written.error().code, ErrorCode::InvalidValue);
+        QVERIFY(!QFile::exists(path(u"huge.json"_s)));
+    }
+
     void aDeletedFileIsNoSecretAndKeepsItsReaders()
     {
         FileProvider provider(m_root->path());
