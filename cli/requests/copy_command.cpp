@@ -269,6 +269,34 @@ Copy checkedCopy(Session &session, const Invocation &given)
     return copy;
 }
 
+/// With `cp`, a destination can be a folder. Some stores allow a slash at the end of a name, so
+/// this is only advice after a refusal.
+Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
+{
+    try {
+        return checkedCopy(session, given);
+    } catch (const Stop &) {
+        const QString folder = given.argument(u"destination"_s);
+        const QString last = given.argument(u"source"_s).section(u'/', -1).section(u':', -1);
+        if (folder.endsWith(u'/') && !last.isEmpty())
+            printError(
+                harmless(u"The destination is a secret, not a folder. Did you mean %1?"_s.arg(
+                    core::quoted(QString(folder + last)))));
+        throw;
+    }
+}
+
+/// Agents report a JSON object as keys, whichever member of AWS has it. An existing destination
+/// keeps its own member.
+void warnOfSecretBinary(const Copy &copy)
+{
+    if (copy.source.isInAws() && !copy.source.isOneValue() && copy.newName.isEmpty() &&
+        copy.destination.isInAws() && copy.destination.preview.secretForm.isEmpty())
+        printError(harmless(
+            u"Warning: A new secret in AWS gets all keys in SecretString. sbctl cannot see whether %1 has them in SecretBinary."_s
+                .arg(core::quoted(copy.source.target.name))));
+}
+
 /// Shows the warnings about both secrets, and returns the reason that the person has given.
 QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
 {
@@ -286,6 +314,7 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
         confirmForm(session, given, copy);
     }
+    warnOfSecretBinary(copy);
     RequestTargets destinations{copy.destination.target};
     confirmTargets(session, given, destinations, api::RequestType::Patch, copy.newKeys());
     copy.destination.target = destinations.front();
@@ -337,9 +366,9 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
 {
     const api::AccessRequest &request = read.current();
     stopAtOutdatedRead(request);
-    // The agent leaves out keys whose names no request can have.
+    // The agent leaves out keys whose names or values no request can have.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
-        stop(harmless(request.note) + u" Name the keys to copy."_s, exit_codes::conflict);
+        stop(harmless(request.note) + u"\nName the keys to copy."_s, exit_codes::conflict);
     QStringList keys;
     for (const api::WrapInfo &wrap : read.wraps())
         keys.append(wrap.keyName);
@@ -358,18 +387,12 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         stop(u"The time of --not-before has passed."_s, exit_codes::conflict);
 }
 
-/// Comes after awaitReads(), in which Ctrl+C would not end a question.
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
 {
-    try {
-        confirmForm(session, given, copy);
-        checkCopiedChange(session, askingAgainForReason(given), copy);
-        // The source may have changed while a question was open.
-        stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
-    } catch (const Stop &) {
-        read.withdraw();
-        throw;
-    }
+    confirmForm(session, given, copy);
+    checkCopiedChange(session, askingAgainForReason(given), copy);
+    // The source may have changed while a question was open.
+    stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
 }
 
 bool looksLikeOtherType(const core::SecretBytes &value)
@@ -446,7 +469,7 @@ int copyValues(Session &session, const Invocation &given)
     if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
         stop(copyRequest + u" is empty. Give the ID of the request."_s);
     const auto timeout = timeoutOf(given);
-    Copy copy = checkedCopy(session, given);
+    Copy copy = checkedCopyWithAdvice(session, given);
     client::RequestDraft draft = copy.source.target.draft;
     draft.justification =
         u"%1 (copy to %2)"_s.arg(confirmCopy(session, given, copy), copy.destination.target.name)
@@ -464,8 +487,10 @@ int copyValues(Session &session, const Invocation &given)
             // With a lock file, this tells whose values these are, or refuses them.
             (void)read.opener();
         },
-        [&] { checkBeforeReveal(session, given, copy, read); });
-    askBeforeReveal(session, given, copy, read);
+        [&] {
+            checkBeforeReveal(session, given, copy, read);
+            askBeforeReveal(session, given, copy, read);
+        });
     try {
         return revealAndSubmit(session, given, copy, read);
     } catch (const Stop &) {

@@ -1,11 +1,26 @@
 #include "cli/terminal/questions.h"
 
+#include "cli/terminal/interruption.h"
 #include "cli/terminal/output.h"
+#include "shared/core/system.h"
 #include "shared/process/terminal.h"
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns false after an Interruption. Only on Windows does that end a read by itself.
+bool awaitAnswer()
+{
+    constexpr int lookMilliseconds = 200;
+    for (bool isReady = core::isWindows; !isReady && !Interruption::hasCome();)
+        isReady = process::isKeyWaiting(process::standardInput, lookMilliseconds);
+    return !Interruption::hasCome();
+}
+
+} // namespace
 
 std::optional<QString> askLine(const QString &question)
 {
@@ -13,7 +28,7 @@ std::optional<QString> askLine(const QString &question)
     writeQuestion(question + u' ');
     QByteArray line;
     for (char byte = 0; byte != '\n';) {
-        if (!process::readByte(process::standardInput, byte)) {
+        if (!awaitAnswer() || !process::readByte(process::standardInput, byte)) {
             writeQuestion(u"\n"_s);
             return std::nullopt;
         }

@@ -9,7 +9,8 @@
 
 namespace sb::cli {
 
-/// Returns the typed line without white space around it. Returns nullopt after Ctrl+D.
+/// Returns the typed line without white space around it. Returns nullopt after Ctrl+D or an
+/// Interruption.
 [[nodiscard]] std::optional<QString> askLine(const QString &question);
 
 enum class Usual { Yes, No };

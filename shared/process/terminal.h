@@ -37,7 +37,8 @@ struct TerminalSize
     return readSome(descriptor, {reinterpret_cast<unsigned char *>(&byte), 1}).value_or(0) == 1;
 }
 
-/// Waits that long for a key. The terminal must pass on single keys (TerminalModes).
+/// Waits that long for a key. Unless the terminal passes on single keys (TerminalModes), Linux
+/// waits for a whole line.
 [[nodiscard]] bool isKeyWaiting(int terminal, int milliseconds);
 /// True if more input follows the line that was read, for example after a paste. It may change the
 /// modes of the terminal, so a TerminalModes must exist.

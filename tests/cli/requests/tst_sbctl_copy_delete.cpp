@@ -299,6 +299,24 @@ private Q_SLOTS:
         QCOMPARE(reveals(), before);
     }
 
+    void ctrlCAtAQuestionWithdrawsTheRead()
+    {
+        Terminal terminal(programPath(u"sbctl"_s),
+                          QProcess::splitCommand(u"copy shop/db ticket/new USER --reason OPS-1"_s),
+                          m_fixture->environmentOf(m_developer));
+        QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("y\n");
+        QVERIFY2(terminal.hasNext("Pending"), terminal.shown());
+        QCOMPARE(
+            admin(u"workflow update ticket --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
+            0);
+        carryOutNewest();
+        QVERIFY2(terminal.hasNext("for the approvers:"), terminal.shown());
+        terminal.type("\x03");
+        QVERIFY2(terminal.hasNext("is withdrawn"), terminal.shown());
+        QCOMPARE(newest()[u"status"].toString(), u"cancelled"_s);
+    }
+
     void aPersonIsAskedBeforeATypeChanges()
     {
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
@@ -393,6 +411,7 @@ private Q_SLOTS:
     {
         AwsSecretsServer aws;
         aws.put(u"shop/key"_s, R"({"key": "old", "id": "old"})");
+        aws.putBytes(u"shop/bytes"_s, R"({"A": "a"})");
         const QTemporaryDir directory;
         const QString identity = directory.filePath(u"identity"_s);
         VERIFY_MATCH(
@@ -417,6 +436,11 @@ private Q_SLOTS:
                      u"(?s)^0 (?!.*looks like)"_s);
         carryOutNewest();
         QCOMPARE(aws.content(u"shop/key"_s), m_keyFile.toUtf8());
+
+        const SbctlRun fromBytes = copy(u"aws:shop/bytes aws:shop/text"_s);
+        carryOutNewest();
+        QVERIFY(!aws.isBinary(u"shop/text"_s));
+        VERIFY_MATCH(fromBytes.ending(), u"Warning: .*SecretString.*SecretBinary"_s);
     }
 };
 
