@@ -3,6 +3,8 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
+#include "cli/core/value_text.h"
+#include "cli/inventory/stores.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
@@ -16,6 +18,7 @@
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
 
+#include <QJsonArray>
 #include <QJsonObject>
 
 namespace sb::cli {
@@ -239,6 +242,27 @@ Command jobList()
          .examples = {u"--status failed"_s, u"--agent-id edge-1 --limit 10"_s}});
 }
 
+QJsonObject agentForPeople(QJsonObject agent)
+{
+    const QJsonValue scope = agent.value(u"scope");
+    const QString types = plainText(memberOf(scope, u"providers|provider|provider_type"_s));
+    const QString places = plainText(memberOf(scope, u"clusters|cluster|cluster_name"_s));
+    const QString ofType = types.isEmpty() ? u"any type"_s : types;
+    // A scope of an early version can have other keys or empty lists. It is shown as it is.
+    if (scope.toObject().size() == (types.isEmpty() ? 0 : 1) + (places.isEmpty() ? 0 : 1))
+        agent[u"scope"] =
+            places.isEmpty() ? u"%1, any name"_s.arg(ofType) : storeTitle(ofType, places);
+    QStringList served;
+    for (const QJsonValue store : agent.value(u"stores").toArray()) {
+        const QString trouble = store[u"trouble"].toString();
+        served.append(
+            storeTitle(store[u"provider_type"].toString(), store[u"cluster_name"].toString()) +
+            (trouble.isEmpty() ? trouble : u": %1"_s.arg(trouble)));
+    }
+    agent[u"stores"] = served.join(u"; "_s);
+    return agent;
+}
+
 std::vector<Column> jobColumns()
 {
     return {{u"id"_s, u"id"_s},
@@ -273,7 +297,8 @@ std::vector<Command> adminCommands()
                  {u"JOBS"_s, u"claimed_jobs"_s},
                  {u"LAST SEEN"_s, u"last_seen_at"_s},
                  {u"SCOPE"_s, u"scope"_s},
-                 {u"STORES"_s, u"stores"_s, Shown::AtWideTerminal}}),
+                 {u"STORES"_s, u"stores"_s, Shown::AtWideTerminal}},
+                {.forPeople = agentForPeople}),
         {.words = {u"agent"_s, u"create"_s},
          .positionals = {u"name"_s},
          .options = {{u"--provider"_s, u"PROVIDER"_s,

@@ -44,7 +44,8 @@ int audit(Session &session, const Invocation &given)
     if (!isNarrow && !isForPrograms(session) &&
         session.hasFeature(contract::query_names::withoutJobSteps)) {
         filters.emplace_back(contract::query_names::withoutJobSteps, u"true"_s);
-        printNote(u"Steps of jobs are left out. A pipe has them."_s);
+        printNote(
+            u"This list leaves out the agents' routine steps. “sbctl audit export” has all events."_s);
     }
     const auto page =
         session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters));

@@ -52,6 +52,10 @@ QString nearSecretsText(Session &session, const QString &name)
     for (const QJsonValue secret :
          secretsForAdvice(session, {{query::status, u"present"_s}, {query::limit, u"1000"_s}}))
         names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
+    // The paths of Vault's API have this part after the mount.
+    if (const QString rest = plain.section(u'/', 1);
+        plain.startsWith("data/"_L1) && names.contains(rest))
+        return harmless(u" Did you mean %1?"_s.arg(core::quoted(rest)));
     return didYouMean(name, names);
 }
 

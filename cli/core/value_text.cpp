@@ -34,6 +34,18 @@ bool isExact(const QString &name)
     return name == "at"_L1 || name == "occurred_at"_L1;
 }
 
+/// Returns `vault eu:kv//shop/` for a target of an environment.
+QString placeOfTarget(const QJsonObject &target)
+{
+    QString text = target[u"provider_type"].toString() + u' ';
+    if (const QJsonValue store = target[u"cluster_name"]; store.isString())
+        text += store.toString() + u':';
+    if (const QJsonValue mount = target[u"kv_mount"]; mount.isString())
+        text += mount.toString() + u"//"_s;
+    const QString prefix = target[u"secret_ref_prefix"].toString();
+    return text + (prefix.isEmpty() ? u"(everything)"_s : prefix);
+}
+
 } // namespace
 
 QJsonValue memberOf(const QJsonValue &object, const QString &member)
@@ -102,6 +114,9 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     // As the option --further-group takes it.
     if (name == "further_groups"_L1)
         return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
+    // With their keys, a table would cut the targets before their folders.
+    if (name == "targets"_L1 && m_place == Place::Table && object.contains("provider_type"_L1))
+        return placeOfTarget(object);
     for (auto part = object.begin(); part != object.end(); ++part) {
         // Commands accept such rules with this key and the name of the project.
         const QString key = part.key() == "project_id"_L1 ? u"project"_s : part.key();

@@ -12,6 +12,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/discovered_secret.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/secret_details.h"
 #include "shared/core/uuid_text.h"
@@ -75,6 +76,8 @@ std::vector<Column> secretColumns(bool isDiscovered)
 
 QJsonObject secretForPeople(QJsonObject told, const api::SecretDetails &secret)
 {
+    if (terminalWidth() && !api::factsOf(secret.location.providerType).hasReadableVersions)
+        told.remove(u"version");
     told[u"changed_text"] = api::withLocalTimes(secret.changedText);
     told[u"due_text"] = api::withLocalTimes(secret.dueText);
     told[u"change_approval_text"] = api::withLocalTimes(secret.changeApprovalText);

@@ -48,6 +48,10 @@ api::Store storeAmong(const std::vector<api::Store> &stores, const Invocation &g
     }
     if (found.size() == 1)
         return found.front();
+    const auto named = std::ranges::find(stores, type, &api::Store::name);
+    if (found.empty() && others.isEmpty() && named != stores.end())
+        stop(harmless(u"Name the store with its type first: %1."_s.arg(storeTitle(*named))),
+             exit_codes::notFound);
     if (found.empty())
         stop(harmless(u"There is no store %1.%2 “sbctl store list” shows all stores."_s.arg(
                  hasName ? storeTitle(type, name) : core::quoted(type), didYouMean(name, others))),

@@ -24,15 +24,31 @@ Command longForm(const std::vector<Command> &all, const QString &words)
     return *std::ranges::find(all, words.split(u' '), &Command::words);
 }
 
-/// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
-void refuseForeignCommand(const QStringList &words)
+/// Ends the command unless a search for the word finds a secret.
+void announceSearch(Session &session, const QString &word)
 {
-    if (QStringList{u"set"_s, u"get"_s, u"delete"_s, u"list"_s}.contains(words.first()))
+    namespace query = contract::query_names;
+    session.requireLogin();
+    const auto page =
+        session.get(contract::pathOf(contract::routes::secrets),
+                    {{query::search, word}, {query::withKeys, u"true"_s}, {query::limit, u"1"_s}});
+    if (page.value[u"items"].toArray().isEmpty())
+        stop(u"A search for the word “%1” finds no secret."_s.arg(word));
+    printError(u"This is a search for the word “%1”."_s.arg(word));
+}
+
+/// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
+void checkSearchWords(Session &session, const QStringList &words)
+{
+    if (QStringList{u"set"_s, u"get"_s, u"delete"_s, u"list"_s}.contains(words.first())) {
         printError(unknownCommand({u"secrets"_s, words.first()}));
-    else if (std::ranges::all_of(words, [](const QString &word) {
-                 return api::validateTypedKey(word, {}).isEmpty();
-             }))
+        if (words.size() == 1)
+            return announceSearch(session, words.first());
+    } else if (std::ranges::all_of(words, [](const QString &word) {
+                   return api::validateTypedKey(word, {}).isEmpty();
+               })) {
         return;
+    }
     stop(
         u"Nothing was sent. Values are never arguments. If you have typed a value, remove it from the history of your shell. To search for a word with “=”, or for the name of a command, use --search."_s);
 }
@@ -49,7 +65,7 @@ Command secretsCommand(const Command &list)
         .examples = {u"sbctl secrets stripe"_s, u"sbctl secrets --due-within 30d"_s},
         .run = [run = list.run](Session &session, const Invocation &typed) {
             QStringList words = QStringList{typed.argument(u"text"_s)} + typed.further;
-            refuseForeignCommand(words);
+            checkSearchWords(session, words);
             words.prepend(typed.value(u"--search"_s));
             Invocation given{.options = typed.options};
             if (const QString text = words.join(u' ').trimmed(); !text.isEmpty())

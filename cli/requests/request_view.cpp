@@ -448,10 +448,10 @@ void showVotes(Session &session, const AccessRequest &request)
         const auto vote = parsed<api::Approval>(each.toObject());
         const QString person = core::personText(vote.approverName, vote.approverEmail);
         const QString comment = each[u"comment"].toString();
+        const bool isApproval = vote.decision == api::Decision::Approve;
         const QString line = u"  %1%2 by %3, %4%5"_s.arg(
-            vote.decision.text(),
-            vote.decision == api::Decision::Approve && !vote.counts ? u" (no longer counts)"_s
-                                                                    : QString(),
+            isApproval ? u"Approved"_s : u"Rejected"_s,
+            isApproval && !vote.counts ? u" (no longer counts)"_s : QString(),
             person.isEmpty() ? each[u"approver_id"].toString() : person,
             relativeTime(vote.createdAt, core::SystemClock().now()),
             comment.isEmpty() ? QString() : u": “%1”"_s.arg(comment));

@@ -21,7 +21,7 @@ QString distanceText(std::int64_t seconds)
         return u"%1 min"_s.arg(std::max<std::int64_t>(1, seconds / minute));
     if (seconds < 2 * day)
         return u"%1 h"_s.arg(seconds / hour);
-    return u"%1 days"_s.arg(seconds / day);
+    return u"%1 days"_s.arg((seconds + day / 2) / day);
 }
 
 QDateTime localDateTime(core::Timestamp time)

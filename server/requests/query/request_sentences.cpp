@@ -272,6 +272,11 @@ QString adviceForPath(const api::AccessRequest &request)
             ? QString()
             : u"No agent has seen this secret. Did you mean %1?"_s.arg(core::quoted(plain));
     for (const api::NameParts &guess : guesses) {
+        // The paths of Vault's API have this part after the mount.
+        if (guess.mount == u"data"_s && api::hasMounts(request.targetProviderType))
+            advice =
+                u"No agent has seen this secret, and its name begins with “data/”. Did you mean %1?"_s
+                    .arg(core::quoted(guess.path));
         if (guess.mount && guess.mount == request.kvMount)
             advice = u"No agent has seen this secret, and its name begins with its mount. Did you "
                      "mean %1 in the mount %2?"_s.arg(core::quoted(guess.path),

@@ -543,6 +543,38 @@ private Q_SLOTS:
             VERIFY_MATCH(developer(Text(line)).ending(), Text(said));
     }
 
+    void oneWordOfAnotherToolIsSearchedIfItMatches()
+    {
+        sql(R"(
+            INSERT INTO secrets (store_id, cluster_name, provider_type, secret_ref, provider_config, form, key_names, key_count, keys_known_at)
+            SELECT id, name, provider_type, 'mail/list', '{"kvMount": "secret"}', 'keys', 'DELETE_TOKEN', 1, now() FROM stores)");
+        for (const QString &word : {u"list"_s, u"delete"_s}) {
+            const SbctlRun run = developer(u"secrets "_s + word);
+            VERIFY_MATCH(run.ending(), u"(?s)^0 .*Did you mean “sbctl .*This is a search"_s);
+            QVERIFY(run.out.contains("mail/list"));
+            QCOMPARE(run.out, developer(u"secrets --search "_s + word).out);
+        }
+        QCOMPARE(developer(u"secrets delete mail/list"_s).exitCode, 2);
+        VERIFY_MATCH(developer(u"secrets get"_s).ending(), u"(?s)^2 .*finds no secret"_s);
+    }
+
+    void aNearMissNamesWhatWasMeant_data()
+    {
+        QTest::addColumn<QString>("said");
+        const QString meant = u"Did you mean “crm/prod/db”\\?"_s;
+        QTest::newRow("change data/crm/prod/db PASSWORD") << meant;
+        QTest::newRow("change data/crm/prod/db --generate PASSWORD --reason x") << meant;
+        QTest::newRow("copy crm/prod/db crm/stage/ --reason x") << u"(?s)^1 .*“crm/stage/db”"_s;
+        QTest::newRow("mapping add main team/checkout --prefix crm/") << u"^1 .*--namespace"_s;
+        QTest::newRow("store show eu") << u"^5 .*type first: vault “eu”"_s;
+    }
+
+    void aNearMissNamesWhatWasMeant()
+    {
+        QFETCH(const QString, said);
+        VERIFY_MATCH(admin(QString::fromUtf8(QTest::currentDataTag())).ending(), said);
+    }
+
     void aCapturedReadAsksOnlyForARequiredReason()
     {
         const auto captured = [&](const QString &words) {

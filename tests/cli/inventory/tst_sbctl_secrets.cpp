@@ -267,7 +267,7 @@ private Q_SLOTS:
         const QString trail = m_fixture->shownBy(u"admin"_s, u"audit"_s).simplified();
         QVERIFY2(trail.contains(u"approved a read of"_s) && !trail.contains(u"started the job"_s) &&
                      trail.contains(u"Request %1."_s.arg(id.first(8))) &&
-                     trail.contains(u"Steps of jobs are left out."_s),
+                     trail.contains(u"leaves out the agents' routine steps."_s),
                  qPrintable(trail));
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action job.claim"_s),
                      u"started the job"_s);

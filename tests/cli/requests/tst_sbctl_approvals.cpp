@@ -259,7 +259,7 @@ private Q_SLOTS:
         piped(admin, u"user disable approver@secret-broker.dev"_s);
         piped(admin, u"user disable developer@secret-broker.dev"_s);
         const QByteArray shown = seen(admin, u"request show "_s + voted);
-        QVERIFY2(shown.contains("approve (no longer counts)"), shown.constData());
+        QVERIFY2(shown.contains("Approved (no longer counts)"), shown.constData());
         const QByteArray said = seen(admin, u"request approve --yes "_s + waiting);
         QVERIFY2(said.contains("It has all approvals") && said.contains("until it is enabled"),
                  said.constData());

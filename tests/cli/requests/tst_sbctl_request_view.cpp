@@ -379,6 +379,8 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                 .error;
         QVERIFY2(several.contains(duration) && several.contains("OLD (remove)"),
                  several.constData());
+        const QByteArray warning = tried(approver, u"request approve "_s + read()).error;
+        QVERIFY2(warning.contains(QByteArray("Warning: " + duration)), warning.constData());
         logInForEmergency(approver);
         for (const QString &words :
              {u"request approve "_s, u"request emergency --reason down "_s}) {

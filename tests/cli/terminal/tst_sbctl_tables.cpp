@@ -291,7 +291,7 @@ void TestSbctlTables::namesReplaceIds()
     QVERIFY(hasLine({u"policy"_s, u"list"_s},
                     {u"unused"_s, u"two"_s, u"Environment prud"_s, u"1 of approver"_s}));
     QVERIFY(hasLine({u"policy"_s, u"show"_s, u"unused"_s}, {u"where"_s, u"Environment prud"_s}));
-    QVERIFY(hasLine({u"environment"_s, u"list"_s}, {u"商店"_s, u"secret_ref_prefix=prod/"_s}));
+    QVERIFY(hasLine({u"environment"_s, u"list"_s}, {u"商店"_s, u"file prod/"_s}));
     // Permissions are words, and `show` keeps the keys that people type.
     QVERIFY(hasLine({u"role"_s, u"list"_s}, {u"HOLDERS"_s}));
     QVERIFY(hasLine({u"role"_s, u"list"_s},

@@ -138,6 +138,7 @@ private Q_SLOTS:
         QTest::newRow("days") << 30 * 86'400 << u"30 days ago"_s;
         QTest::newRow("months") << 40 * 86'400 << u"2026-04-20"_s;
         QTest::newRow("the future") << -3 * 3600 << u"in 3 h"_s;
+        QTest::newRow("a week that has just begun") << 5 - 7 * 86'400 << u"in 7 days"_s;
     }
 
     void timesAreRelative()
