@@ -51,8 +51,27 @@ class Demo(programs.ProgramTest):
     def requests_of(self, person, *options):
         return self.sbctl_json(person, "request", "list", *options)
 
+    def check_story(self, said):
+        story = said[said.index("== Dora changes"):said.index("== more requests")].strip()
+        self.assertRegex(story, r"(?s)Pending\. 2 approvals.*Approved\..*has written 1 value.*PASSWORD=")
+        self.assertNotRegex(story, r"[0-9a-f]{8}-[0-9a-f]{4}|\dT\d|wrap\.create")
+        self.assertLessEqual(len(story.splitlines()), 24, story)
+        self.assertLessEqual(max(map(len, story.splitlines())), 100, story)
+
+    def seen_by(self, person, *words):
+        """Returns what sbctl shows at a terminal, with the login that the demo has made."""
+        environment = {**self.environment, "XDG_RUNTIME_DIR": f"{self.folder}/demo/company/{person}", "SB_SERVER": self.url, "COLUMNS": "120"}
+        command = [f"{os.path.dirname(DEMO)}/at_terminal.py", f"{os.environ['SB_BINARY_DIR']}/sbctl", *words]
+        return subprocess.check_output(command, env=environment, stdin=subprocess.DEVNULL, text=True, timeout=DEADLINE_SECONDS)
+
+    def check_words_at_a_terminal(self, request):
+        self.assertRegex(self.seen_by("ben", "show", request), r"(?s)\(in 7 days\).*Approved by Samira Haddad")
+        self.assertRegex(self.seen_by("ada", "agent", "list"), r"file “eu” +file “eu”")
+        self.assertNotIn("version:", self.seen_by("dora", "show", "shop/prod/database"))
+
     def test_a_visitor_finds_a_company_at_work(self):
         demo, said = self.start_demo()
+        self.check_story(said)
         self.url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", said).groups()
         people = re.findall(r"(?m)^ +(\w+)@example\.org ", said)
         for person in people:
@@ -69,7 +88,7 @@ class Demo(programs.ProgramTest):
         self.assertEqual({request["status"] for request in self.requests_of("grace")}, {"pending", "executed", "rejected"})
         for member in ("deletes_secret", "restores_secret"):
             self.assertEqual([request["status"] for request in self.requests_of("grace") if request.get(member)], ["executed"])
-        self.assertIn("Quarterly rotation", self.sbctl("dora", "secret", "history", "shop/prod/database"))
+        self.assertIn("Rotation, OPS-790", self.sbctl("dora", "secret", "history", "shop/prod/database"))
         self.assertIn("dora@example.org", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
         newest_read = self.requests_of("dora", "--type", "read")[0]["id"]
         self.assertRegex(self.sbctl("dora", "reveal", newest_read), r"^PASSWORD=\w+$")
@@ -86,6 +105,7 @@ class Demo(programs.ProgramTest):
         self.sbctl("emil", "request", "emergency", waiting["billing/prod/payments"], "--reason", "Nobody from security answers")
 
         linked = re.search(rf"completes this request: {self.url}/requests/(\S+)", said).group(1)
+        self.check_words_at_a_terminal(linked)
         before = self.secret("shop/prod/database")
         self.sbctl("ben", "request", "approve", linked)
         self.sbctl("dora", "request", "watch", linked)
