@@ -400,6 +400,13 @@ void warnOfValues(const AccessRequest &request)
     }
 }
 
+void warnOfRead(const AccessRequest &request)
+{
+    warnOfValues(request);
+    if (request.status == RequestStatus::Executed && !request.isPatch() && !request.note.isEmpty())
+        printError(u"Warning: "_s + harmless(request.note));
+}
+
 void warnOfKeys(const AccessRequest &request)
 {
     for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))

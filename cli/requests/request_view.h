@@ -34,6 +34,8 @@ namespace sb::cli {
 void warnOfKeys(const api::AccessRequest &request);
 /// Says on standard error if the values of an executed read may be outdated.
 void warnOfValues(const api::AccessRequest &request);
+/// The same before the values are used. It also names the keys that the agent has skipped.
+void warnOfRead(const api::AccessRequest &request);
 
 [[nodiscard]] int showRequest(Session &session, const api::AccessRequest &request);
 /// Shows nothing for a request without votes, or with `-o json`.

@@ -226,10 +226,10 @@ void tellIfOverdue(QObject *context)
 void warnBeforeReveal(const Session &session, const QUuid &id, const api::AccessRequest &known)
 {
     if (known.id == id)
-        return warnOfValues(known);
+        return warnOfRead(known);
     // Values can expire, so a failure of this call does not hold them back.
     if (const auto request = fetchRequest(session, id))
-        warnOfValues(*request);
+        warnOfRead(*request);
 }
 
 } // namespace

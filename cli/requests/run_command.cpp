@@ -140,7 +140,7 @@ core::SecretBytes revealForVariable(AwaitedRead &read, const WrapInfo &wrap)
 
 void revealInto(OtherProgram &program, AwaitedRead &read, const KeysByVariable &variables)
 {
-    warnOfValues(read.current());
+    warnOfRead(read.current());
     std::map<QString, core::SecretBytes> values;
     for (const WrapInfo &wrap : read.wraps())
         values.emplace(wrap.keyName, revealForVariable(read, wrap));

@@ -317,6 +317,15 @@ private Q_SLOTS:
         QCOMPARE(newest()[u"status"].toString(), u"cancelled"_s);
     }
 
+    void aRevealNamesTheKeysThatTheAgentHasSkipped()
+    {
+        store(u"large/one"_s, {{u"SMALL"_s, u"a"_s}, {u"LARGE"_s, QString(2'000'000, u'x')}});
+        QCOMPARE(developer(u"request read file large/one --reason x"_s).exitCode, 0);
+        carryOutNewest();
+        VERIFY_MATCH(developer(u"reveal "_s + newestId()).ending(),
+                     u"Warning: Skipped .*“LARGE”"_s);
+    }
+
     void aPersonIsAskedBeforeATypeChanges()
     {
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
