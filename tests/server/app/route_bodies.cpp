@@ -123,7 +123,7 @@ const std::map<QByteArray, BodyOf> &bodies()
          {{{"email", K::Text, true}, {"display_name"}, {"kind"}, {"password"}},
           {{u"email"_s, u"new@example.org"_s}}}},
         {"POST /api/v1/invitations",
-         {{{"email", K::Text, true}, {"role_id", K::Uuid}},
+         {{{"email", K::Text, true}, {"role_id", K::Uuid}, {"display_name", K::Text}},
           {{u"email"_s, u"guest@example.org"_s}}}},
         {"POST /api/v1/invitations/open", {{{"token", K::Text, true}}, {{u"token"_s, u"t"_s}}}},
         {"POST /api/v1/invitations/accept",
