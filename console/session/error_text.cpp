@@ -130,7 +130,7 @@ QString refusalText(const ApiError &error)
         text = tr("Not found. It does not exist, or you are not allowed to see it.");
     else if (error.error.code == ErrorCode::MissingPermission)
         text = missingPermissionText(error);
-    else if (text.isEmpty() && error.status >= 500)
+    else if (text.isEmpty() && error.status >= 500 && error.error.code != ErrorCode::Unavailable)
         text = tr("The server has an internal problem (%1). Try again later.").arg(error.status);
     if (text.isEmpty())
         text = said(error);

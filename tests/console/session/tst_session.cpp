@@ -321,6 +321,7 @@ private Q_SLOTS:
         QTest::newRow("422") << 422 << problem("invalid_value") << u"hat the server says"_s;
         QTest::newRow("429") << 429 << problem("rate_limited") << u"too many calls"_s;
         QTest::newRow("500") << 500 << problem("internal_error") << u"internal problem"_s;
+        QTest::newRow("503") << 503 << problem("unavailable") << u"hat the server says"_s;
         QTest::newRow("500, no JSON") << 500 << "<html>"_ba << u"internal problem"_s;
         QTest::newRow("not JSON") << 200 << "<html>"_ba << u"Unexpected response"_s;
         QTest::newRow("no list") << 200 << "{}"_ba << u"Unexpected response"_s;
