@@ -282,7 +282,7 @@ private:
         only->addSeparator();
         const QStringList filtered{u"cluster"_s, u"project"_s, u"environment"_s};
         for (int column = 0; column < m_model.columnCount(); ++column) {
-            if (filtered.contains(m_model.columnId(column)))
+            if (filtered.contains(m_model.lookOf(column).id))
                 only->addAction(
                     tr("%1…").arg(m_model.headerData(column, Qt::Horizontal).toString()), this,
                     [this, column] { panel().view().askForFilter(column); });

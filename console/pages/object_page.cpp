@@ -21,7 +21,7 @@ ObjectPage::~ObjectPage()
     panel().filter().disconnect(this);
 }
 
-void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget *detail)
+void ObjectPage::showObjects(TableModel &model, const EmptyStateText &empty, QWidget *detail)
 {
     if (detail)
         showSplit(model, *detail);

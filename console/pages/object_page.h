@@ -22,7 +22,7 @@ public:
 protected:
     /// Called once, after the model was created. With `detail` beside the list, a row is always
     /// selected, if there is one. Without it, the page is a table.
-    void showObjects(RowTableModelBase &model, const EmptyStateText &empty, QWidget *detail);
+    void showObjects(TableModel &model, const EmptyStateText &empty, QWidget *detail);
 
     /// Adds a list of choices above the table at that index. The server filters by its current
     /// data.

@@ -209,7 +209,7 @@ void RecordPageBase::open(const QString &filter)
     const QUrlQuery texts(filter);
     const TableModel &model = m_table->model();
     for (int column = 0; column < model.columnCount(); ++column)
-        panel().filter().setColumnFilter(column, texts.queryItemValue(model.columnId(column)));
+        panel().filter().setColumnFilter(column, texts.queryItemValue(model.lookOf(column).id));
 }
 
 void RecordPageBase::refreshTexts()

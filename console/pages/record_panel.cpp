@@ -45,7 +45,7 @@ RecordPanelBase::~RecordPanelBase()
 
 void RecordPanelBase::reload()
 {
-    RowTableModelBase &model = records->model();
+    TableModel &model = records->model();
     if (model.rowCount() == 0)
         model.beginLoading();
     records->fetch({.limit = 1000}, m_call,

@@ -33,7 +33,7 @@ public:
 
     virtual ~RecordTable() = default;
 
-    [[nodiscard]] virtual RowTableModelBase &model() = 0;
+    [[nodiscard]] virtual TableModel &model() = 0;
     /// Starts the call for that page of the list. See `collecting` for `done`.
     virtual void fetch(const client::PageRequest &page, client::CallSlot &call,
                        const client::PeopleCallback<QString> &done) = 0;

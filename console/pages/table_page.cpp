@@ -29,7 +29,7 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
     connect(&m_session, &Session::stateChanged, &m_retry, &QTimer::stop);
 }
 
-void TablePage::showTable(RowTableModelBase &model)
+void TablePage::showTable(TableModel &model)
 {
     makePanel(model);
     column().addWidget(m_panel, 1);
@@ -47,7 +47,7 @@ void TablePage::showAsTable()
             [this, view] { m_store.setLayout(view, m_panel->view().saveLayout()); });
 }
 
-void TablePage::showSplit(RowTableModelBase &model, QWidget &detail)
+void TablePage::showSplit(TableModel &model, QWidget &detail)
 {
     makePanel(model);
     m_detailPart = &detail;
@@ -72,7 +72,7 @@ void TablePage::takeFocus()
         m_panel->takeFocus();
 }
 
-void TablePage::makePanel(RowTableModelBase &model)
+void TablePage::makePanel(TableModel &model)
 {
     m_model = &model;
     m_panel = new TablePanel(model, info().title, this);

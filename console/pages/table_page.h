@@ -59,9 +59,9 @@ protected:
     void clearFilters();
 
     /// Called once, by the constructor of the derived class. `model` must be a child of the page.
-    void showTable(RowTableModelBase &model);
+    void showTable(TableModel &model);
     /// The same for a list of rows, with `detail` beside it. `panel().showAsRows` must follow.
-    void showSplit(RowTableModelBase &model, QWidget &detail);
+    void showSplit(TableModel &model, QWidget &detail);
     /// Gives the filter and the options of a table to the heading, and saves its columns.
     void showAsTable();
 
@@ -114,7 +114,7 @@ protected:
     [[nodiscard]] ProfileStore &store() { return m_store; }
 
 private:
-    void makePanel(RowTableModelBase &model);
+    void makePanel(TableModel &model);
     /// Returns the page size for that many rows, up to the largest page.
     [[nodiscard]] static int limitFor(int rows);
     void fail(const client::ApiError &error);
@@ -128,7 +128,7 @@ private:
 
     Session &m_session;
     ProfileStore &m_store;
-    RowTableModelBase *m_model = nullptr;
+    TableModel *m_model = nullptr;
     client::CallSlot m_call{this};
     ChangeFollower m_changes{m_session, m_call, [this] { refreshAfterChange(); }};
     /// Null on a page that is only a table.

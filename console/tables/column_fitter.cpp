@@ -116,7 +116,7 @@ int ColumnFitter::usualWidth(int column) const
 {
     // The models define widths for the default font size.
     const qreal scale = std::max(1.0, m_view.fontMetrics().averageCharWidth() / 7.0);
-    return qRound(m_view.table()->table().columnWidth(column) * scale);
+    return qRound(m_view.table()->table().lookOf(column).width * scale);
 }
 
 void ColumnFitter::setFixedColumns(std::set<int> columns)
@@ -136,7 +136,7 @@ void ColumnFitter::followChoice(int column, bool isWanted)
 
 int ColumnFitter::rankOf(int column) const
 {
-    return m_chosen.contains(column) ? -1 : m_view.table()->table().columnRank(column);
+    return m_chosen.contains(column) ? -1 : m_view.table()->table().lookOf(column).rank;
 }
 
 void ColumnFitter::fitSoon()
@@ -181,7 +181,7 @@ void ColumnFitter::fit()
             {.min = least,
              .usual = isFixed ? header.sectionSize(column) : std::max(least, usualWidth(column)),
              .whole = whole,
-             .isName = m_view.table()->table().isNameColumn(column),
+             .isName = m_view.table()->table().lookOf(column).isName,
              .isFixed = isFixed,
              .rank = rankOf(column)});
     }

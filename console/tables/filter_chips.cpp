@@ -33,7 +33,7 @@ void FilterChips::show()
         const QString what = u"%1: %2"_s.arg(name, oneLine(text.left(60)));
         auto *chip =
             new QPushButton(icon(u"cancel"_s), QString(what).replace(u"&"_s, u"&&"_s), this);
-        chip->setObjectName(u"filter-"_s + m_model.table().columnId(column));
+        chip->setObjectName(u"filter-"_s + m_model.table().lookOf(column).id);
         chip->setAccessibleName(tr("Remove filter %1").arg(what));
         chip->setToolTip(tr("Shows the rows that this filter hides"));
         chip->setAutoDefault(false);

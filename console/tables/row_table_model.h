@@ -1,7 +1,7 @@
 // Table model over values of one type. Its columns are data.
 #pragma once
 
-#include "console/tables/row_table_model_base.h"
+#include "console/tables/table_model.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::console {
@@ -12,14 +12,14 @@ template <typename Row> QString rowIdOf(const Row &row)
     return core::toText(row.id);
 }
 
-template <typename Row> class RowTableModel : public RowTableModelBase
+template <typename Row> class RowTableModel : public TableModel
 {
 public:
     using IdOf = QString (*)(const Row &);
     using IsFirst = std::function<bool(const Row &)>;
 
     RowTableModel(std::vector<Column<Row>> columns, IdOf idOf, QObject *parent)
-        : RowTableModelBase(parent), m_columns(std::move(columns)), m_idOf(idOf)
+        : TableModel(parent), m_columns(std::move(columns)), m_idOf(idOf)
     {
         for (const Column<Row> &column : m_columns)
             addColumn({.id = column.id,
@@ -75,7 +75,7 @@ public:
         if constexpr (requires(const Row &value) { value.source; })
             return at(row).source;
         else
-            return RowTableModelBase::rowJson(row);
+            return TableModel::rowJson(row);
     }
 
 private:

@@ -1,5 +1,5 @@
-// Base of all table models. Columns are data and rows are values. The state distinguishes loading,
-// empty and failed. Rows can be exported as text and JSON.
+// The part of RowTableModel that does not depend on the type of the rows: its state, what views see
+// of a cell, and which rows a refresh adds, changes and removes.
 #pragma once
 
 #include "console/style/colours.h"
@@ -11,6 +11,7 @@
 
 #include <QAbstractTableModel>
 #include <QJsonObject>
+#include <QSet>
 #include <QString>
 
 namespace sb::console {
@@ -46,6 +47,21 @@ template <typename Row> struct Column
     std::function<QString(const Row &)> exact{};
     std::function<Tone(const Row &)> tone{};
     std::function<QString(const Row &)> icon{};
+};
+
+/// The members of a Column that are no functions.
+struct ColumnLook
+{
+    QString id = {};
+    QString title = {};
+    int width = 0;
+    bool isName = false;
+    int rank = 0;
+    Qt::TextElideMode cut = Qt::ElideRight;
+    bool isHidden = false;
+    bool isFirstOrder = false;
+    bool isMono = false;
+    Qt::Alignment alignment = {};
 };
 
 /// Returns a function that always returns `value`.
@@ -88,22 +104,36 @@ public:
     /// Marks the load as failed. Existing rows stay.
     void fail(const QString &problem);
 
-    [[nodiscard]] virtual QString columnId(int column) const = 0;
-    [[nodiscard]] virtual int columnWidth(int column) const = 0;
-    /// True for a column that names the row.
-    [[nodiscard]] virtual bool isNameColumn(int column) const = 0;
-    /// Returns how soon a narrow table leaves out the column: the highest rank first.
-    [[nodiscard]] virtual int columnRank(int column) const = 0;
-    [[nodiscard]] virtual bool isHiddenAtFirst(int column) const = 0;
+    /// Returns the number of rows that RowTableModel::collect has got, and that are not shown yet.
+    [[nodiscard]] int collectedCount() const { return static_cast<int>(m_collected.size()); }
+
+    /// Replaces the rows with the collected ones. Rows that remain keep their selection. Views are
+    /// notified of differences only.
+    void showCollected();
+    /// Adds the collected rows as the next page.
+    void appendCollected();
+    void dropCollected();
+
+    /// Updates the texts after names have changed. The rows stay the same.
+    void refreshTexts();
+    void clear();
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role = Qt::DisplayRole) const override;
+
+    [[nodiscard]] const ColumnLook &lookOf(int column) const;
     /// Returns the column that orders the rows at first, or -1 for the server's order.
-    [[nodiscard]] virtual int firstOrder() const = 0;
+    [[nodiscard]] int firstOrder() const;
     /// True when the column has its own order instead of the order of its texts.
     [[nodiscard]] virtual bool hasOrder(int column) const = 0;
     /// Compares two rows in a column that has its own order.
     [[nodiscard]] virtual bool isLess(int column, int left, int right) const = 0;
-    [[nodiscard]] virtual QString rowId(int row) const = 0;
+    [[nodiscard]] QString rowId(int row) const;
     /// Returns the searchable text of a cell in lower case: the shown text and the exported text.
-    [[nodiscard]] virtual QString cellSearchText(int row, int column) const = 0;
+    [[nodiscard]] virtual QString cellSearchText(int row, int column) const;
 
     /// For a list of rows: `text` returns all that a row shows. Screen readers, tool tips and the
     /// search use it.
@@ -112,21 +142,64 @@ public:
     /// Returns the searchable text of all cells.
     [[nodiscard]] QString searchText(int row) const;
     /// Returns the row as the server sent it, or its columns if that is not available.
-    [[nodiscard]] virtual QJsonObject rowJson(int row) const = 0;
+    [[nodiscard]] virtual QJsonObject rowJson(int row) const;
     /// Returns -1 when there is no such row.
-    [[nodiscard]] virtual int rowOf(const QString &id) const;
+    [[nodiscard]] int rowOf(const QString &id) const;
 
 Q_SIGNALS:
     /// The state, the error text or hasMore has changed.
     void stateChanged();
 
 protected:
-    void setState(State state, const QString &problem = {});
+    void addColumn(const ColumnLook &look) { m_looks.push_back(look); }
 
-    /// Nothing without `setSpokenText`.
-    [[nodiscard]] std::optional<QString> spokenTextOf(int row) const;
+    /// Called for each collected value, in their order.
+    void addCollected(const QString &id, bool isFirst);
+
+    // What the functions of a Column return. Nothing if it has no such function.
+
+    [[nodiscard]] virtual QString cellText(int row, int column) const = 0;
+    [[nodiscard]] virtual std::optional<QString> cellToolTip(int row, int column) const = 0;
+    [[nodiscard]] virtual std::optional<QString> cellExact(int row, int column) const = 0;
+    [[nodiscard]] virtual std::optional<QString> cellIcon(int row, int column) const = 0;
+    [[nodiscard]] virtual std::optional<Tone> cellTone(int row, int column) const = 0;
+
+    // Changes of the values. `place` is the index of a collected value, which is moved.
+
+    virtual void insertValue(int row, std::size_t place) = 0;
+    /// Returns false if the row has an equal value already.
+    virtual bool updateValue(int row, std::size_t place) = 0;
+    virtual void removeValues(int row, int count) = 0;
+    virtual void dropCollectedValues() = 0;
 
 private:
+    struct Collected
+    {
+        QString id = {};
+        std::size_t place = 0;
+        bool isFirst = false;
+    };
+
+    void setState(State state, const QString &problem = {});
+    void rowsChanged(int first, int last);
+    [[nodiscard]] QString exactText(int row, int column) const;
+    [[nodiscard]] QVariant decorationOf(int row, int column) const;
+    /// Takes the collected rows, each once, except those that are `known`.
+    [[nodiscard]] std::vector<Collected> takeCollected(QSet<QString> known);
+    /// True if few rows were added or removed, and the others kept their order.
+    [[nodiscard]] bool differsLittleFrom(const std::vector<Collected> &wanted) const;
+    void updateInPlace(const std::vector<Collected> &wanted);
+    /// The caller notifies the views.
+    void insertAt(int row, const Collected &collected);
+    /// The caller notifies the views.
+    void removeAll();
+    void removeAt(int row);
+
+    std::vector<ColumnLook> m_looks;
+    std::vector<Collected> m_collected;
+    /// The ID of each row.
+    QStringList m_ids;
+    QSet<QString> m_idSet;
     std::function<QString(int row)> m_spokenText;
     State m_state = State::Empty;
     QString m_problem;

@@ -111,7 +111,7 @@ std::set<int> columnsWithIds(const QStringList &ids, const TableModel &table)
 {
     std::set<int> columns;
     for (int column = 0; column < table.columnCount(); ++column) {
-        if (ids.contains(table.columnId(column)))
+        if (ids.contains(table.lookOf(column).id))
             columns.insert(column);
     }
     return columns;
@@ -292,7 +292,7 @@ void TableView::applyFirstLayout()
     QHeaderView &header = *horizontalHeader();
     for (int column = 0; column < m_table->columnCount(); ++column) {
         header.resizeSection(column, m_fitter->usualWidth(column));
-        header.setSectionHidden(column, m_table->table().isHiddenAtFirst(column));
+        header.setSectionHidden(column, m_table->table().lookOf(column).isHidden);
     }
     m_fitter->setFixedColumns({});
     m_fitter->setChosenColumns({});
@@ -349,7 +349,7 @@ void TableView::selectSourceRow(int row)
         return;
     // Letters that the user types search in the column of the current cell.
     const auto name = std::find_if(columns.begin(), columns.end(), [this](int column) {
-        return m_table->table().isNameColumn(column);
+        return m_table->table().lookOf(column).isName;
     });
     const int column = name == columns.end() ? columns.front() : *name;
     const QModelIndex index = m_table->mapFromSource(m_table->table().index(row, column));
@@ -363,7 +363,7 @@ QByteArray TableView::columnSignature() const
 {
     QByteArray names;
     for (int column = 0; column < m_table->columnCount(); ++column)
-        names += m_table->table().columnId(column).toUtf8() + '\n';
+        names += m_table->table().lookOf(column).id.toUtf8() + '\n';
     return names;
 }
 
@@ -374,11 +374,11 @@ QByteArray TableView::saveLayout() const
     out << columnSignature() << horizontalHeader()->saveState();
     QMap<QString, QString> filters;
     for (const auto &[column, text] : m_table->columnFilters())
-        filters.insert(m_table->table().columnId(column), text);
+        filters.insert(m_table->table().lookOf(column).id, text);
     const auto idsOf = [this](const std::set<int> &columns) {
         QStringList ids;
         for (const int column : columns)
-            ids.append(m_table->table().columnId(column));
+            ids.append(m_table->table().lookOf(column).id);
         return ids;
     };
     // Columns that are left out come back when there is room for them.
@@ -407,7 +407,7 @@ void TableView::restoreLayout(const QByteArray &layout)
     QMap<QString, QString> filters;
     in >> filters;
     for (int column = 0; column < m_table->columnCount(); ++column)
-        m_table->setColumnFilter(column, filters.value(m_table->table().columnId(column)));
+        m_table->setColumnFilter(column, filters.value(m_table->table().lookOf(column).id));
     const bool isOlder = in.atEnd();
     QStringList fixed;
     in >> fixed;
@@ -417,7 +417,7 @@ void TableView::restoreLayout(const QByteArray &layout)
         // one, except that of the last column, which filled the table.
         if (isOlder ? header.sectionSize(column) != m_fitter->usualWidth(column) &&
                           column != shownColumns().back()
-                    : fixed.contains(m_table->table().columnId(column)))
+                    : fixed.contains(m_table->table().lookOf(column).id))
             fixedColumns.insert(column);
     }
     m_fitter->setFixedColumns(std::move(fixedColumns));

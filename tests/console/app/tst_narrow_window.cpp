@@ -38,7 +38,7 @@ api::AccessRequest pendingRequest(const QString &ref)
 int columnOf(const TableModel &model, const QString &id)
 {
     int column = 0;
-    while (column < model.columnCount() && model.columnId(column) != id)
+    while (column < model.columnCount() && model.lookOf(column).id != id)
         ++column;
     return column;
 }

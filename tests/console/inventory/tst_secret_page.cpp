@@ -73,7 +73,7 @@ QStringList textsIn(console::TablePanel &list, const QString &id)
     const console::TableModel &table = list.filter().table();
     QStringList texts;
     for (int column = 0; column < table.columnCount(); ++column) {
-        for (int row = 0; table.columnId(column) == id && row < table.rowCount(); ++row)
+        for (int row = 0; table.lookOf(column).id == id && row < table.rowCount(); ++row)
             texts.append(table.index(row, column).data().toString());
     }
     return texts;

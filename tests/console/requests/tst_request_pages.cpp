@@ -182,7 +182,7 @@ private Q_SLOTS:
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});
-        QCOMPARE(model.columnId(5), u"environment"_s);
+        QCOMPARE(model.lookOf(5).id, u"environment"_s);
         QCOMPARE(model.index(0, 5).data(), u"prod"_s);
         QCOMPARE(historyText(model.at(0)), QString());
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));

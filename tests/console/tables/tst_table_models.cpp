@@ -93,14 +93,14 @@ void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows,
     QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
     int names = 0;
     for (int column = 0; column < model.columnCount(); ++column) {
-        names += model.isNameColumn(column) && !model.isHiddenAtFirst(column) ? 1 : 0;
+        names += model.lookOf(column).isName && !model.lookOf(column).isHidden ? 1 : 0;
         filter.sort(column, Qt::DescendingOrder);
         for (int row = 0; row < model.rowCount(); ++row) {
             for (const int role : {int(Qt::DisplayRole), int(Qt::DecorationRole),
                                    int(Qt::ToolTipRole), int(TableModel::ExactRole)})
                 Q_UNUSED(model.index(row, column).data(role))
         }
-        QVERIFY(!model.columnId(column).isEmpty());
+        QVERIFY(!model.lookOf(column).id.isEmpty());
         QVERIFY(!model.headerData(column, Qt::Horizontal).toString().isEmpty());
     }
     QVERIFY2(names == 1, qPrintable(lived.last() + u" needs one column that names the row"_s));
