@@ -95,7 +95,7 @@ QString titleOfJobType(const Job &job)
     return word.left(1).toUpper() + word.mid(1);
 }
 
-Story storyOfJob(const Job &job, RecordPageBase &page)
+Story storyOfJob(const Job &job, ObjectPage &page)
 {
     const QString agent = page.names()(job.claimedBy.value_or(QUuid()));
     const auto labelled = [](const QString &label, const QString &text) {

@@ -77,7 +77,7 @@ Record<AuditRow> AuditPage::record()
             .columns = auditRowColumns(),
             .row = auditListRow,
             .sections =
-                [this](const AuditRow &row, RecordPageBase &) {
+                [this](const AuditRow &row, ObjectPage &) {
                     return auditStory(
                         row, std::bind_front(&AuditPage::linkOfName, this), m_showsAllFacts,
                         [this] {

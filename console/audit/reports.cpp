@@ -257,7 +257,7 @@ public:
                     .empty = {.title = tr("No grants"), .detail = tr("Nobody has a role here.")},
                     .columns = accessReportColumns(),
                     .sections =
-                        [](const AccessReportRow &row, RecordPageBase &) {
+                        [](const AccessReportRow &row, ObjectPage &) {
                             return reportStory(row.email, row.role, grantReportFacts(row));
                         }},
                    &client::ReportApi::access);
@@ -277,7 +277,7 @@ public:
              .empty = {.title = tr("No requests"), .detail = tr("No request matches the filters.")},
              .columns = requestReportColumns(),
              .sections =
-                 [](const RequestReportRow &row, RecordPageBase &) {
+                 [](const RequestReportRow &row, ObjectPage &) {
                      return reportStory(row.shownName(), row.requester, requestReportFacts(row));
                  },
              .actions = {{.name = u"openRequest"_s,

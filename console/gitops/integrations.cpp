@@ -250,7 +250,7 @@ public:
                     done(std::move(answer));
                 });
         };
-        record.sections = [this](const ArgocdEndpoint &endpoint, RecordPageBase &) {
+        record.sections = [this](const ArgocdEndpoint &endpoint, ObjectPage &) {
             return storyOf(endpoint);
         };
         if (m_mayEdit)

@@ -18,14 +18,14 @@ namespace sb::console {
 [[nodiscard]] QString holderAddress(const api::UserRole &grant, const NameDirectory &names);
 
 /// Returns the links of a grant that the signed-in user may follow.
-[[nodiscard]] std::vector<Action> grantLinks(Session &session, RecordPageBase &page,
+[[nodiscard]] std::vector<Action> grantLinks(Session &session, ObjectPage &page,
                                              const api::UserRole &grant);
-[[nodiscard]] std::vector<Action> grantLinks(Session &session, RecordPageBase &page,
+[[nodiscard]] std::vector<Action> grantLinks(Session &session, ObjectPage &page,
                                              const api::GroupRole &grant);
 
 /// Loads a whole list for the detail.
 template <typename T, typename List>
-Loaded<client::Page<T>> loadAll(RecordPageBase &page, const QString &key, const List &list)
+Loaded<client::Page<T>> loadAll(ObjectPage &page, const QString &key, const List &list)
 {
     return page.load<client::Page<T>>(
         key, [&](QObject *context, const auto &done) { fetchWhole<T>(list, context, done); });
@@ -46,9 +46,8 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 [[nodiscard]] QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent);
 
 /// The details of the two pages.
-[[nodiscard]] Story roleStory(Session &session, const api::Role &role, RecordPageBase &page);
-[[nodiscard]] Story userStory(const PageContext &context, const api::User &user,
-                              RecordPageBase &page);
+[[nodiscard]] Story roleStory(Session &session, const api::Role &role, ObjectPage &page);
+[[nodiscard]] Story userStory(const PageContext &context, const api::User &user, ObjectPage &page);
 /// Returns `disabled`, `locked` and `service account`, as far as they hold.
 [[nodiscard]] std::vector<Chip> userChips(const api::User &user);
 /// Returns the program and its machine: `sbctl on laptop-7`.

@@ -233,7 +233,7 @@ QString holderAddress(const UserRole &grant, const NameDirectory &names)
     return grant.userEmail.isEmpty() ? names.nameOf(grant.userId) : grant.userEmail;
 }
 
-std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const UserRole &grant)
+std::vector<Action> grantLinks(Session &session, ObjectPage &page, const UserRole &grant)
 {
     std::vector<Action> links;
     for (const RecordAction<UserRole> &action : grantActions(session, page.names())) {
@@ -243,7 +243,7 @@ std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const Use
     return links;
 }
 
-std::vector<Action> grantLinks(Session &session, RecordPageBase &page, const GroupRole &grant)
+std::vector<Action> grantLinks(Session &session, ObjectPage &page, const GroupRole &grant)
 {
     if (!session.may(model::permissions::userRoleEdit))
         return {};

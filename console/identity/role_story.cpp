@@ -34,7 +34,7 @@ void putTerms(CardLine &line, const QString &terms)
         line.note = withCapitalStart(terms);
 }
 
-CardLine holderLine(Session &session, const UserRole &grant, RecordPageBase &page)
+CardLine holderLine(Session &session, const UserRole &grant, ObjectPage &page)
 {
     const QString address = oneLine(holderAddress(grant, page.names()));
     const QString name = grant.userDisplayName.isEmpty() ? address : oneLine(grant.userDisplayName);
@@ -53,7 +53,7 @@ CardLine holderLine(Session &session, const UserRole &grant, RecordPageBase &pag
 }
 
 Section holderSection(Session &session, const Role &role, const Loaded<HolderPage> &grants,
-                      RecordPageBase &page)
+                      ObjectPage &page)
 {
     Section section{.name = u"holders"_s, .title = tr("Who has it"), .text = grants.text};
     if (!grants)
@@ -78,7 +78,7 @@ Section holderSection(Session &session, const Role &role, const Loaded<HolderPag
 }
 
 /// Has only its heading if no group has the role.
-Section groupSection(Session &session, const Role &role, RecordPageBase &page)
+Section groupSection(Session &session, const Role &role, ObjectPage &page)
 {
     Section section{.name = u"groups"_s, .title = tr("Groups that have it")};
     if (!holdsEverywhere(session, model::permissions::userEdit) &&
@@ -184,7 +184,7 @@ CardLine ruleLine(const api::Policy &policy, const api::Workflow &workflow, cons
     return line;
 }
 
-Section ruleSection(Session &session, const Role &role, RecordPageBase &page)
+Section ruleSection(Session &session, const Role &role, ObjectPage &page)
 {
     using client::RuleApi;
     const auto workflows = loadAll<api::Workflow>(
@@ -249,7 +249,7 @@ bool namesRole(const api::Workflow &workflow, const QUuid &roleId)
            std::ranges::count(api::groupsOf(workflow), roleId, &api::ApproverGroup::roleId) > 0;
 }
 
-Story roleStory(Session &session, const Role &role, RecordPageBase &page)
+Story roleStory(Session &session, const Role &role, ObjectPage &page)
 {
     constexpr int holdersAtFirst = 8;
     Loaded<HolderPage> grants{.text = tr("You may not see who has this role.")};

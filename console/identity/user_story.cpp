@@ -12,7 +12,7 @@ using api::User;
 
 namespace {
 
-Section grantSection(Session &session, const User &user, RecordPageBase &page)
+Section grantSection(Session &session, const User &user, ObjectPage &page)
 {
     const auto grants = loadAll<api::UserRole>(
         page, u"grants"_s,
@@ -40,7 +40,7 @@ Section grantSection(Session &session, const User &user, RecordPageBase &page)
 }
 
 /// The server audits each look at the report, so selecting a user does not fetch it.
-Section knownValueSection(const PageContext &context, const User &user, RecordPageBase &page)
+Section knownValueSection(const PageContext &context, const User &user, ObjectPage &page)
 {
     Section section{.name = u"known"_s,
                     .title = tr("Known values"),
@@ -60,7 +60,7 @@ Section knownValueSection(const PageContext &context, const User &user, RecordPa
 /// Returns a section with a line for each object of the record, and with its actions as links.
 template <typename T>
 Section listSection(const QString &name, const QString &title, const Record<T> &record,
-                    CardLine (*lineOf)(const T &), RecordPageBase &page)
+                    CardLine (*lineOf)(const T &), ObjectPage &page)
 {
     const auto list = loadAll<T>(page, name, record.list);
     Section section{.name = name, .title = title, .text = list.text};
@@ -136,7 +136,7 @@ std::vector<Chip> userChips(const User &user)
     return chips;
 }
 
-Story userStory(const PageContext &context, const User &user, RecordPageBase &page)
+Story userStory(const PageContext &context, const User &user, ObjectPage &page)
 {
     Session &session = context.session;
     Story story{

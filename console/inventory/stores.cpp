@@ -462,7 +462,7 @@ public:
                .columns = storeColumns(),
                .searchHint = tr("Store or agent"),
                .row = rowOfStore,
-               .sections = [this](const StoreRow &row, RecordPageBase &) { return storyOf(row); },
+               .sections = [this](const StoreRow &row, ObjectPage &) { return storyOf(row); },
                .list = [this](const client::PageRequest &, QObject *caller,
                               const Done &done) { fetchRows(caller, done); },
                .creation = storeConnecting(session()),

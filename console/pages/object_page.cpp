@@ -1,9 +1,15 @@
 #include "console/pages/object_page.h"
 
 #include "console/pages/access_notice.h"
+#include "console/parts/story_detail.h"
+#include "console/style/icon.h"
+#include "console/style/time_text.h"
+#include "console/widgets/tab_order.h"
 #include "shared/core/uuid_text.h"
 
 #include <QMenu>
+#include <QShortcut>
+#include <QUrlQuery>
 
 namespace sb::console {
 
@@ -21,12 +27,28 @@ ObjectPage::~ObjectPage()
     panel().filter().disconnect(this);
 }
 
-void ObjectPage::showObjects(TableModel &model, const EmptyStateText &empty, QWidget *detail)
+void ObjectPage::showRecords(RecordTable &table)
 {
-    if (detail)
-        showSplit(model, *detail);
-    else
-        showTable(model);
+    m_table = &table;
+    showList();
+    makeHeader();
+    if (m_story)
+        makeFooter();
+    connect(&m_names, &NameDirectory::changed, this, &ObjectPage::refreshTexts);
+}
+
+void ObjectPage::showList()
+{
+    RecordTable &table = *m_table;
+    EmptyStateText empty = table.empty;
+    empty.icon = info().icon;
+    empty.action = QString(table.creation.text).remove(u'&');
+    if (table.hasSections) {
+        m_story = new StoryDetail(table.one.left(1).toUpper() + table.one.mid(1), this);
+        showSplit(table.model(), *m_story);
+    } else {
+        showTable(table.model());
+    }
     panel().setEmptyText(empty);
     TableView &view = panel().view();
     connect(&view, &TableView::currentSourceRowChanged, this, &ObjectPage::showCurrentRow);
@@ -39,6 +61,205 @@ void ObjectPage::showObjects(TableModel &model, const EmptyStateText &empty, QWi
         if (currentRow() < 0)
             showCurrentRow();
     });
+    panel().setRowName(table.one, table.many);
+    if (!m_story)
+        return;
+    split().setListWidth(table.isListWide || !table.hasRows ? Split::ListWidth::Wide
+                                                            : Split::ListWidth::Short);
+    if (table.hasRows) {
+        table.model().setSpokenText([&table](int row) { return spokenText(table.listRow(row)); });
+        panel().showAsRows(std::bind_front(&RecordTable::listRow, &table), table.searchHint);
+    } else {
+        panel().layout()->setContentsMargins(12, spacing::one, 12, 12);
+        showAsTable();
+    }
+}
+
+void ObjectPage::makeHeader()
+{
+    const auto addAll = [this](ActionPlace place) {
+        for (std::size_t action = 0; action < m_table->actions.size(); ++action) {
+            if (m_table->actions[action].place == place)
+                addToHeader(m_table->actions[action],
+                            [this, action] { follow(m_table->begin(action, -1, window())); });
+        }
+    };
+    addAll(ActionPlace::HeaderLink);
+    if (!m_table->creation.name.isEmpty()) {
+        const auto create = [this] { follow(m_table->beginCreation(window())); };
+        addToHeader(m_table->creation, create);
+        connect(&panel(), &TablePanel::emptyActionTriggered, this, create);
+    }
+    addAll(ActionPlace::Header);
+}
+
+void ObjectPage::makeFooter()
+{
+    for (std::size_t action = 0; action < m_table->actions.size(); ++action)
+        addStoryButton(action);
+    TableView &view = panel().view();
+    auto *removal = new QShortcut(QKeySequence::Delete, &view);
+    removal->setContext(Qt::WidgetShortcut);
+    removal->setAutoRepeat(false);
+    connect(removal, &QShortcut::activated, this,
+            [this] { pressFirst(&RecordTable::Button::isDangerous); });
+    connect(&view, &TableView::rowActivated, this, &ObjectPage::activateRow);
+    connect(&view, &TableView::contextMenuWanted, this, [this](QMenu *menu) { fillMenu(*menu); });
+    renewEachMinute(this, [this] {
+        if (isVisible())
+            showCurrentRow();
+    });
+}
+
+void ObjectPage::addToHeader(const RecordTable::Button &look, const std::function<void()> &press)
+{
+    auto *button = new QPushButton(look.text, this);
+    button->setObjectName(look.name);
+    button->setToolTip(look.what);
+    if (!look.icon.isEmpty())
+        button->setIcon(icon(look.icon));
+    if (look.place == ActionPlace::HeaderLink)
+        setTone(*button, u"quiet"_s);
+    if (&look == &m_table->creation) {
+        new QShortcut(QKeySequence::New, button, button, &QPushButton::click);
+        button->setToolTip(tr("%1 (Ctrl+N)").arg(look.what));
+    }
+    headingBar().addWidget(button);
+    connect(button, &QPushButton::clicked, this, press);
+}
+
+void ObjectPage::addStoryButton(std::size_t action)
+{
+    using Place = StoryDetail::Place;
+    static const std::map<ActionPlace, Place> places{{ActionPlace::Link, Place::Link},
+                                                     {ActionPlace::Menu, Place::Menu},
+                                                     {ActionPlace::Button, Place::Button},
+                                                     {ActionPlace::Main, Place::Main}};
+    const RecordTable::Button &look = m_table->actions[action];
+    if (!places.contains(look.place))
+        return m_buttons.push_back(nullptr);
+    QString what = look.what;
+    if (look.isUsual || look.isDangerous)
+        what = (look.isUsual ? tr("%1 (Enter in the list)") : tr("%1 (Del in the list)")).arg(what);
+    m_buttons.push_back(m_story->addToFooter(places.at(look.place), look.name, look.text, what));
+    connect(m_buttons.back(), &QPushButton::clicked, this, [this, action] {
+        if (currentRow() >= 0)
+            follow(m_table->begin(action, currentRow(), window()));
+    });
+}
+
+bool ObjectPage::pressFirst(bool RecordTable::Button::*flag)
+{
+    for (std::size_t action = 0; action < m_buttons.size(); ++action) {
+        if (m_table->actions[action].*flag && m_story->offers(m_buttons[action])) {
+            m_buttons[action]->click();
+            return true;
+        }
+    }
+    return false;
+}
+
+void ObjectPage::activateRow()
+{
+    if (!split().showsDetail())
+        split().openDetail();
+    else if (!pressFirst(&RecordTable::Button::isUsual))
+        focusFirstIn(*m_story);
+}
+
+void ObjectPage::fillMenu(QMenu &menu)
+{
+    for (QPushButton *button : m_buttons) {
+        if (m_story->offers(button))
+            menu.addAction(button->text(), button, &QPushButton::click)
+                ->setEnabled(button->isEnabled());
+    }
+    menu.addSeparator();
+    menu.addAction(icon(u"export"_s), tr("Export list…"), &panel(), &TablePanel::chooseExport)
+        ->setObjectName(u"exportList"_s);
+}
+
+void ObjectPage::addBand(QWidget &band)
+{
+    auto *frame = new QFrame(this);
+    frame->setProperty("role", u"header"_s);
+    auto *inside = new QVBoxLayout(frame);
+    inside->setContentsMargins(20, spacing::two, 20, 13);
+    inside->addWidget(&band);
+    column().setSpacing(0);
+    column().insertWidget(column().count() - 1, frame);
+}
+
+Callback ObjectPage::opening(const std::function<QDialog *(QWidget *parent)> &dialog,
+                             const QString &notice)
+{
+    return [=, this] { openDialog(dialog(window()), notice); };
+}
+
+Callback ObjectPage::asking(const Confirmation &question, const ConfirmDialog::Action &call,
+                            const QString &notice)
+{
+    return [=, this] { confirm(question, call, notice); };
+}
+
+void ObjectPage::showRow(int row)
+{
+    if (!m_story)
+        return;
+    const QString id = m_table->model().rowId(row);
+    m_loader.follow(id);
+    Story story = m_table->story(row, *this);
+    story.details.insert(story.details.begin(), {tr("ID"), shownId(row), true});
+    QList<QPushButton *> offered;
+    for (std::size_t action = 0; action < m_buttons.size(); ++action) {
+        if (!m_buttons[action] || !m_table->isShown(action, row))
+            continue;
+        m_buttons[action]->setText(m_table->textOf(action, row));
+        m_buttons[action]->setEnabled(m_table->isPossible(action, row));
+        offered.append(m_buttons[action]);
+    }
+    m_story->show(id, story, m_table->model().rowJson(row));
+    m_story->offer(offered);
+}
+
+void ObjectPage::follow(const RecordTable::Begun &action)
+{
+    if (action.dialog)
+        openDialog(action.dialog, action.notice);
+}
+
+void ObjectPage::open(const QString &filter)
+{
+    if (const auto id = core::uuidFromText(filter))
+        return selectLinked(core::toText(*id));
+    clearFilters();
+    const QUrlQuery texts(filter);
+    const TableModel &model = m_table->model();
+    for (int column = 0; column < model.columnCount(); ++column)
+        panel().filter().setColumnFilter(column, texts.queryItemValue(model.lookOf(column).id));
+}
+
+void ObjectPage::refreshTexts()
+{
+    m_table->model().refreshTexts();
+    showCurrentRow();
+}
+
+QString ObjectPage::shownId(int row) const
+{
+    return m_table->model().rowId(row);
+}
+
+void ObjectPage::fetchRelated()
+{
+    m_loader.expire();
+    for (const NameDirectory::Kind kind : m_table->names)
+        m_names.refresh(kind);
+}
+
+void ObjectPage::fetch(const client::PageRequest &page)
+{
+    m_table->fetch(page, call(), showingCollected());
 }
 
 void ObjectPage::addFilter(int at, QComboBox &choices, const QString &name, const QString &title,

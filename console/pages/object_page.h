@@ -1,15 +1,15 @@
-// Base of administration pages: a list of objects, its selection, and dialogs that change it.
+// The part of RecordPage that does not depend on the type of the objects: the list, its selection,
+// the detail, and dialogs that change them.
 #pragma once
 
-#include "console/forms/confirm_dialog.h"
-#include "console/pages/table_page.h"
-#include "console/session/session.h"
-
-#include <functional>
+#include "console/pages/detail_loader.h"
+#include "console/pages/record_table.h"
 
 #include <QComboBox>
 
 namespace sb::console {
+
+class StoryDetail;
 
 class ObjectPage : public TablePage
 {
@@ -19,18 +19,59 @@ public:
     ObjectPage(const PageInfo &info, const PageContext &context, QWidget *parent);
     ~ObjectPage() override;
 
+    [[nodiscard]] NameDirectory &names() { return m_names; }
+
+    /// Shows only rows whose columns have these texts, such as `status=offline`. An ID selects its
+    /// object instead.
+    void open(const QString &filter) override;
+
+    /// For `sections`: returns more data of the selected object. `call(context, done)` fetches it
+    /// once for each `key`, and again with each refresh. `sections` is called when it has arrived.
+    ///
+    ///     const auto jobs = page.load<client::Page<Job>>(u"jobs"_s, callOf(…, filter, request));
+    ///     Section section{.title = tr("Jobs"), .text = jobs.text};
+    ///     if (jobs) …
+    template <typename V, typename Call> Loaded<V> load(const QString &key, const Call &call)
+    {
+        return m_loader.load<V>(key, call);
+    }
+
+    /// Returns what a link does that opens a dialog. After a success, the page tells `notice`, and
+    /// loads list and detail again.
+    [[nodiscard]] Callback opening(const std::function<QDialog *(QWidget *parent)> &dialog,
+                                   const QString &notice = {});
+    /// The same for a question before a call.
+    [[nodiscard]] Callback asking(const Confirmation &question, const ConfirmDialog::Action &call,
+                                  const QString &notice = {});
+
+    /// Returns the action of another kind of object for a line of a card, such as “Revoke…”.
+    template <typename T>
+    [[nodiscard]] Action actionFor(const T &object, const RecordAction<T> &action)
+    {
+        return {.name = action.name,
+                .text = QString(action.text).remove(u'&'),
+                .run = [=, this] { follow(beginAction(object, action, window())); },
+                .what = action.what};
+    }
+
 protected:
-    /// Called once, after the model was created. With `detail` beside the list, a row is always
-    /// selected, if there is one. Without it, the page is a table.
-    void showObjects(TableModel &model, const EmptyStateText &empty, QWidget *detail);
+    /// `table` must be a child of the page.
+    void showRecords(RecordTable &table);
+    /// Updates the list and the details after names have arrived.
+    void refreshTexts();
+    /// Returns the last line of the details. Empty leaves it out.
+    [[nodiscard]] virtual QString shownId(int row) const;
+    /// Adds a widget across the page, between the header and the list.
+    void addBand(QWidget &band);
+
+    void fetchRelated() override;
+    void fetch(const client::PageRequest &page) override;
 
     /// Adds a list of choices above the table at that index. The server filters by its current
     /// data.
     void addFilter(int at, QComboBox &choices, const QString &name, const QString &title,
                    const QString &what);
 
-    /// Shows the details of the row and enables the matching buttons.
-    virtual void showRow(int row) = 0;
     /// Selects the object as soon as the list has it, and removes filters that hide it.
     void select(const QUuid &id);
     /// The same for the object of a link. The page tells if it is missing.
@@ -50,12 +91,30 @@ protected:
                  const QString &notice);
 
 private:
+    void showList();
+    void addToHeader(const RecordTable::Button &look, const std::function<void()> &press);
+    void makeHeader();
+    void makeFooter();
+    void addStoryButton(std::size_t action);
+    void fillMenu(QMenu &menu);
+    void activateRow();
+    /// Presses the button of the first offered action that has this flag. False without one.
+    bool pressFirst(bool RecordTable::Button::*flag);
+    void follow(const RecordTable::Begun &action);
+    /// Shows the details of the row and enables the matching buttons.
+    void showRow(int row);
     /// Returns false if the list does not have the object of `select`.
     bool selectWanted();
 
     /// Selects the row at the place of the former one.
     void selectAnother();
 
+    NameDirectory m_names{session()};
+    RecordTable *m_table = nullptr;
+    StoryDetail *m_story = nullptr;
+    DetailLoader m_loader{[this] { showCurrentRow(); }};
+    /// By action. Null for one in the header.
+    std::vector<QPushButton *> m_buttons;
     /// The last selected row, as it was displayed.
     int m_place = 0;
     /// The object of a link is missing, and no other one may pass for it.

@@ -12,7 +12,7 @@
 
 namespace sb::console {
 
-class RecordPageBase;
+class ObjectPage;
 
 /// Returns a call of a client, with `first` as its first arguments. Each sign-in makes new clients,
 /// so it looks for them when it runs.
@@ -111,7 +111,7 @@ template <typename T> struct Record
     /// The detail beside the list. It is called again whenever something may have changed. The page
     /// has `load`, `linkTo` and `opening` for it. Without it, the page is a table with the buttons
     /// of the header.
-    std::function<Story(const T &, RecordPageBase &page)> sections{};
+    std::function<Story(const T &, ObjectPage &page)> sections{};
     /// The detail is the narrow part. That is always so beside a table.
     bool isListWide = false;
     /// Names that the texts need.

@@ -39,7 +39,7 @@ public:
                        const client::PeopleCallback<QString> &done) = 0;
 
     [[nodiscard]] virtual ListRow listRow(int row) const = 0;
-    [[nodiscard]] virtual Story story(int row, RecordPageBase &page) const = 0;
+    [[nodiscard]] virtual Story story(int row, ObjectPage &page) const = 0;
     [[nodiscard]] virtual QString textOf(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isPossible(std::size_t action, int row) const = 0;
@@ -106,7 +106,7 @@ public:
 
     [[nodiscard]] ListRow listRow(int row) const override { return m_record.row(this->at(row)); }
 
-    [[nodiscard]] Story story(int row, RecordPageBase &page) const override
+    [[nodiscard]] Story story(int row, ObjectPage &page) const override
     {
         return m_record.sections(this->at(row), page);
     }

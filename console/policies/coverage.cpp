@@ -62,7 +62,7 @@ private:
                       .detail = tr("Folders appear when an agent has listed its store.")},
             .columns = coverageColumns(
                 [this](const CoverageRow &row) { return coverText(coverOf(row, m_forAll)); }),
-            .sections = [this](const CoverageRow &row, RecordPageBase &) { return storyOf(row); },
+            .sections = [this](const CoverageRow &row, ObjectPage &) { return storyOf(row); },
             .list = std::bind_front(&CoveragePage::fetchRows, this),
             .actions = {{.name = u"exportCoverage"_s,
                          .text = tr("E&xport CSV…"),

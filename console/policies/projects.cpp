@@ -162,7 +162,7 @@ void correctTargets(Environment &environment, const api::PathCheck &mistake)
                          targetAt(mistake.correction));
 }
 
-Section environmentSection(Session &session, RecordPageBase &page, const Project &project,
+Section environmentSection(Session &session, ObjectPage &page, const Project &project,
                            const Environment &environment)
 {
     const auto editing = [&](const QString &name, auto form, const QString &what,
@@ -207,7 +207,7 @@ Section environmentSection(Session &session, RecordPageBase &page, const Project
                  tr("Watch saved."))}}};
 }
 
-Story projectStory(Session &session, const Project &project, RecordPageBase &page)
+Story projectStory(Session &session, const Project &project, ObjectPage &page)
 {
     Story story{.title = oneLine(project.name),
                 .line = ownerOf(project),

@@ -26,7 +26,7 @@ struct RuleInsights
 struct RuleTeller
 {
     Session &session;
-    RecordPageBase &page;
+    ObjectPage &page;
     const Rules &rules;
     const RuleInsights &insights;
 

@@ -217,7 +217,7 @@ Record<Rule> RulesPage::record()
                   return rule.enabled && rule.workflow.enabled ? tr("Enabled") : tr("Disabled");
               }}},
         .row = [this](const Rule &rule) { return teller().rowOf(rule); },
-        .sections = [this](const Rule &rule, RecordPageBase &) { return teller().storyOf(rule); },
+        .sections = [this](const Rule &rule, ObjectPage &) { return teller().storyOf(rule); },
         .names = {NameDirectory::Kind::Workflows, NameDirectory::Kind::Projects},
         .list = list};
     if (mayEditPolicies())

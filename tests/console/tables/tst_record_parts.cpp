@@ -45,7 +45,7 @@ public:
                         .title = Sentence().add(role.name, Stress::Bold).add(u" <i>"_s),
                         .chips = {{u"<u>"_s}}};
             },
-            .sections = [this](const Role &role, RecordPageBase &) { return storyOf(role); },
+            .sections = [this](const Role &role, ObjectPage &) { return storyOf(role); },
             .list =
                 [this](const client::PageRequest &page, QObject *context,
                        const client::PeopleCallback<client::Page<Role>> &take) {
