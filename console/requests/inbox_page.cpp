@@ -2,7 +2,6 @@
 
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/decide_batch_dialog.h"
-#include "console/requests/timeline_text.h"
 #include "console/style/icon.h"
 #include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
@@ -336,15 +335,9 @@ void InboxPage::received()
         detail().settle();
     const QUuid shown = detail().shownId();
     const bool isGone = core::toText(shown) == m_selected && model().rowOf(m_selected) < 0;
-    const bool hasVoted = std::exchange(m_hasVoted, false);
-    // An open dialog tells it, and stays with its request.
-    if (isGone && !isDeciding() && selectNext()) {
-        // A key or click that was meant for the other request decides nothing.
-        if (!hasVoted) {
-            detail().settle();
-            tellWhyGone(shown);
-        }
-    } else if (isGone && hasVoted) {
+    // Only the user's own vote moves on. Otherwise the next key could decide a request that the
+    // user has not chosen.
+    if (std::exchange(m_hasVoted, false) && isGone && !isDeciding() && !selectNext()) {
         // The details would tell of only one of them.
         detail().clear();
         detail().hide();
@@ -413,20 +406,6 @@ bool InboxPage::selectNext()
         return false;
     panel().view().selectSourceRow(shown.mapToSource(shown.index(next, 0)).row());
     return true;
-}
-
-void InboxPage::tellWhyGone(const QUuid &id)
-{
-    const auto tellOutcome = [this](const client::ApiResult<api::AccessRequest> &answer) {
-        if (!answer)
-            return tell(
-                {.text = tr("The selected request has left your inbox."), .tone = Tone::Info});
-        tellAbout(*answer,
-                  {tr("The request for %1 has left your inbox. %2")
-                       .arg(oneLine(answer->shownName().left(160)), outcomeText(*answer))},
-                  Notice::Stay::AWhile);
-    };
-    session().requests().get(id, m_gone, tellOutcome);
 }
 
 } // namespace sb::console

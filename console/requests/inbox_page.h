@@ -71,8 +71,6 @@ private:
     void decideSeveral(const std::vector<api::AccessRequest> &requests, api::Decision decision);
     /// Selects the request after the one that was selected last. False if there is no other.
     bool selectNext();
-    /// Tells why the request has left the inbox.
-    void tellWhyGone(const QUuid &id);
     void countWaiting();
 
     bool m_mayApprove;
@@ -91,7 +89,6 @@ private:
     bool m_hasVoted = false;
     /// False once the server has refused that, because it is too old for emergencies.
     bool m_asksForReviews = true;
-    client::CallSlot m_gone{this};
     client::CallSlot m_counting{this};
 };
 

@@ -319,7 +319,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"reject"_s)->isVisible());
     }
 
-    void theNextRequestFollowsTheDecisionOfAnother()
+    void aDialogAndTheDetailStayWithTheirRequest()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -337,15 +337,10 @@ private Q_SLOTS:
         };
         QCOMPARE(decideElsewhere(shown), 200);
         QVERIFY(ConsoleFixture::waitFor([&] { return view.model()->rowCount() == 2; }));
-        const QUuid next = inbox->detail().shownId();
-        QVERIFY(next != shown);
-        QCOMPARE(view.currentIndex().row(), 1);
         QCOMPARE(inbox->heading().tabs().tabText(0), u"Wai&ting 2"_s);
-        // A click that was meant for the other request does nothing.
+        view.selectSourceRow(1);
+        const QUuid next = inbox->detail().shownId();
         auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
-        QVERIFY(!approve->isEnabled());
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return inbox->notice().contains(u"left your inbox. Approved by zoe"_s); }));
 
         // A dialog stays with its own request even when the list changes.
         QVERIFY(ConsoleFixture::waitFor([&] { return approve->isEnabled(); }));
@@ -357,7 +352,8 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isVisible());
         QCOMPARE(inbox->detail().shownId(), next);
         dialog->close();
-        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->detail().shownId() != next; }));
+        test::settle(fixture.session());
+        QCOMPARE(inbox->detail().shownId(), next);
     }
 
     void whatWasApprovedCanBeStopped()
