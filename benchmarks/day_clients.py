@@ -348,7 +348,7 @@ class BrowserInbox(Inbox):
 
 
 class ConsoleInbox(Inbox):
-    """Follows live_updates, notifier, inbox_page, request_list_page, request_detail and request_watch in console/."""
+    """Follows live_updates, notifier, inbox_page, request_actions, request_detail and request_watch in console/."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         super().__init__(traffic, person, person.headers, reach)

@@ -1,8 +1,8 @@
 #include "console/requests/inbox_page.h"
 
-#include "console/requests/batch_text.h"
-#include "console/requests/decide/decide_batch_dialog.h"
 #include "console/style/icon.h"
+#include "console/style/time_text.h"
+#include "console/widgets/button_key.h"
 #include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -28,7 +28,10 @@ PageInfo InboxPage::pageInfo()
 }
 
 InboxPage::InboxPage(const PageContext &context, QWidget *parent)
-    : RequestListPage(pageInfo(), context, parent),
+    : TablePage(pageInfo(), context, parent), m_names(context.session),
+      m_model(*new InboxModel(std::cref(m_names), this)),
+      m_detail(new RequestDetail(context.session, std::cref(m_names), this)),
+      m_actions(context, *this, *m_detail, std::cref(m_names)),
       m_mayApprove(session().may(model::permissions::secretApprove)),
       m_maySubmit(session().may(model::permissions::secretRequest)),
       m_view(m_mayApprove  ? View::Waiting
@@ -36,33 +39,73 @@ InboxPage::InboxPage(const PageContext &context, QWidget *parent)
                            : View::All),
       m_filters(new RequestFilters(session(), this)), m_export(new QPushButton(tr("Export…"), this))
 {
-    panel().showAsRows(std::bind_front(&InboxModel::rowAt, &model()),
+    showSplit(m_model, *m_detail);
+    panel().setRowName(tr("request"), tr("requests"));
+    m_detail->hide();
+    panel().showAsRows(std::bind_front(&InboxModel::rowAt, &m_model),
                        tr("Secret, key, person or reason"), 1);
     panel().addAboveRows(*m_filters);
-    TableView &list = panel().view();
-    list.setAccessibleDescription(tr("A approves, and R rejects. The right arrow key shows each of "
-                                     "alike requests. The menu key shows more actions."));
+    panel().view().setAccessibleDescription(
+        tr("A approves, and R rejects. The right arrow key shows each of "
+           "alike requests. The menu key shows more actions."));
     makeHeading();
     followView();
+    connectList();
+    connectDetail();
+    addKeys();
+}
+
+void InboxPage::connectList()
+{
+    const TableView &list = panel().view();
+    connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::rowChosen);
+    connect(&panel().filter(), &TableFilterModel::rowsChanged, this, [this] {
+        const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+        if (m_detail->isHidden() && row >= 0)
+            panel().view().selectSourceRow(row);
+    });
     connect(m_filters, &RequestFilters::changed, this, [this] { startView(View::All); });
     connect(&panel(), &TablePanel::emptyActionTriggered, this, &InboxPage::submit);
     connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formSets);
-    connect(&list, &TableView::contextMenuWanted, this,
-            [this](QMenu *menu) { addSetActions(*menu); });
+    connect(&list, &TableView::contextMenuWanted, this, [this](QMenu *menu) {
+        m_actions.fillMenu(*menu);
+        addSetActions(*menu);
+    });
     connect(&list, &TableView::rowActivated, this, &InboxPage::activateRow);
-    connect(&detail(), &RequestDetail::eachWanted, this, &InboxPage::showEach);
-    addKey(Qt::Key_Right, [this] { showEach(); });
-    addKey(Qt::Key_Left, [this] { foldAgain(); });
+}
+
+void InboxPage::connectDetail()
+{
+    connect(m_detail, &RequestDetail::told, this, &Page::tell);
+    connect(m_detail, &RequestDetail::otherWanted, this, &InboxPage::showRequest);
+    connect(&m_names, &NameDirectory::changed, this, [this] {
+        m_model.refreshTexts();
+        m_detail->refreshNames();
+    });
+    connect(&panel(), &TablePanel::refreshWanted, m_detail, &RequestDetail::refresh);
+    connect(&m_actions, &RequestActions::changed, this, &InboxPage::reload);
+    connect(&m_actions, &RequestActions::sent, this, &InboxPage::showSent);
+    connect(&m_actions, &RequestActions::decided, this, &InboxPage::decided);
+    connect(&m_actions, &RequestActions::decidedSeveral, this, [this] { m_hasVoted = true; });
+    connect(&m_actions, &RequestActions::eachWanted, this, &InboxPage::showEach);
+}
+
+void InboxPage::addKeys()
+{
     // What was pulled out of a set must not pass with it.
     const auto decideAlike = [this](api::Decision decision) {
-        const std::vector<api::AccessRequest> &set = detail().set().requests;
-        if (!detail().isSettling())
-            decideSeveral(set.empty() ? alike() : set, decision);
+        m_actions.decideSeveral(m_detail->isSet() ? m_detail->set().requests : alike(), decision);
     };
-    addKey(Qt::SHIFT | Qt::Key_A, [decideAlike] { decideAlike(api::Decision::Approve); });
-    addKey(Qt::SHIFT | Qt::Key_R, [decideAlike] { decideAlike(api::Decision::Reject); });
+    for (QWidget *part : std::initializer_list<QWidget *>{&panel().view(), m_detail}) {
+        m_actions.addKeysTo(*part);
+        addKeyTo(*part, Qt::SHIFT | Qt::Key_A, [=] { decideAlike(api::Decision::Approve); });
+        addKeyTo(*part, Qt::SHIFT | Qt::Key_R, [=] { decideAlike(api::Decision::Reject); });
+    }
+    // The detail scrolls with the arrow keys.
+    addKeyTo(panel().view(), Qt::Key_Right, [this] { showEach(); });
+    addKeyTo(panel().view(), Qt::Key_Left, [this] { foldAgain(); });
 }
 
 void InboxPage::makeHeading()
@@ -116,9 +159,9 @@ void InboxPage::startView(View view)
     m_view = view;
     m_selected.clear();
     m_apart.clear();
-    detail().clear();
-    detail().hide();
-    model().clear();
+    m_detail->clear();
+    m_detail->hide();
+    m_model.clear();
     followView();
     startOver();
 }
@@ -139,18 +182,20 @@ void InboxPage::followView()
     showTabs();
 }
 
-void InboxPage::offerEmergencies(bool areThere)
+void InboxPage::showSent(const api::AccessRequest &request)
 {
-    m_hasEmergencies = areThere;
-    showTabs();
-}
-
-void InboxPage::showOwn()
-{
+    if (!isVisible())
+        Q_EMIT pageWanted(info().id, {});
     clearFilters();
     m_filters->set({});
     if (m_view != View::All)
         showView(View::Mine);
+    m_detail->setVisible(true);
+    m_detail->show(request);
+    // Its row arrives later.
+    panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
+    split().openDetail();
+    takeFocus();
 }
 
 void InboxPage::submit()
@@ -162,56 +207,54 @@ void InboxPage::activateRow()
 {
     if (!split().showsDetail())
         split().openDetail();
-    else if (detail().set().requests.empty())
-        detail().reveal();
+    else if (m_detail->set().requests.empty())
+        m_actions.trigger(u"reveal"_s);
     else
         showEach();
 }
 
 void InboxPage::addSetActions(QMenu &menu)
 {
-    if (!detail().set().requests.empty())
-        menu.addAction(tr("Show each request\tRight"), this, &InboxPage::showEach);
     if (!m_apart.isEmpty())
         menu.addAction(tr("Group alike requests\tLeft"), this, &InboxPage::foldAgain);
     const std::vector<api::AccessRequest> all = alike();
-    if (all.size() <= std::max<std::size_t>(1, detail().set().requests.size()))
+    if (all.size() <= std::max<std::size_t>(1, m_detail->set().requests.size()))
         return;
     const auto withKey = [this](const QString &text, const QString &key) {
-        return detail().set().requests.empty() ? QString(text + u'\t' + key) : text;
+        return m_detail->set().requests.empty() ? QString(text + u'\t' + key) : text;
     };
     menu.addAction(
         withKey(tr("Approve all %1 for this environment…").arg(all.size()), tr("Shift+A")), this,
-        [this, all] { decideSeveral(all, api::Decision::Approve); });
+        [this, all] { m_actions.decideSeveral(all, api::Decision::Approve); });
     menu.addAction(
         withKey(tr("Reject all %1 for this environment…").arg(all.size()), tr("Shift+R")), this,
-        [this, all] { decideSeveral(all, api::Decision::Reject); });
+        [this, all] { m_actions.decideSeveral(all, api::Decision::Reject); });
 }
 
 void InboxPage::formSets()
 {
     TableView &list = panel().view();
-    const int selected = model().rowOf(core::toText(detail().shownId()));
+    const int selected = m_model.rowOf(core::toText(m_detail->shownId()));
     // Sorting and folding more rows would stop the window. They keep the server's order, with the
     // newest first, as the other views do.
     constexpr int mostSorted = 5000;
-    const bool isSorted = isQueue() && model().rowCount() <= mostSorted;
+    const bool isSorted = isQueue() && m_model.rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
     // Whoever searches wants to see the requests that match.
     const bool hasSets = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
-    model().dropSets();
-    panel().filter().setFolded(hasSets ? model().formSets(m_apart) : QSet<QString>());
+    m_model.dropSets();
+    panel().filter().setFolded(hasSets ? m_model.formSets(m_apart) : QSet<QString>());
     list.viewport()->update();
     if (selected < 0)
         return;
-    const int row = model().firstOfSet(selected);
+    const int row = m_model.firstOfSet(selected);
     list.selectSourceRow(row);
-    detail().showSet(model().setAt(row));
+    m_detail->showSet(m_model.setAt(row));
 }
 
 void InboxPage::showEach()
 {
-    for (const api::AccessRequest &request : detail().set().requests)
+    for (const api::AccessRequest &request : m_detail->set().requests)
         m_apart.insert(request.id);
     formSets();
     takeFocus();
@@ -232,7 +275,7 @@ void InboxPage::open(const QString &argument)
         return showView(View::Waiting);
     }
     const auto id = core::uuidFromText(argument);
-    if (!id || model().rowOf(core::toText(*id)) < 0) {
+    if (!id || m_model.rowOf(core::toText(*id)) < 0) {
         clearFilters();
         m_filters->set(argument);
         startView(View::All);
@@ -245,49 +288,46 @@ void InboxPage::showRequest(const QUuid &id)
 {
     m_apart.insert(id);
     formSets();
-    RequestListPage::showRequest(id);
+    const int row = m_model.rowOf(core::toText(id));
+    if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
+        clearFilters();
+    if (row < 0) {
+        m_detail->showId(id);
+    } else {
+        m_detail->clear();
+        m_detail->show(m_model.at(row), m_model.setAt(row));
+    }
+    m_detail->setVisible(true);
+    panel().view().selectSourceRow(row);
+    split().openDetail();
+}
+
+void InboxPage::rowChosen(int row)
+{
+    // The details keep showing a request that has left the list, but none that a filter hides.
+    // Queued, because a row that is leaving is still in the model.
+    if (row < 0)
+        return QTimer::singleShot(0, this, [this] {
+            if (panel().view().currentSourceRow() < 0 &&
+                m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
+                m_detail->hide();
+        });
+    m_detail->setVisible(true);
+    m_detail->show(m_model.at(row), m_model.setAt(row));
 }
 
 std::vector<api::AccessRequest> InboxPage::alike()
 {
     const int selected = panel().view().currentSourceRow();
-    if (selected < 0 || selected >= model().rowCount())
+    if (selected < 0 || selected >= m_model.rowCount())
         return {};
-    const api::AccessRequest &chosen = model().at(selected);
+    const api::AccessRequest &chosen = m_model.at(selected);
     std::vector<api::AccessRequest> shown;
-    for (int row = 0; row < model().rowCount(); ++row) {
-        if (model().at(row).requesterId == chosen.requesterId && panel().filter().matches(row))
-            shown.push_back(model().at(row));
+    for (int row = 0; row < m_model.rowCount(); ++row) {
+        if (m_model.at(row).requesterId == chosen.requesterId && panel().filter().matches(row))
+            shown.push_back(m_model.at(row));
     }
     return api::alikeRequests(chosen, shown);
-}
-
-void InboxPage::decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
-{
-    const RequestSet &set = detail().set();
-    if (set.requests.empty() || set.requests.front().id != request.id)
-        return RequestListPage::decide(request, decision);
-    decideSeveral(set.requests, decision == DecideRequestDialog::Decision::Approve
-                                    ? api::Decision::Approve
-                                    : api::Decision::Reject);
-}
-
-void InboxPage::decideSeveral(const std::vector<api::AccessRequest> &requests,
-                              api::Decision decision)
-{
-    if (requests.size() < 2 || isDeciding())
-        return;
-    auto *dialog = new DecideBatchDialog(session(), requests, decision, projectName(), window());
-    connect(dialog, &QDialog::finished, this, [this, dialog] {
-        const auto voted = dialog->decided();
-        m_hasVoted = !voted.empty();
-        if (m_hasVoted)
-            tellAndFollow(voted, noticeOfVotes);
-        takeFocus();
-        reload();
-        detail().refresh();
-    });
-    openDecision(dialog);
 }
 
 client::RequestFilter InboxPage::waiting() const
@@ -306,14 +346,57 @@ client::RequestFilter InboxPage::filter() const
             .mayUseEmergency = view() == View::Emergency};
 }
 
+void InboxPage::refresh()
+{
+    m_mayHaveEmergencies = true;
+    TablePage::refresh();
+    if (!isHidden())
+        m_detail->refresh();
+}
+
+void InboxPage::refreshAll()
+{
+    m_mayHaveEmergencies = true;
+    TablePage::refreshAll();
+    m_detail->refresh();
+}
+
+void InboxPage::followChange(const HeardEvents &events)
+{
+    m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
+    // A running call may bring other rows.
+    if (isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows()) : mayChangeList(events))
+        TablePage::followChange(events);
+    if (!isHidden())
+        m_detail->followChange(events);
+}
+
+bool InboxPage::needsPolling() const
+{
+    const auto changes = [now = currentTime()](const api::AccessRequest &request) {
+        return changesUnheard(request, now);
+    };
+    // Who sees a request only for an emergency hears no event of its end.
+    return m_hasEmergencies || std::ranges::any_of(m_model.rows(), changes) ||
+           (!m_detail->shownId().isNull() && changes(m_detail->request()));
+}
+
 void InboxPage::fetch(const client::PageRequest &page)
 {
-    if (view() != View::Waiting)
-        return RequestListPage::fetch(page);
+    const auto waitsForUser = [this](const api::AccessRequest &request) {
+        return view() != View::Waiting && request.isReadyToReveal() &&
+               request.requesterId == session().user().id;
+    };
+    client::RequestFilter wanted = filter();
+    wanted.withSummary = m_asksForSummaries;
     QObject *context = callContext();
-    const auto take = receiving(model());
-    fetchRows(page, context, [this, page, take](client::ApiResult<Requests> answer) {
-        if (!answer && answer.error().status == 400 && std::exchange(m_asksForReviews, false))
+    const auto take = receiving(m_model, waitsForUser);
+    session().requests().list(wanted, page, context, [this, page, take](auto answer) {
+        if (!answer && client::lacksSummaries(answer.error()) &&
+            std::exchange(m_asksForSummaries, false))
+            return fetch(page);
+        if (!answer && answer.error().status == 400 && view() == View::Waiting &&
+            std::exchange(m_asksForReviews, false))
             return fetch(page);
         take(std::move(answer));
     });
@@ -321,42 +404,73 @@ void InboxPage::fetch(const client::PageRequest &page)
 
 void InboxPage::received()
 {
-    const std::vector<api::AccessRequest> before = detail().set().requests;
-    const QUuid chosen = detail().shownId();
+    const std::vector<api::AccessRequest> before = m_detail->set().requests;
+    const QUuid chosen = m_detail->shownId();
     formSets();
     // The selected row now stands for a request that the user has not seen in it.
-    if (std::ranges::any_of(detail().set().requests,
+    if (std::ranges::any_of(m_detail->set().requests,
                             [&](const api::AccessRequest &each) {
                                 return each.id != chosen &&
                                        std::ranges::find(before, each.id,
                                                          &api::AccessRequest::id) == before.end();
                             }) &&
         !chosen.isNull())
-        detail().settle();
-    const QUuid shown = detail().shownId();
-    const bool isGone = core::toText(shown) == m_selected && model().rowOf(m_selected) < 0;
+        m_actions.settle();
+    const QUuid shown = m_detail->shownId();
+    const bool isGone = core::toText(shown) == m_selected && m_model.rowOf(m_selected) < 0;
     // Only the user's own vote moves on. Otherwise the next key could decide a request that the
     // user has not chosen.
-    if (std::exchange(m_hasVoted, false) && isGone && !isDeciding() && !selectNext()) {
+    if (std::exchange(m_hasVoted, false) && isGone && !m_actions.isDeciding() && !selectNext()) {
         // The details would tell of only one of them.
-        detail().clear();
-        detail().hide();
+        m_detail->clear();
+        m_detail->hide();
     }
-    RequestListPage::received();
+    QSet<QUuid> projects;
+    for (const api::AccessRequest &request : m_model.rows()) {
+        if (request.projectId && !request.projectId->isNull())
+            projects.insert(*request.projectId);
+    }
+    m_names.learn(NameDirectory::Kind::Projects, projects);
+    keepSelection();
+    lookForEmergencies();
     countWaiting();
 }
 
-bool InboxPage::mayChangeRows(const HeardEvents &events) const
+void InboxPage::keepSelection()
 {
-    // A running call may bring other rows.
-    return isQueue() && !isFetching() ? mayChangeQueue(events, model().rows())
-                                      : mayChangeList(events);
+    const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+    // Behind another page, the details stay as they are. Opening this page refreshes them.
+    if (row >= 0) {
+        panel().view().selectSourceRow(row);
+        if (!isHidden())
+            m_detail->show(m_model.at(row), m_model.setAt(row));
+    } else if (m_detail->shownId().isNull()) {
+        if (panel().filter().rowCount() > 0)
+            panel().view().setCurrentIndex(panel().filter().index(0, 0));
+    } else if (const api::AccessRequest &shown = m_detail->request();
+               !isHidden() && (shown.mayDecide || shown.mayUseEmergency.value_or(false))) {
+        // It may have ended. Who sees it only for an emergency hears no event of that.
+        m_detail->refresh();
+    }
 }
 
-bool InboxPage::needsPolling() const
+void InboxPage::lookForEmergencies()
 {
-    // Who sees a request only for an emergency hears no event of its end.
-    return m_hasEmergencies || RequestListPage::needsPolling();
+    if (!isVisible() || !m_asksForEmergencies || !m_mayHaveEmergencies ||
+        m_emergencyCall.isRunning())
+        return;
+    m_mayHaveEmergencies = false;
+    session().requests().list(
+        {.mayUseEmergency = true}, {.limit = 1}, m_emergencyCall, [this](const auto &answer) {
+            // The list reports other errors, and the next refresh asks again.
+            m_mayHaveEmergencies = m_mayHaveEmergencies || !answer || !answer->items.empty();
+            if (answer) {
+                m_hasEmergencies = !answer->items.empty();
+                showTabs();
+            } else if (answer.error().status == 400) {
+                m_asksForEmergencies = false;
+            }
+        });
 }
 
 void InboxPage::countWaiting()
@@ -370,7 +484,7 @@ void InboxPage::countWaiting()
     if (!m_mayApprove)
         return;
     if (view() == View::Waiting)
-        return show(model().rowCount());
+        return show(m_model.rowCount());
     session().requests().list(waiting(), {.limit = largestPage}, m_counting,
                               [show](const auto &answer) {
                                   // The list reports errors, and the next refresh counts again.
@@ -398,7 +512,7 @@ void InboxPage::notePlace()
 bool InboxPage::selectNext()
 {
     const TableFilterModel &shown = panel().filter();
-    const bool isListed = model().rowOf(std::exchange(m_selected, {})) >= 0;
+    const bool isListed = m_model.rowOf(std::exchange(m_selected, {})) >= 0;
     const int below = isListed ? m_place + 1 : m_place;
     // The row above only when there is none below.
     const int next = below < shown.rowCount() ? below : std::min(m_place, shown.rowCount()) - 1;

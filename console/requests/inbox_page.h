@@ -2,12 +2,16 @@
 // they have decided, and all that they may see.
 #pragma once
 
+#include "console/pages/table_page.h"
+#include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/inbox_model.h"
+#include "console/requests/request_actions.h"
 #include "console/requests/request_filters.h"
-#include "console/requests/request_list_page.h"
+#include "console/session/name_directory.h"
 
 namespace sb::console {
 
-class InboxPage final : public RequestListPage
+class InboxPage final : public TablePage
 {
     Q_OBJECT
 
@@ -21,6 +25,9 @@ public:
 
     [[nodiscard]] bool refreshesInBackground() const override { return m_mayApprove; }
 
+    void refresh() override;
+    void refreshAll() override;
+    void followChange(const HeardEvents &events) override;
     [[nodiscard]] bool needsPolling() const override;
 
     /// Shows the request with that id in a row of its own. `new` opens the form for a request,
@@ -32,18 +39,19 @@ public:
 
     void showView(View view);
 
+    [[nodiscard]] RequestDetail &detail() { return *m_detail; }
+
+    /// Opens the dialog. It reports its result on this page.
+    void openSubmit(SubmitRequestDialog *dialog) { m_actions.openSubmit(dialog); }
+
+    void openUndo(UndoDialog *dialog) { m_actions.openUndo(dialog); }
+
 protected:
-    [[nodiscard]] client::RequestFilter filter() const override;
     void fetch(const client::PageRequest &page) override;
     void received() override;
-    [[nodiscard]] bool mayChangeRows(const HeardEvents &events) const override;
-    /// Decides the whole set if the request stands for one.
-    void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision) override;
-    /// Selects the next request.
-    void decided(const api::AccessRequest &request) override;
-    void offerEmergencies(bool areThere) override;
-    void showOwn() override;
-    void showRequest(const QUuid &id) override;
+
+    /// The details follow changes by themselves.
+    void refreshAfterChange() override { TablePage::refresh(); }
 
     /// A full page, so that the counter includes all waiting requests.
     [[nodiscard]] int minRows() const override { return isQueue() ? largestPage : 0; }
@@ -53,6 +61,10 @@ private:
     [[nodiscard]] bool isQueue() const { return view() <= View::Emergency; }
 
     [[nodiscard]] client::RequestFilter waiting() const;
+    [[nodiscard]] client::RequestFilter filter() const;
+    void connectList();
+    void connectDetail();
+    void addKeys();
     void makeHeading();
     void showTabs();
     /// Empties the list, and fetches that view with its present filters.
@@ -68,11 +80,23 @@ private:
     /// Returns the selected request, and all of its requester for its environment that the filter
     /// shows. Unlike a set, they include reads, removals and requests with a warning.
     [[nodiscard]] std::vector<api::AccessRequest> alike();
-    void decideSeveral(const std::vector<api::AccessRequest> &requests, api::Decision decision);
+    /// Shows the request with that id, even if the list does not contain it.
+    void showRequest(const QUuid &id);
+    void showSent(const api::AccessRequest &request);
+    void rowChosen(int row);
+    /// Selects the row of the detail after the list has arrived.
+    void keepSelection();
+    void lookForEmergencies();
+    /// Selects the next request after the user's own vote.
+    void decided(const api::AccessRequest &request);
     /// Selects the request after the one that was selected last. False if there is no other.
     bool selectNext();
     void countWaiting();
 
+    NameDirectory m_names;
+    InboxModel &m_model;
+    RequestDetail *m_detail;
+    RequestActions m_actions;
     bool m_mayApprove;
     bool m_maySubmit;
     View m_view;
@@ -87,8 +111,13 @@ private:
     int m_place = 0;
     /// The user has decided several requests since the list arrived.
     bool m_hasVoted = false;
-    /// False once the server has refused that, because it is too old for emergencies.
+    /// False while the last answer had none, and no event can have added one.
+    bool m_mayHaveEmergencies = true;
+    /// False once the server has refused that, because it is too old.
+    bool m_asksForEmergencies = true;
+    bool m_asksForSummaries = true;
     bool m_asksForReviews = true;
+    client::CallSlot m_emergencyCall{this};
     client::CallSlot m_counting{this};
 };
 

@@ -3,7 +3,6 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/explanation_text.h"
-#include "console/requests/request_access.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -12,13 +11,10 @@
 #include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/permission.h"
 
 #include <algorithm>
 
 #include <QAccessible>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -30,12 +26,6 @@ namespace {
 bool isFinished(const api::AccessRequest &request)
 {
     return !request.isPending() && request.status != api::RequestStatus::Approved;
-}
-
-QString rejectTip(bool isPending)
-{
-    return isPending ? tr("Asks for a reason, and ends the request (R in the list)")
-                     : tr("Ends the approved request, if it is not too late");
 }
 
 /// Servers up to version 0.5.0 name the approvers of one group only in the explanation.
@@ -69,15 +59,12 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     setObjectName(u"requestDetail"_s);
     makeSections();
     makeDetails();
-    makeFooter();
     connect(&m_get, &client::CallSlot::slowChanged, this, [this](bool isSlow) {
         m_isFetchSlow = isSlow;
         if (isSlow && m_fetched != m_request.id)
             refresh();
     });
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
-    m_settling.setSingleShot(true);
-    connect(&m_settling, &QTimer::timeout, this, &RequestDetail::render);
     m_keysPause.setSingleShot(true);
     m_keysPause.callOnTimeout(this, [this] {
         if (isVisible())
@@ -87,115 +74,11 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     clear();
 }
 
-bool RequestDetail::isReachable() const
+QPushButton *RequestDetail::addToFooter(const QString &name, bool isLink)
 {
-    return m_session.isSignedIn() && !m_session.offlineSince();
-}
-
-bool RequestDetail::offers(const QPushButton &button) const
-{
-    return !isHidden() && !button.isHidden() && button.isEnabled();
-}
-
-void RequestDetail::settle()
-{
-    m_settling.start(std::chrono::seconds(1));
-    render();
-}
-
-void RequestDetail::copyLink(const api::AccessRequest &request)
-{
-    QGuiApplication::clipboard()->setText(linkTo(request));
-    m_link->setText(tr("Copied"));
-    QTimer::singleShot(std::chrono::seconds(2), this, [this] { m_link->setText(tr("Copy link")); });
-}
-
-void RequestDetail::approve()
-{
-    if (offers(*m_approve))
-        Q_EMIT approveWanted(m_request);
-}
-
-void RequestDetail::reject()
-{
-    if (offers(*m_reject))
-        Q_EMIT rejectWanted(m_request);
-}
-
-void RequestDetail::reveal()
-{
-    if (!offers(*m_reveal))
-        return;
-    if (m_revealsAgain)
-        Q_EMIT revealAgainWanted(m_request);
-    else
-        Q_EMIT revealWanted(m_request);
-}
-
-void RequestDetail::comment()
-{
-    if (offers(*m_comment))
-        Q_EMIT commentWanted(m_request);
-}
-
-void RequestDetail::emergency()
-{
-    if (offers(*m_emergency))
-        Q_EMIT emergencyWanted(m_request);
-}
-
-void RequestDetail::showSecret()
-{
-    if (!isSet() && m_request.maySeeSecret.value_or(false))
-        Q_EMIT secretWanted(m_request);
-}
-
-void RequestDetail::makeFooter()
-{
-    m_each = addLink(u"showEach"_s, tr("Show each"),
-                     tr("Gives each request its own row (Right in the list)"));
-    m_comment = addLink(u"comment"_s, tr("Co&mment…"),
-                        tr("Asks or answers without a vote (C in the list)"));
-    m_link = addLink(u"copyLink"_s, tr("Copy link"), tr("Copies a link that opens this request"));
-    m_details =
-        addLink(u"details"_s, tr("Detai&ls"), tr("Shows or hides IDs, all events and the policy"));
-    m_withdraw =
-        addButton(u"withdraw"_s, tr("&Withdraw…"), tr("Ends your request, if it is not too late"));
-    m_endAccess =
-        addButton(u"endAccess"_s, tr("End access…"), tr("Ends the access before its time"));
-    m_undo =
-        addButton(u"undo"_s, tr("&Undo…"), tr("Requests the keys as they were before this change"));
-    m_again = addButton(u"again"_s, {}, {});
-    m_emergency = addButton(u"emergency"_s, {}, {});
-    m_reject = addButton(u"reject"_s, {}, {});
-    m_reveal = addButton(u"reveal"_s, {},
-                         tr("Lists the values. You can see each one once (Enter in the list)"));
-    m_approve = addButton(u"approve"_s, {}, tr("Shows what your approval causes (A in the list)"));
-    setTone(*m_reveal, u"primary"_s);
-    setTone(*m_approve, u"primary"_s);
-    m_details->setCheckable(true);
-    connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
-        m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
-        if (isShown)
-            m_policy->fetch(m_request.id);
-        renderStory();
-        scrollToTop();
-    });
-    connect(m_each, &QPushButton::clicked, this, &RequestDetail::eachWanted);
-    connect(m_comment, &QPushButton::clicked, this, &RequestDetail::comment);
-    connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
-    connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
-    connect(m_endAccess, &QPushButton::clicked, this, [this] {
-        // It may have succeeded even if its reply was lost.
-        connect(askToEndAccess(m_session, m_request, window()), &QDialog::finished, this,
-                &RequestDetail::refresh);
-    });
-    connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
-    connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
-    connect(m_emergency, &QPushButton::clicked, this, &RequestDetail::emergency);
-    connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
-    connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
-    connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
+    QPushButton *button = isLink ? addLink(name, {}, {}) : addButton(name, {}, {});
+    moveToEnd(*m_details);
+    return button;
 }
 
 void RequestDetail::addRelated(const QString &name, const QString &text, const QString &what,
@@ -249,6 +132,16 @@ void RequestDetail::makeSections()
 
 void RequestDetail::makeDetails()
 {
+    m_details =
+        addLink(u"details"_s, tr("Detai&ls"), tr("Shows or hides IDs, all events and the rule"));
+    m_details->setCheckable(true);
+    connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
+        m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
+        if (isShown)
+            m_policy->fetch(m_request.id);
+        renderStory();
+        scrollToTop();
+    });
     m_tabs->setAccessibleName(tr("Details of the request"));
     m_tabs->setFixedHeight(scaled(420));
     const auto addScrolled = [&](QWidget *part, const QString &name) {
@@ -261,7 +154,7 @@ void RequestDetail::makeDetails()
     };
     addScrolled(m_further, tr("Facts"));
     addScrolled(m_timeline, tr("All events"));
-    m_tabs->addTab(m_policy, tr("Polic&y"));
+    m_tabs->addTab(m_policy, tr("Wh&y this rule"));
     connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderStory);
     const int rollout = m_tabs->addTab(m_rollout, tr("R&ollout"));
     connect(m_rollout, &RequestRollout::offered, this,
@@ -417,58 +310,15 @@ QString RequestDetail::outcome() const
     return m_outcome->isHidden() ? QString() : m_outcome->text();
 }
 
-void RequestDetail::renderLinks()
-{
-    m_each->setVisible(isSet());
-    m_comment->setVisible(!isSet() && m_request.mayComment.value_or(false));
-    m_comment->setEnabled(isReachable());
-    for (QPushButton *button : {m_link, m_details}) {
-        button->setVisible(!isSet());
-        button->setEnabled(hasArrived());
-    }
-}
-
-void RequestDetail::renderEmergency()
-{
-    const bool mayReview = m_request.mayReview.value_or(false);
-    m_emergency->setVisible(mayReview || (!isSet() && m_request.isPending() &&
-                                          m_request.mayUseEmergency.value_or(false)));
-    m_emergency->setEnabled(isReachable() && !m_settling.isActive());
-    m_emergency->setText(mayReview ? tr("Revie&w…") : tr("Emerge&ncy…"));
-    m_emergency->setToolTip(
-        mayReview ? tr("Closes the review of this emergency with your comment (E in the list)")
-                  : tr("Approves the request without votes. A review must follow (E in the list)"));
-}
-
 void RequestDetail::render()
 {
-    const bool isShown = hasArrived();
-    const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
-    renderLinks();
+    m_details->setVisible(!isSet());
+    m_details->setEnabled(hasArrived());
     m_valueLink->follow(m_request);
-    renderEmergency();
-    const bool mayDecide = m_request.isPending() && m_request.mayDecide;
-    m_approve->setVisible(mayDecide);
-    m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
-    const bool isStop = isShown && !m_request.isPending();
-    const QString count = isSet() ? u" %1"_s.arg(m_set.requests.size()) : QString();
-    m_approve->setText(tr("&Approve%1…").arg(count));
-    m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject%1…").arg(count));
-    m_reject->setToolTip(rejectTip(!isStop));
-    m_approve->setEnabled(isReachable() && !m_settling.isActive());
-    m_reject->setEnabled(isReachable() && !m_settling.isActive());
-    m_withdraw->setVisible(isOwn && !isSet() &&
-                           (m_request.isPending() || m_request.mayCancel.value_or(false)));
-    m_withdraw->setEnabled(isReachable());
-    m_reveal->setEnabled(isReachable());
-    m_undo->setVisible(m_request.mayUndo.value_or(false));
-    m_undo->setEnabled(isReachable());
-    m_endAccess->setVisible(m_request.mayEndAccess.value_or(false) &&
-                            api::hasRunningAccess(m_request, currentTime()));
-    m_endAccess->setEnabled(isReachable());
     renderNext();
     renderOutcome();
     renderStory();
+    Q_EMIT rendered();
 }
 
 void RequestDetail::renderOutcome()
@@ -485,15 +335,14 @@ void RequestDetail::renderOutcome()
                                 !api::hasRunningAccess(m_request, currentTime());
     const bool isRevealable = hadValues && !hasAccessEnded &&
                               (!values || (values->waiting > 0 && values->end > currentTime()));
+    m_sequel.revealsAgain = !isRevealable && isFinished(m_request) &&
+                            m_request.mayRevealAgain.value_or(false) &&
+                            api::hasRunningAccess(m_request, currentTime());
+    m_sequel.reveals = isRevealable || m_sequel.revealsAgain;
     // The events arrive after the request.
     const bool isWaiting = isRevealable && (values || m_events.empty());
-    m_revealsAgain = !isRevealable && isFinished(m_request) &&
-                     m_request.mayRevealAgain.value_or(false) &&
-                     api::hasRunningAccess(m_request, currentTime());
-    m_reveal->setVisible(isRevealable || m_revealsAgain);
-    m_reveal->setText(m_revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"));
-    renderAgain(isOwn && isFinished(m_request) && !isWaiting && !m_revealsAgain &&
-                !m_request.correctedById);
+    m_sequel.requestsAgain = isOwn && isFinished(m_request) && !isWaiting &&
+                             !m_sequel.revealsAgain && !m_request.correctedById;
     api::AccessRequest told = m_request;
     // Only the events tell why no value is left.
     if (values && !isRevealable)
@@ -512,17 +361,6 @@ void RequestDetail::renderOutcome()
     Q_EMIT outcomeShown(m_request.id);
 }
 
-void RequestDetail::renderAgain(bool mayRepeat)
-{
-    const bool mayCorrect = !isSet() && m_request.mayCorrect.value_or(false);
-    m_again->setVisible((mayCorrect || mayRepeat) && !m_request.deletesOrRestores() &&
-                        m_session.may(model::permissions::secretRequest));
-    m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
-    const QString values = m_request.isSigned() ? QString() : tr(". Its values can stay");
-    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one") + values
-                                   : tr("Opens a new request for the same secret"));
-}
-
 void RequestDetail::renderStory()
 {
     const bool isSingle = hasArrived() && !isSet();
@@ -531,7 +369,7 @@ void RequestDetail::renderStory()
         showHeadlineOfSet(headline(), m_set, m_projectName);
         m_story->showSet(m_set);
     } else if (isSingle) {
-        const std::function<void()> open = [this] { showSecret(); };
+        const std::function<void()> open = [this] { Q_EMIT secretWanted(); };
         showHeadline(headline(), m_request, m_projectName,
                      m_request.maySeeSecret.value_or(false) ? open : nullptr);
         m_story->show(m_request);

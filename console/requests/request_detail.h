@@ -1,5 +1,5 @@
-// A request: its sentence, what happens next, the change, one thread, and the actions that are
-// possible now. IDs, all events and the policy are behind “Details”.
+// A request: its sentence, what happens next, the change, and one thread. IDs, all events and the
+// rule are behind “Details”. RequestActions fills the footer.
 #pragma once
 
 #include "console/parts/detail.h"
@@ -22,6 +22,15 @@ class RequestDetail : public Detail
     Q_OBJECT
 
 public:
+    /// What the requester can do after the end of the request.
+    struct Sequel
+    {
+        bool reveals = false;
+        /// That takes a repeat reveal.
+        bool revealsAgain = false;
+        bool requestsAgain = false;
+    };
+
     /// `session` must outlive the widget. `projectName` returns names that are known later.
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
@@ -38,12 +47,8 @@ public:
     /// Shows a request that another call has returned.
     void take(const api::AccessRequest &request);
     void clear();
-    /// Disables the decisions for a moment, because the user has not chosen this request.
-    void settle();
-
-    [[nodiscard]] bool isSettling() const { return m_settling.isActive(); }
-
-    void copyLink(const api::AccessRequest &request);
+    /// Adds a link at the left, or a button at the right.
+    QPushButton *addToFooter(const QString &name, bool isLink);
 
     /// Shows the names again after they have changed.
     void refreshNames() { render(); }
@@ -58,46 +63,23 @@ public:
     /// Returns the displayed outcome of a finished request, for tests and screen readers.
     [[nodiscard]] QString outcome() const;
 
-public Q_SLOTS:
-    /// Ask the page for the dialog if the user may do this with the request now.
-    void approve();
-    void reject();
-    void reveal();
-    void comment();
-    void emergency();
-    void showSecret();
-
-Q_SIGNALS:
-    void approveWanted(const sb::api::AccessRequest &request);
-    void rejectWanted(const sb::api::AccessRequest &request);
-    void withdrawWanted(const sb::api::AccessRequest &request);
-    void revealWanted(const sb::api::AccessRequest &request);
-    void commentWanted(const sb::api::AccessRequest &request);
-    /// The user wants to approve in an emergency, or to close the review of one.
-    void emergencyWanted(const sb::api::AccessRequest &request);
-    /// The user wants to see a related request, such as the correction or the undo of this one.
-    void otherWanted(const QUuid &id);
-    void secretWanted(const sb::api::AccessRequest &request);
-    /// The user wants a new request like this one, which replaces it if it is still open.
-    void againWanted(const sb::api::AccessRequest &request);
-    void revealAgainWanted(const sb::api::AccessRequest &request);
-    /// The user wants the keys of this executed change as they were before it.
-    void undoWanted(const sb::api::AccessRequest &request);
-    /// The details say what has become of the request.
-    void outcomeShown(const QUuid &id);
-    /// The user wants to see the requests of the set one by one.
-    void eachWanted();
-    void told(const sb::console::Notice &notice);
-
-private:
     [[nodiscard]] bool isSet() const { return !m_set.requests.empty(); }
 
     [[nodiscard]] bool hasArrived() const { return !m_request.requesterId.isNull(); }
 
-    [[nodiscard]] bool isReachable() const;
-    /// True if a click on the button would work, also while a narrow window shows only the list.
-    [[nodiscard]] bool offers(const QPushButton &button) const;
-    void makeFooter();
+    [[nodiscard]] Sequel sequel() const { return m_sequel; }
+
+Q_SIGNALS:
+    /// The request, the set or the sequel may have changed.
+    void rendered();
+    /// The user wants to see a related request, such as the correction or the undo of this one.
+    void otherWanted(const QUuid &id);
+    void secretWanted();
+    /// The details say what has become of the request.
+    void outcomeShown(const QUuid &id);
+    void told(const sb::console::Notice &notice);
+
+private:
     void makeSections();
     void makeDetails();
     /// Adds a link to another request. `other` returns its id.
@@ -107,12 +89,8 @@ private:
     void renderStory();
     /// Says what a pending request waits for, or what the user's approval causes.
     void renderNext();
-    void renderLinks();
-    void renderEmergency();
-    /// Shows how the request has ended, and offers the next step.
+    /// Shows how the request has ended, and finds the sequel.
     void renderOutcome();
-    /// Offers to correct the request, or to send it again.
-    void renderAgain(bool mayRepeat);
     void renderDetails();
     void fetch();
     void fetchTimeline();
@@ -131,7 +109,6 @@ private:
     ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;
-    QTimer m_settling;
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;
     /// Why the request did not arrive.
@@ -153,20 +130,8 @@ private:
     Timeline *m_timeline;
     RequestPolicy *m_policy;
     RequestRollout *m_rollout;
-    QPushButton *m_each = nullptr;
-    QPushButton *m_comment = nullptr;
-    QPushButton *m_link = nullptr;
     QPushButton *m_details = nullptr;
-    QPushButton *m_withdraw = nullptr;
-    QPushButton *m_endAccess = nullptr;
-    QPushButton *m_undo = nullptr;
-    QPushButton *m_again = nullptr;
-    QPushButton *m_emergency = nullptr;
-    QPushButton *m_reject = nullptr;
-    QPushButton *m_reveal = nullptr;
-    QPushButton *m_approve = nullptr;
-    /// The button to reveal asks for a repeat reveal.
-    bool m_revealsAgain = false;
+    Sequel m_sequel;
 };
 
 } // namespace sb::console

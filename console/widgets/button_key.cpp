@@ -1,6 +1,7 @@
 #include "console/widgets/button_key.h"
 
 #include <QPushButton>
+#include <QShortcut>
 
 namespace sb::console {
 
@@ -18,6 +19,12 @@ bool pressFocusedButton(const QWidget &window, QKeyEvent &event)
     if (!event.isAutoRepeat())
         button->click();
     return true;
+}
+
+void addKeyTo(QWidget &part, const QKeySequence &key, const std::function<void()> &action)
+{
+    auto *shortcut = new QShortcut(key, &part, &part, action, Qt::WidgetWithChildrenShortcut);
+    shortcut->setAutoRepeat(false);
 }
 
 } // namespace sb::console

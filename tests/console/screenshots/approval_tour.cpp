@@ -201,7 +201,7 @@ private:
         return post(path, u"li"_s, QJsonDocument(body).toJson())[u"id"].toString();
     }
 
-    void show(console::RequestListPage &page, const QString &id, const QString &name)
+    void show(console::InboxPage &page, const QString &id, const QString &name)
     {
         page.open(id);
         m_photographer.shoot(name);

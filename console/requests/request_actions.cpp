@@ -1,0 +1,580 @@
+#include "console/requests/request_actions.h"
+
+#include "console/forms/confirm_dialog.h"
+#include "console/locks/known_locks.h"
+#include "console/requests/batch_text.h"
+#include "console/requests/decide/comment_dialog.h"
+#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/request_words.h"
+#include "console/session/error_text.h"
+#include "console/session/session.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "console/texts/secret_text.h"
+#include "console/widgets/button_key.h"
+#include "shared/api/access_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/lock/order_request.h"
+#include "shared/model/permission.h"
+#include "shared/model/request_warning.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QClipboard>
+#include <QMenu>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::ApiResult;
+
+namespace {
+
+const QString subjectOfSeveral = u"several"_s;
+
+QString whatWithdrawingDoes(const api::AccessRequest &request)
+{
+    if (request.isPending())
+        return request.isPatch() ? tr("Nobody can approve the request for %1 any more. The "
+                                      "server deletes its new values.")
+                                 : tr("Nobody can approve the request for %1 any more.");
+    return request.isPatch() ? tr("The request for %1 is approved. If no agent has fetched a "
+                                  "value yet, nothing is written.")
+                             : tr("The request for %1 is approved. If you have not revealed a "
+                                  "value yet, the values are deleted.");
+}
+
+} // namespace
+
+RequestActions::RequestActions(const PageContext &context, Page &page, RequestDetail &detail,
+                               NameOf projectName)
+    : m_session(context.session), m_store(context.store), m_page(page), m_detail(detail),
+      m_projectName(std::move(projectName)), m_watch(context.session)
+{
+    for (const Offer &offer : offers()) {
+        if (offer.place == Place::Menu)
+            continue;
+        QPushButton *button = detail.addToFooter(offer.name, offer.place == Place::Link);
+        if (offer.place == Place::Main)
+            setTone(*button, u"primary"_s);
+        connect(button, &QPushButton::clicked, this, [this, name = offer.name] { trigger(name); });
+        m_buttons.insert(offer.name, button);
+    }
+    for (QTimer *timer : {&m_settling, &m_copied}) {
+        timer->setSingleShot(true);
+        timer->callOnTimeout(this, &RequestActions::showFooter);
+    }
+    connect(&detail, &RequestDetail::rendered, this, &RequestActions::showFooter);
+    connect(&detail, &RequestDetail::secretWanted, this, [this] { trigger(u"showSecret"_s); });
+    connect(&detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
+        if (isInDetail(id))
+            m_page.notices().remove(core::toText(id));
+    });
+    connect(&m_watch, &RequestWatch::changed, this, &RequestActions::tellProgress);
+    showFooter();
+}
+
+std::vector<RequestActions::Offer> RequestActions::links(const api::AccessRequest &request)
+{
+    const bool isSingle = !m_detail.isSet();
+    // Lists do not tell whether the user may see this very secret. Its page does.
+    const bool seesSecret = request.maySeeSecret.value_or(
+        request.secretId && m_session.may(model::permissions::secretList));
+    return {{.name = u"showEach"_s,
+             .text = tr("Show each"),
+             .what = tr("Gives each request its own row (Right in the list)"),
+             .run = [this](const auto &) { Q_EMIT eachWanted(); },
+             .isShown = !isSingle,
+             .needs = Needs::Nothing,
+             .place = Place::Link},
+            {.name = u"comment"_s,
+             .text = tr("Co&mment…"),
+             .what = tr("Asks or answers without a vote"),
+             .key = Qt::Key_C,
+             .run = std::bind_front(&RequestActions::comment, this),
+             .isShown = isSingle && request.mayComment.value_or(false),
+             .place = Place::Link},
+            {.name = u"copyLink"_s,
+             .text = m_copied.isActive() ? tr("Copied") : tr("Copy link"),
+             .what = tr("Copies a link that opens this request"),
+             .run = std::bind_front(&RequestActions::copyLink, this),
+             .isShown = isSingle,
+             .needs = Needs::Nothing,
+             .place = Place::Link},
+            {.name = u"showSecret"_s,
+             .text = tr("Show secret"),
+             .key = Qt::Key_S,
+             .run = std::bind_front(&RequestActions::showSecretOf, this),
+             .isShown = isSingle && seesSecret,
+             .needs = Needs::Nothing,
+             .place = Place::Menu}};
+}
+
+std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessRequest &request)
+{
+    const bool isSingle = m_detail.hasArrived() && !m_detail.isSet();
+    const bool corrects = isSingle && request.mayCorrect.value_or(false);
+    const QString correction =
+        request.isSigned() ? tr("Replaces your request with a new one")
+                           : tr("Replaces your request with a new one. Its values can stay");
+    return {{.name = u"withdraw"_s,
+             .text = tr("&Withdraw…"),
+             .what = tr("Ends your request, if it is not too late"),
+             .run = std::bind_front(&RequestActions::withdraw, this),
+             .isShown = isSingle && request.requesterId == m_session.user().id &&
+                        (request.isPending() || request.mayCancel.value_or(false))},
+            {.name = u"endAccess"_s,
+             .text = tr("End access…"),
+             .what = tr("Ends the access before its time"),
+             .run = std::bind_front(&RequestActions::endAccess, this),
+             .isShown = request.mayEndAccess.value_or(false) &&
+                        api::hasRunningAccess(request, currentTime())},
+            {.name = u"undo"_s,
+             .text = tr("&Undo…"),
+             .what = tr("Requests the keys as they were before this change"),
+             .run = std::bind_front(&RequestActions::undo, this),
+             .isShown = request.mayUndo.value_or(false)},
+            {.name = u"again"_s,
+             .text = corrects ? tr("Corr&ect…") : tr("Re&quest again…"),
+             .what = corrects ? correction : tr("Opens a new request for the same secret"),
+             .run = std::bind_front(&RequestActions::requestAgain, this),
+             .isShown = (corrects || m_detail.sequel().requestsAgain) &&
+                        !request.deletesOrRestores() &&
+                        m_session.may(model::permissions::secretRequest),
+             .needs = Needs::Nothing}};
+}
+
+std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRequest &request)
+{
+    using Decision = DecideRequestDialog::Decision;
+    const bool isPending = request.isPending();
+    const bool mayDecide = isPending && request.mayDecide;
+    const bool reviews = request.mayReview.value_or(false);
+    const bool revealsAgain = m_detail.sequel().revealsAgain;
+    const QString count =
+        m_detail.isSet() ? u" %1"_s.arg(m_detail.set().requests.size()) : QString();
+    return {{.name = u"emergency"_s,
+             .text = reviews ? tr("Revie&w…") : tr("Emerge&ncy…"),
+             .what = reviews ? tr("Closes the review of this emergency with your comment")
+                             : tr("Approves the request without votes. A review must follow"),
+             .key = Qt::Key_E,
+             .run = std::bind_front(&RequestActions::openEmergency, this),
+             .isShown = reviews ||
+                        (!m_detail.isSet() && isPending && request.mayUseEmergency.value_or(false)),
+             .needs = Needs::Vote},
+            {.name = u"reject"_s,
+             .text = isPending ? tr("&Reject%1…").arg(count) : tr("Sto&p…"),
+             .what = isPending ? tr("Asks for a reason, and ends the request")
+                               : tr("Ends the approved request, if it is not too late"),
+             .key = Qt::Key_R,
+             .run = std::bind_front(&RequestActions::decide, this, Decision::Reject),
+             .isShown = mayDecide || request.mayReject.value_or(false),
+             .needs = Needs::Vote},
+            {.name = u"reveal"_s,
+             .text = revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"),
+             .what = tr("Lists the values. You can see each one once (Enter in the list)"),
+             .run = std::bind_front(
+                 revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
+             .isShown = m_detail.sequel().reveals,
+             .place = Place::Main},
+            {.name = u"approve"_s,
+             .text = tr("&Approve%1…").arg(count),
+             .what = tr("Shows what your approval causes"),
+             .key = Qt::Key_A,
+             .run = std::bind_front(&RequestActions::decide, this, Decision::Approve),
+             .isShown = mayDecide,
+             .needs = Needs::Vote,
+             .place = Place::Main}};
+}
+
+std::vector<RequestActions::Offer> RequestActions::offers()
+{
+    std::vector<Offer> all = links(m_detail.request());
+    std::ranges::move(ownSteps(m_detail.request()), std::back_inserter(all));
+    std::ranges::move(mainSteps(m_detail.request()), std::back_inserter(all));
+    return all;
+}
+
+bool RequestActions::isEnabled(const Offer &offer) const
+{
+    if (offer.needs == Needs::Nothing)
+        return m_detail.hasArrived();
+    return m_session.isSignedIn() && !m_session.offlineSince() &&
+           (offer.needs != Needs::Vote || !m_settling.isActive());
+}
+
+void RequestActions::showFooter()
+{
+    for (const Offer &offer : offers()) {
+        if (QPushButton *button = m_buttons.value(offer.name)) {
+            button->setText(offer.text);
+            button->setToolTip(
+                offer.key.isEmpty()
+                    ? offer.what
+                    : tr("%1 (%2 in the list)").arg(offer.what, offer.key.toString()));
+            button->setVisible(offer.isShown);
+            button->setEnabled(isEnabled(offer));
+        }
+    }
+}
+
+void RequestActions::addKeysTo(QWidget &part)
+{
+    for (const Offer &offer : offers()) {
+        if (!offer.key.isEmpty())
+            addKeyTo(part, offer.key, [this, name = offer.name] { trigger(name); });
+    }
+}
+
+void RequestActions::fillMenu(QMenu &menu)
+{
+    std::vector<Offer> all = offers();
+    // The footer ends with the main action, and a menu begins with it.
+    std::ranges::reverse(all);
+    for (const Offer &offer : all) {
+        if (!offer.isShown)
+            continue;
+        const QString text = u"%1\t%2"_s.arg(offer.text, offer.key.toString()).remove(u'&');
+        const auto run = [this, name = offer.name, id = m_detail.shownId()] {
+            if (m_detail.shownId() == id)
+                trigger(name);
+        };
+        menu.addAction(text.trimmed(), this, run)->setEnabled(isEnabled(offer));
+    }
+}
+
+void RequestActions::trigger(const QString &name)
+{
+    // A copy, because the action may show another request.
+    const api::AccessRequest request = m_detail.request();
+    for (const Offer &offer : offers()) {
+        if (offer.name == name && offer.isShown && isEnabled(offer) && !m_detail.isHidden())
+            offer.run(request);
+    }
+}
+
+void RequestActions::settle()
+{
+    m_settling.start(std::chrono::seconds(1));
+    showFooter();
+}
+
+void RequestActions::refresh()
+{
+    Q_EMIT changed();
+    m_detail.refresh();
+}
+
+bool RequestActions::isInDetail(const QUuid &id)
+{
+    return m_detail.isVisibleTo(&m_page) && m_detail.shownId() == id;
+}
+
+void RequestActions::copyLink(const api::AccessRequest &request)
+{
+    QGuiApplication::clipboard()->setText(linkTo(request));
+    m_copied.start(std::chrono::seconds(2));
+    showFooter();
+}
+
+void RequestActions::undo(const api::AccessRequest &request)
+{
+    openUndo(new UndoDialog(m_session, request, UndoDialog::Start::FromChange, m_page.window()));
+}
+
+void RequestActions::endAccess(const api::AccessRequest &request)
+{
+    const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
+                            QObject *context, const client::PeopleCallback<void> &done) {
+        m_session.requests().endAccess(id, key, context,
+                                       [done](const client::ApiResult<api::AccessRequest> &answer) {
+                                           if (!answer)
+                                               return done(client::apiFailure(answer));
+                                           done({});
+                                       });
+    };
+    auto *dialog = new ConfirmDialog(
+        {.title = tr("End this access?"),
+         .what =
+             tr("%1 can no longer reveal %2 without a new request. Values that are not "
+                "revealed yet are deleted.")
+                 .arg(request.requesterId == m_session.user().id ? tr("You")
+                                                                 : oneLine(requesterText(request)),
+                      oneLine(request.shownName().left(400))),
+         .action = tr("&End access")},
+        action, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // It may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
+    dialog->open();
+}
+
+void RequestActions::decide(DecideRequestDialog::Decision decision,
+                            const api::AccessRequest &request)
+{
+    if (m_detail.isSet() && m_detail.set().requests.front().id == request.id)
+        return decideSeveral(m_detail.set().requests,
+                             decision == DecideRequestDialog::Decision::Approve
+                                 ? api::Decision::Approve
+                                 : api::Decision::Reject);
+    auto *dialog =
+        new DecideRequestDialog(m_session, request, decision, m_page.window(), m_projectName);
+    connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &answer) {
+        m_detail.take(answer);
+        Q_EMIT decided(answer);
+        tellAndFollow(answer, decisionNotice(answer));
+        Q_EMIT changed();
+        // The next request, if the page has gone on to it, is being fetched already.
+        if (m_detail.shownId() == answer.id)
+            m_detail.refresh();
+    });
+    connect(dialog, &QDialog::rejected, this, &RequestActions::refresh);
+    openDecision(dialog);
+}
+
+void RequestActions::decideSeveral(const std::vector<api::AccessRequest> &requests,
+                                   api::Decision decision)
+{
+    if (requests.size() < 2 || isDeciding() || m_settling.isActive())
+        return;
+    auto *dialog =
+        new DecideBatchDialog(m_session, requests, decision, m_projectName, m_page.window());
+    connect(dialog, &QDialog::finished, this, [this, dialog] {
+        if (const auto voted = dialog->decided(); !voted.empty()) {
+            Q_EMIT decidedSeveral();
+            tellAndFollow(voted, noticeOfVotes);
+        }
+        m_page.takeFocus();
+        refresh();
+    });
+    openDecision(dialog);
+}
+
+void RequestActions::openDecision(QDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_decision = dialog;
+    dialog->open();
+}
+
+void RequestActions::withdraw(const api::AccessRequest &request)
+{
+    const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
+                            QObject *context, const client::PeopleCallback<void> &done) {
+        m_session.requests().cancel(id, key, context,
+                                    [this, done](const ApiResult<api::AccessRequest> &answer) {
+                                        if (!answer)
+                                            return done(client::apiFailure(answer));
+                                        m_detail.take(*answer);
+                                        tellAndFollow(*answer, tr("Request withdrawn."));
+                                        done({});
+                                    });
+    };
+    auto *dialog = new ConfirmDialog(
+        {.title = tr("Withdraw this request?"),
+         .what = whatWithdrawingDoes(request).arg(oneLine(request.shownName().left(400))),
+         .action = tr("&Withdraw request")},
+        action, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // The decision may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
+    dialog->open();
+}
+
+void RequestActions::openUndo(UndoDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &UndoDialog::submitted, this, &RequestActions::showSent);
+    dialog->open();
+}
+
+void RequestActions::requestAgain(const api::AccessRequest &request)
+{
+    const auto earlier = withOwnFiles(lock::requestAsOrdered, request);
+    if (!earlier)
+        return m_page.tell({.text = earlier.error().message, .tone = Tone::Bad});
+    if (earlier->undoesId)
+        return openUndo(
+            new UndoDialog(m_session, *earlier, UndoDialog::Start::FromUndo, m_page.window()));
+    auto *dialog = new SubmitRequestDialog(m_session, m_store, m_page.window());
+    dialog->startWith(*earlier);
+    openSubmit(dialog);
+}
+
+void RequestActions::openSubmit(SubmitRequestDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &SubmitRequestDialog::submitted, this, &RequestActions::showSent);
+    connect(dialog, &SubmitRequestDialog::submittedSeveral, this, &RequestActions::showSentSeveral);
+    dialog->open();
+}
+
+void RequestActions::showSentSeveral(const std::vector<api::AccessRequest> &requests)
+{
+    showSent(requests.back());
+    tellAndFollow(requests, noticeOfSubmissions);
+    for (const api::AccessRequest &request : requests)
+        warnOfShownValue(request);
+}
+
+void RequestActions::showSent(const api::AccessRequest &request)
+{
+    Q_EMIT sent(request);
+    tellAndFollow(request, submissionNotice(request));
+    warnOfShownValue(request);
+    Q_EMIT changed();
+}
+
+void RequestActions::warnOfShownValue(const api::AccessRequest &request)
+{
+    const QString code = u"value_in_justification"_s;
+    if (request.warnings.contains(code))
+        m_page.tell({.text = model::warningText(code),
+                     .tone = Tone::Bad,
+                     .subject = code,
+                     .stay = Notice::Stay::UntilClosed});
+}
+
+void RequestActions::openEmergency(const api::AccessRequest &request)
+{
+    auto *dialog = new EmergencyDialog(m_session, request, m_page.window(), m_projectName);
+    connect(dialog, &QDialog::accepted, this, [this, request] {
+        if (!request.emergency)
+            return m_watch.follow(request);
+        Q_EMIT decided(request);
+        m_page.tell({.text = tr("The review is closed."), .stay = Notice::Stay::UntilReplaced});
+    });
+    // The call may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
+    openDecision(dialog);
+}
+
+void RequestActions::comment(const api::AccessRequest &request)
+{
+    auto *dialog = new CommentDialog(m_session, request, m_page.window());
+    connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
+    // The page keeps its selection meanwhile, as during a decision.
+    openDecision(dialog);
+}
+
+void RequestActions::tellAndFollow(const api::AccessRequest &request, const QString &text)
+{
+    m_watch.follow(request);
+    // It would seem to be about this request.
+    m_page.notices().removeLatest();
+    // Green only when nothing can fail any more.
+    const bool isGood = !m_watch.isGoingOn(request) && !lacksReceipt(request);
+    tellAbout(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
+}
+
+void RequestActions::tellAndFollow(const std::vector<api::AccessRequest> &requests,
+                                   TextOfSeveral textOf)
+{
+    for (const api::AccessRequest &request : requests)
+        m_watch.follow(request);
+    m_several = requests;
+    m_textOfSeveral = textOf;
+    tellAboutSeveral();
+}
+
+void RequestActions::tellAboutSeveral()
+{
+    bool isGoingOn = false;
+    bool isGood = true;
+    for (const api::AccessRequest &request : m_several) {
+        isGoingOn = isGoingOn || m_watch.isGoingOn(request);
+        isGood = isGood && request.status == api::RequestStatus::Executed && request.note.isEmpty();
+        isGood = isGood && !lacksReceipt(request);
+    }
+    m_page.tell({.text = m_textOfSeveral(m_several),
+                 .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
+                 .subject = subjectOfSeveral,
+                 .stay = Notice::Stay::UntilReplaced});
+}
+
+void RequestActions::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    const QString subject = core::toText(now.id);
+    const auto among = std::find_if(m_several.begin(), m_several.end(),
+                                    [&](const auto &each) { return each.id == now.id; });
+    if (among != m_several.end()) {
+        *among = now;
+        if (m_page.notices().shown().subject == subjectOfSeveral)
+            tellAboutSeveral();
+    }
+    // No dialog interrupts a user who has turned to something else.
+    if (now.id == m_awaitedLook && now.isReadyToReveal()) {
+        m_awaitedLook = QUuid();
+        if (m_detail.isVisible() && m_detail.shownId() == now.id &&
+            !QApplication::activeModalWidget())
+            reveal(now);
+    }
+    // The user follows the correction instead.
+    if (before.isReadyToReveal() || (now.correctedById && now.requesterId == m_session.user().id))
+        return m_page.notices().remove(subject);
+    const ProgressText news = progressText(now, now.requesterId == m_session.user().id);
+    const Notice shown = m_page.notices().shown();
+    // Only bad news replaces a notice about something else.
+    if (news.tone == Tone::Bad)
+        tellAbout(now, news, Notice::Stay::UntilClosed);
+    else if (shown.text.isEmpty() || shown.subject == subject)
+        tellAbout(now, news, Notice::Stay::UntilReplaced);
+    else
+        m_page.notices().remove(subject);
+}
+
+void RequestActions::tellAbout(const api::AccessRequest &request, const ProgressText &news,
+                               Notice::Stay stay)
+{
+    const QString id = core::toText(request.id);
+    if (isInDetail(request.id) && !request.isPending())
+        return m_page.notices().remove(id);
+    const Notice notice{.text = news.text,
+                        .tone = news.tone,
+                        .action = tr("Show request"),
+                        .run = [this, wanted = request.id] { Q_EMIT m_detail.otherWanted(wanted); },
+                        .subject = id,
+                        .stay = stay};
+    m_page.tell(notice);
+}
+
+void RequestActions::revealAgain(const api::AccessRequest &request)
+{
+    if (m_lookCall.isRunning())
+        return;
+    if (const auto may = checkNotLocked(lock::shownLocationOf(request), tr("A repeat reveal"));
+        !may)
+        return m_page.tell({.text = may.error().message, .tone = Tone::Bad});
+    m_session.requests().revealAgain(
+        request.id, {}, client::makeIdempotencyKey(), m_lookCall, [this](const auto &look) {
+            if (!look) {
+                m_page.tell({.text = problemText(look.error()), .tone = Tone::Bad});
+                return m_detail.refresh();
+            }
+            m_awaitedLook = look->id;
+            showSent(*look);
+        });
+}
+
+void RequestActions::reveal(const api::AccessRequest &request)
+{
+    auto *dialog = new RevealDialog(m_session, request, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // The details tell which values are left.
+    connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
+    dialog->open();
+}
+
+void RequestActions::showSecretOf(const api::AccessRequest &request)
+{
+    Q_EMIT m_page.pageWanted(
+        u"secrets"_s, secretArgument(request.secretId.value_or(QUuid()), request.shownName()));
+}
+
+} // namespace sb::console
+
+#include "moc_request_actions.cpp"
