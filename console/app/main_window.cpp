@@ -572,12 +572,10 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
 void MainWindow::offerNewRequest()
 {
     const Page *shown = currentPage();
-    const QList<QPushButton *> buttons =
-        shown ? shown->findChildren<QPushButton *>() : QList<QPushButton *>();
     const QKeySequence key(QKeySequence::New);
-    const bool isTaken = std::any_of(buttons.begin(), buttons.end(), [&key](QPushButton *button) {
-        return button->shortcut() == key;
-    });
+    // Qt gives a key with two owners to neither.
+    const bool isTaken =
+        shown && std::ranges::count(shown->findChildren<QShortcut *>(), key, &QShortcut::key) > 0;
     m_newRequestAction->setShortcut(isTaken ? QKeySequence() : key);
     m_newRequestAction->setVisible(m_session.may(model::permissions::secretRequest));
 }

@@ -515,6 +515,16 @@ void TableView::copyAsJson()
         QGuiApplication::clipboard()->setText(rowAsJson(*m_table, currentIndex().row()));
 }
 
+QModelIndex TableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
+{
+    // Qt would move only within the row, which is selected as a whole.
+    if ((action != MoveHome && action != MoveEnd) || shownColumns().empty())
+        return QTableView::moveCursor(action, modifiers);
+    return model()->index(action == MoveHome ? 0 : model()->rowCount() - 1,
+                          currentIndex().isValid() ? currentIndex().column()
+                                                   : shownColumns().front());
+}
+
 void TableView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy)) {
