@@ -79,11 +79,14 @@ PageHeading::PageHeading(const QString &title, QWidget *parent)
     m_row->addWidget(m_count);
     m_row->addWidget(m_tabs, 0, Qt::AlignVCenter);
     m_row->addStretch(1);
-    m_row->addLayout(m_actions);
+    m_actions->setAlignment(Qt::AlignRight);
+    m_line->setSpacing(spacing::one);
+    m_line->addLayout(m_row, 1);
+    m_line->addLayout(m_actions);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(20, 12, 20, 11);
     column->setSpacing(spacing::one);
-    column->addLayout(m_row);
+    column->addLayout(m_line);
     connect(m_tabs, &QTabBar::currentChanged, this,
             [this](int at) { Q_EMIT tabChosen(m_tabs->tabData(at).toString()); });
 }
@@ -121,8 +124,8 @@ void PageHeading::showTitles()
 void PageHeading::setTools(QWidget &tools)
 {
     m_tools = &tools;
-    m_row->insertWidget(m_row->count() - 1, m_tools);
-    placeTools();
+    m_row->addWidget(m_tools);
+    arrange();
 }
 
 void PageHeading::setCount(const QString &count)
@@ -131,18 +134,20 @@ void PageHeading::setCount(const QString &count)
     showTitles();
 }
 
-int PageHeading::widthOfLine() const
+int PageHeading::widthOfTitle() const
 {
     const QWidget *afterTitle = m_tabs->isHidden() ? static_cast<QWidget *>(m_count) : m_tabs;
-    return m_title->sizeHint().width() + afterTitle->sizeHint().width() +
-           m_actions->sizeHint().width() + spacing::two + 2 * layout()->contentsMargins().left();
+    return m_title->sizeHint().width() + afterTitle->sizeHint().width() + spacing::one;
 }
 
-void PageHeading::placeTools()
+void PageHeading::arrange()
 {
+    const int spare = width() - 2 * layout()->contentsMargins().left() - widthOfTitle() -
+                      spacing::one - m_actions->sizeHint().width();
+    m_line->setDirection(spare < 0 ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     if (!m_tools)
         return;
-    const bool isBelow = widthOfLine() + m_tools->sizeHint().width() + spacing::two > width();
+    const bool isBelow = m_tools->sizeHint().width() + spacing::two > spare;
     if (isBelow == m_areToolsBelow)
         return;
     m_areToolsBelow = isBelow;
@@ -151,22 +156,22 @@ void PageHeading::placeTools()
         layout()->addWidget(m_tools);
     } else {
         layout()->removeWidget(m_tools);
-        m_row->insertWidget(m_row->count() - 1, m_tools);
+        m_row->addWidget(m_tools);
     }
 }
 
 QSize PageHeading::minimumSizeHint() const
 {
-    const int tools =
-        m_tools ? m_tools->minimumSizeHint().width() + 2 * layout()->contentsMargins().left() : 0;
-    return {std::max(widthOfLine(), tools), layout()->totalMinimumSize().height()};
+    const int widest = std::max({widthOfTitle(), m_actions->sizeHint().width(),
+                                 m_tools ? m_tools->minimumSizeHint().width() : 0});
+    return {widest + 2 * layout()->contentsMargins().left(), layout()->totalMinimumSize().height()};
 }
 
 bool PageHeading::event(QEvent *event)
 {
     const bool isHandled = QFrame::event(event);
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize)
-        placeTools();
+        arrange();
     return isHandled;
 }
 

@@ -47,15 +47,17 @@ protected:
 
 private:
     void showTitles();
-    void placeTools();
-    /// Returns the width of the first line without the tools.
-    [[nodiscard]] int widthOfLine() const;
+    void arrange();
+    /// Returns the width of the title with its tabs or its count.
+    [[nodiscard]] int widthOfTitle() const;
 
     QLabel *m_title;
     QLabel *m_count;
     QTabBar *m_tabs;
     std::vector<HeadingTab> m_shownTabs;
-    /// Title, tools and actions. Tools without room there stand below it.
+    /// The row and the actions, which stand below it in a narrow window.
+    QBoxLayout *m_line = new QBoxLayout(QBoxLayout::LeftToRight);
+    /// Title and tools. Tools without room there stand below it.
     QHBoxLayout *m_row;
     QHBoxLayout *m_actions;
     QWidget *m_tools = nullptr;
