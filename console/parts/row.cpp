@@ -79,6 +79,26 @@ void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor 
     room.setRight(room.left() + before - gapInLine);
 }
 
+/// Shortens a path before its last two parts, which tell staging from production. If these are too
+/// long themselves, each loses its middle.
+QString pathThatFits(const QString &path, int width)
+{
+    const QFontMetrics metrics(fontOf(TextRole::Strong));
+    if (!path.contains(u'/') || metrics.horizontalAdvance(path) <= width)
+        return path;
+    const QString name = path.mid(path.lastIndexOf(u'/'));
+    const QString above = path.chopped(name.size());
+    const QString folder = above.mid(std::max<qsizetype>(0, above.lastIndexOf(u'/')));
+    const QString start = above.chopped(folder.size());
+    const int spare = width - metrics.horizontalAdvance(folder + name);
+    if (spare > metrics.horizontalAdvance(u'…'))
+        return metrics.elidedText(start, Qt::ElideRight, spare) + folder + name;
+    const QString kept = metrics.elidedText(start, Qt::ElideRight, width / 5) +
+                         metrics.elidedText(folder, Qt::ElideMiddle, width * 2 / 5);
+    return kept +
+           metrics.elidedText(name, Qt::ElideMiddle, width - metrics.horizontalAdvance(kept));
+}
+
 /// Draws the ranges one after the other. The first one without room is cut.
 void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole role)
 {
@@ -159,7 +179,11 @@ void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QC
     if (row.kind == RowKind::TwoLines)
         drawChips(painter, first, row, ground);
     drawAside(painter, first, row.aside);
-    drawTitle(painter, first, row.title, TextRole::Strong);
+    if (hasThree && row.title.marks.empty())
+        drawLine(painter, first, pathThatFits(row.title.text, first.width() - 1), TextRole::Strong,
+                 colours.text, Qt::ElideMiddle);
+    else
+        drawTitle(painter, first, row.title, TextRole::Strong);
     if (row.kind == RowKind::ChipsBelow) {
         third.translate(0, spacing::half);
         drawChipsFrom(painter, third, chipsThatFit(row.chips, third.width()), ground);

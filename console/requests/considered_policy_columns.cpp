@@ -60,7 +60,7 @@ std::vector<Column<ConsideredPolicy>> consideredPolicyColumns(const NameOf &proj
          .less = [](const ConsideredPolicy &left,
                     const ConsideredPolicy &right) { return left.priority < right.priority; }},
         {.id = u"policy"_s,
-         .title = tr("Policy"),
+         .title = tr("Rule"),
          .text = [](const ConsideredPolicy &row) { return row.name; },
          .width = 200,
          .isName = true},

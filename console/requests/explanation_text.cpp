@@ -35,10 +35,8 @@ QString ruleText(const api::Explanation &explanation)
             ? QString()
             : u' ' + tr("from the role “%1”").arg(oneLine(workflow.approverRoleName));
     const QString rule = explanation.policy
-                             ? tr("Policy “%1” with workflow “%2”")
-                                   .arg(oneLine(explanation.policy->name), oneLine(workflow.name))
-                             : tr("No policy matches. The default workflow “%1” applies")
-                                   .arg(oneLine(workflow.name));
+                             ? tr("Rule “%1”").arg(oneLine(explanation.policy->name))
+                             : tr("The default rule “%1” applies").arg(oneLine(workflow.name));
     const QString access = workflow.maxAccessSeconds == 0
                                ? QString()
                                : u' ' + tr("A read can ask for access for up to %1.")

@@ -11,11 +11,11 @@ namespace sb::console {
 RequestPolicy::RequestPolicy(Session &session, const NameOf &projectName, QWidget *parent)
     : QWidget(parent), m_session(session),
       m_model(new RowTableModel<api::ConsideredPolicy>(consideredPolicyColumns(projectName), this)),
-      m_text(new TextBlock(tr("Policy"), this))
+      m_text(new TextBlock(tr("Rule"), this))
 {
     auto *filter = new TableFilterModel(*m_model, this);
     auto *table = new TableView(this);
-    table->setAccessibleName(tr("Checked policies"));
+    table->setAccessibleName(tr("Checked rules"));
     table->setTable(*filter);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, spacing::one, 0, 0);

@@ -25,12 +25,17 @@ Sentence sentenceOf(const AccessRequest &request)
 {
     const api::RequestSummary summary = summaryOf(request);
     const QString place = request.summary ? summary.place : request.effectiveRef;
-    QString start = summary.sentence;
-    if (start.endsWith(place + u'.'))
-        start.chop(1);
-    if (!start.endsWith(place))
-        return oneLine(start);
-    return Sentence(oneLine(start.chopped(place.size()))).add(oneLine(place), Stress::Link);
+    QString text = summary.sentence;
+    if (request.summary && text.endsWith(u'.'))
+        text.chop(1);
+    // The words after the secret of a delete could contain its name, too.
+    const qsizetype at =
+        text.lastIndexOf(request.deletesOrRestores() ? u"%1 with all"_s.arg(place) : place);
+    if (at < 0)
+        return oneLine(text);
+    return Sentence(oneLine(text.left(at)))
+        .add(oneLine(place), Stress::Link)
+        .add(oneLine(text.mid(at + place.size())));
 }
 
 Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
