@@ -19,10 +19,8 @@ AccountMenu::AccountMenu(Session &session, QWidget &window, QMenu &menu)
     connect(m_password, &QAction::triggered, this, &AccountMenu::passwordChangeWanted);
     connect(m_secondFactor, &QAction::triggered, this,
             [this] { open(new SecondFactorDialog(m_session, &m_window)); });
-    connect(m_sessions, &QAction::triggered, this, [this] {
-        const api::SignedInUser &user = m_session.user();
-        open(showSessions(m_session, user.id, user.email, &m_window));
-    });
+    connect(m_sessions, &QAction::triggered, this,
+            [this] { open(showOwnSessions(m_session, &m_window)); });
     connect(m_locks, &QAction::triggered, this, [this] { open(new LocksDialog(&m_window)); });
     connect(&session, &Session::stateChanged, this, &AccountMenu::showState);
     showState();

@@ -1,9 +1,7 @@
 // ArgoCD endpoints, their applications, and the secrets that each application uses.
 #include "console/forms/form_fields.h"
-#include "console/forms/list_dialog.h"
 #include "console/forms/password_field.h"
 #include "console/forms/record_form.h"
-#include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/model/permission.h"
@@ -187,7 +185,7 @@ private:
     core::SecretBytes m_taken;
 };
 
-/// A mapping or an application, as a row of a table.
+/// A mapping or an application, as a row of an exported file.
 struct GitopsRow
 {
     QUuid id = QUuid::createUuid();
@@ -198,36 +196,22 @@ struct GitopsRow
 
 struct GitopsTable
 {
-    QString one = {};
     QString many = {};
     /// The ID and the title of each column.
     std::vector<std::pair<QString, QString>> columns = {};
     std::vector<GitopsRow> rows = {};
 };
 
-QDialog *showGitopsTable(const QString &title, const GitopsTable &table, QWidget *parent)
+Callback exportOfTable(const GitopsTable &table, ObjectPage &page)
 {
-    Record<GitopsRow> record{.one = table.one, .many = table.many};
-    for (const auto &column : table.columns) {
-        const qsizetype at = std::ssize(record.columns);
-        record.columns.push_back({.id = column.first,
-                                  .title = column.second,
-                                  .text = [at](const GitopsRow &row) { return row.cells.at(at); },
-                                  .width = 168,
-                                  .isName = at == 0});
+    std::vector<Column<GitopsRow>> columns;
+    for (const auto &[id, title] : table.columns) {
+        const qsizetype at = std::ssize(columns);
+        columns.push_back({.id = id, .title = title, .text = [at](const GitopsRow &row) {
+                               return row.cells.at(at);
+                           }});
     }
-    record.list = [rows = table.rows](const client::PageRequest &, QObject *,
-                                      const PeopleCallback<client::Page<GitopsRow>> &done) {
-        done(client::Page<GitopsRow>{.items = rows});
-    };
-    auto *dialog = new PlainDialog(parent);
-    dialog->setObjectName(u"gitopsTableDialog"_s);
-    auto *panel = new RecordPanel<GitopsRow>(u"gitopsTable"_s, title, std::move(record), dialog);
-    fillListDialog(*dialog, *panel, {}, nullptr,
-                   {.title = title, .close = tr("Returns to the ArgoCD server (Esc)")},
-                   {1120, 520});
-    panel->reload();
-    return dialog;
+    return page.exporting(table.many, columns, table.rows);
 }
 
 /// Hidden when the server has GitOps disabled.
@@ -306,8 +290,7 @@ private:
         std::erase_if(own,
                       [&](const GitopsAppMapping &each) { return each.endpointId != endpoint.id; });
         Section mappings{.name = u"mappings"_s, .title = tr("Mappings"), .text = all.text};
-        GitopsTable table{.one = tr("mapping"),
-                          .many = tr("mappings"),
+        GitopsTable table{.many = tr("mappings"),
                           .columns = {{u"application"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
                                       {u"project"_s, tr("ArgoCD project")},
@@ -318,7 +301,7 @@ private:
                                   .cells = {mapping.applicationName, mapping.applicationNamespace,
                                             mapping.projectName, secretsOf(mapping)}});
         }
-        offerTable(mappings, table);
+        mappings.exportAll = exportOfTable(table, *this);
         if (all && own.empty())
             mappings.text = tr("None yet. A mapping names the secrets that an application uses. "
                                "After a change, the application is checked.");
@@ -334,18 +317,6 @@ private:
                 .details = {{tr("Last checked"), checked ? exactText(*checked) : QString()},
                             {tr("Certificate name"), endpoint.tlsServerName},
                             {tr("Added"), exactText(endpoint.createdAt)}}};
-    }
-
-    /// The table can be searched and exported.
-    void offerTable(Section &section, const GitopsTable &table)
-    {
-        if (table.rows.empty())
-            return;
-        const Callback showAll = opening([title = section.title, table](QWidget *owner) {
-            return showGitopsTable(title, table, owner);
-        });
-        section.rest = {
-            {.name = tr("Table"), .text = Sentence().addLink(tr("Show as table…"), showAll)}};
     }
 
     QString secretsOf(const GitopsAppMapping &mapping)
@@ -391,8 +362,7 @@ private:
                                        },
                                    .what = tr("Asks ArgoCD for its applications")},
                         .text = isAsked ? m_applicationText : tr("ArgoCD has not been asked yet.")};
-        GitopsTable table{.one = tr("application"),
-                          .many = tr("applications"),
+        GitopsTable table{.many = tr("applications"),
                           .columns = {{u"name"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
                                       {u"project"_s, tr("ArgoCD project")},
@@ -425,7 +395,7 @@ private:
                               .run = opening(dialog, tr("Application mapped.")),
                               .what = tr("Names the secrets that it uses")}}});
         }
-        offerTable(section, table);
+        section.exportAll = exportOfTable(table, *this);
         return section;
     }
 

@@ -52,6 +52,8 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 [[nodiscard]] std::vector<Chip> userChips(const api::User &user);
 /// Returns the program and its machine: `sbctl on laptop-7`.
 [[nodiscard]] QString programText(const api::UserSession &session);
+/// Returns `password` or `identity provider`. Empty if it is not known.
+[[nodiscard]] QString methodText(const api::UserSession &session);
 /// True if the workflow asks for approvers with the role, or has it for emergencies.
 [[nodiscard]] bool namesRole(const api::Workflow &workflow, const QUuid &roleId);
 

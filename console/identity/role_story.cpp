@@ -67,10 +67,11 @@ Section holderSection(Session &session, const Role &role, const Loaded<HolderPag
     const Callback showAll = page.opening([&session, &page, role](QWidget *parent) {
         return refreshingAfter(showHolders(session, page.names(), role, parent), page);
     });
-    section.action = {.name = u"allHolders"_s,
-                      .text = tr("Show as table…"),
-                      .run = showAll,
-                      .what = tr("Lists all holders, to search or export them")};
+    section.action = {
+        .name = u"allHolders"_s,
+        .text = tr("Search holders…"),
+        .run = showAll,
+        .what = tr("Lists all holders and who has granted their role, also for an export")};
     if (!grants->nextCursor.isEmpty())
         section.rest = {{.name = tr("More holders"),
                          .text = Sentence().addLink(tr("Show all holders…"), showAll)}};

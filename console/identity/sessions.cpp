@@ -14,16 +14,6 @@ using client::PeopleCallback;
 
 namespace {
 
-QString methodText(const UserSession &session)
-{
-    if (!session.method)
-        return {};
-    if (*session.method == api::LoginMethod::Password)
-        return tr("password");
-    return *session.method == api::LoginMethod::IdentityProvider ? tr("identity provider")
-                                                                 : session.method->text();
-}
-
 std::vector<Column<UserSession>> sessionColumns()
 {
     return {
@@ -68,6 +58,16 @@ Confirmation endOfOthers(bool isOwn, const QString &email)
 }
 
 } // namespace
+
+QString methodText(const UserSession &session)
+{
+    if (!session.method)
+        return {};
+    if (*session.method == api::LoginMethod::Password)
+        return tr("password");
+    return *session.method == api::LoginMethod::IdentityProvider ? tr("identity provider")
+                                                                 : session.method->text();
+}
 
 QString programText(const UserSession &session)
 {
@@ -131,16 +131,14 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                          .isForAll = true}}};
 }
 
-QDialog *showSessions(Session &session, const QUuid &userId, const QString &email, QWidget *parent)
+QDialog *showOwnSessions(Session &session, QWidget *parent)
 {
     auto *dialog = new PlainDialog(parent);
     dialog->setObjectName(u"sessionsDialog"_s);
     auto *panel = new RecordPanel<UserSession>(u"sessions"_s, tr("Sessions"),
-                                               sessions(session, userId, oneLine(email)), dialog);
+                                               sessions(session, session.user().id, {}), dialog);
     fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().front(),
-                   {.title = userId == session.user().id ? tr("My sessions")
-                                                         : tr("Sessions of %1").arg(oneLine(email)),
-                    .close = tr("Returns to the page (Esc)")},
+                   {.title = tr("My sessions"), .close = tr("Returns to the page (Esc)")},
                    {880, 420});
     panel->reload();
     return dialog;

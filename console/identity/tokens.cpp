@@ -1,7 +1,5 @@
 #include "console/forms/form_fields.h"
-#include "console/forms/list_dialog.h"
 #include "console/forms/once_dialog.h"
-#include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/model/permission.h"
@@ -146,26 +144,6 @@ Record<ApiToken> tokens(Session &session, const api::User &user)
                                return newToken(session, user, parent);
                            }};
     return record;
-}
-
-QDialog *showTokens(Session &session, const api::User &user, QWidget *parent)
-{
-    auto *dialog = new PlainDialog(parent);
-    dialog->setObjectName(u"tokensDialog"_s);
-    auto *panel =
-        new RecordPanel<ApiToken>(u"tokens"_s, tr("API tokens"), tokens(session, user), dialog);
-    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().back(),
-                   {.title = tr("API tokens of %1").arg(oneLine(user.email)),
-                    .close = tr("Returns to the list of users (Esc)")},
-                   {760, 420});
-    // An empty list has nothing to filter.
-    if (panel->buttons().size() > 1)
-        QObject::connect(&panel->rows(), &TableModel::stateChanged, dialog, [panel] {
-            if (panel->rows().state() == TableModel::State::Empty)
-                panel->buttons().front()->setFocus();
-        });
-    panel->reload();
-    return dialog;
 }
 
 } // namespace sb::console

@@ -1,8 +1,6 @@
 #include "console/identity/trusts.h"
 
-#include "console/forms/list_dialog.h"
 #include "console/forms/record_form.h"
-#include "console/pages/record_panel.h"
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
 #include "shared/client/trust_api.h"
@@ -142,20 +140,6 @@ Record<Trust> trusts(Session &session, const api::User &account)
                      TrustApi(session.apis().people).remove(id, trust.id, context, std::move(done));
                  },
              .isDangerous = true}}};
-}
-
-QDialog *showTrusts(Session &session, const api::User &account, QWidget *parent)
-{
-    auto *dialog = new PlainDialog(parent);
-    dialog->setObjectName(u"trustsDialog"_s);
-    auto *panel =
-        new RecordPanel<Trust>(u"trusts"_s, tr("Trusts"), trusts(session, account), dialog);
-    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().back(),
-                   {.title = tr("Trusts of %1").arg(oneLine(account.email)),
-                    .close = tr("Returns to the list of users (Esc)")},
-                   {1000, 420});
-    panel->reload();
-    return dialog;
 }
 
 } // namespace sb::console

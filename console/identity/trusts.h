@@ -6,8 +6,7 @@
 
 namespace sb::console {
 
-/// `session` must outlive the results.
+/// `session` must outlive the result.
 [[nodiscard]] Record<api::Trust> trusts(Session &session, const api::User &account);
-[[nodiscard]] QDialog *showTrusts(Session &session, const api::User &account, QWidget *parent);
 
 } // namespace sb::console

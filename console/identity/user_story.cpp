@@ -68,6 +68,7 @@ Section listSection(const QString &name, const QString &title, const Record<T> &
         section.action = page.actionFor(T(), record.creation);
     if (!list)
         return section;
+    section.exportAll = page.exporting(record.many, record.columns, list->items);
     for (const T &object : list->items) {
         CardLine line = lineOf(object);
         for (const RecordAction<T> &action : record.actions) {
@@ -92,13 +93,14 @@ QString lastUseText(const std::optional<core::Timestamp> &time)
 
 CardLine sessionLine(const api::UserSession &session)
 {
-    return {.name = tr("Session"),
-            .title = oneLine(programText(session)),
-            .note = Sentence(session.address)
-                        .addItem(tr("signed in %1").arg(relativeText(session.createdAt))),
-            .aside = session.isCurrent
-                         ? tr("this session")
-                         : lastUseText(session.lastUsedAt.value_or(session.createdAt))};
+    return {
+        .name = tr("Session"),
+        .title = oneLine(programText(session)),
+        .note = Sentence(session.address)
+                    .addItem(tr("signed in %1").arg(relativeText(session.createdAt)))
+                    .addItem(session.method ? tr("with %1").arg(methodText(session)) : QString()),
+        .aside = session.isCurrent ? tr("this session")
+                                   : lastUseText(session.lastUsedAt.value_or(session.createdAt))};
 }
 
 CardLine tokenLine(const api::ApiToken &token)
@@ -118,7 +120,10 @@ CardLine trustLine(const api::Trust &trust)
 {
     return {.name = tr("Trust"),
             .title = oneLine(trust.name),
-            .note = Sentence(oneLine(trust.issuer)).addItem(oneLine(api::claimsText(trust.claims))),
+            .note =
+                Sentence(oneLine(trust.issuer))
+                    .addItem(oneLine(api::claimsText(trust.claims)))
+                    .addItem(trust.permissions ? permissionsText(*trust.permissions) : QString()),
             .aside = lastUseText(trust.lastUsedAt)};
 }
 

@@ -254,33 +254,6 @@ private:
     User m_user;
 };
 
-/// The detail has these lists, too. Only their tables can be searched and exported.
-std::vector<RecordAction<User>> tableActions(Session &session)
-{
-    return {{.name = u"sessions"_s,
-             .text = tr("Sess&ions as table…"),
-             .what = tr("Shows where the user is signed in"),
-             .dialog =
-                 [&](const User &user, QWidget *parent) {
-                     return showSessions(session, user.id, user.email, parent);
-                 },
-             .isShown = std::not_fn(&User::isService),
-             .place = ActionPlace::Menu},
-            {.name = u"tokens"_s,
-             .text = tr("API &tokens as table…"),
-             .what = tr("Programs use them to call the API as this user"),
-             .dialog = std::bind_front(showTokens, std::ref(session)),
-             .isShown =
-                 [&](const User &user) { return user.isService() || user.id == session.user().id; },
-             .place = ActionPlace::Menu},
-            {.name = u"trusts"_s,
-             .text = tr("T&rusts as table…"),
-             .what = tr("Pipelines use them to sign in without a stored token"),
-             .dialog = std::bind_front(showTrusts, std::ref(session)),
-             .isShown = &User::isService,
-             .place = ActionPlace::Menu}};
-}
-
 class UsersPage final : public RecordPage<User>
 {
 public:
@@ -289,12 +262,6 @@ public:
     {
         Record<User> record = users(context, names());
         record.creation.run = [this](const User &) { create(); };
-        for (RecordAction<User> &table : tableActions(session())) {
-            table.dialog = [this, show = table.dialog](const User &user, QWidget *owner) {
-                return refreshingAfter(show(user, owner), *this);
-            };
-            record.actions.push_back(table);
-        }
         start(std::move(record));
     }
 

@@ -4,8 +4,11 @@
 #include "console/parts/story_detail.h"
 #include "console/style/icon.h"
 #include "console/style/time_text.h"
+#include "console/tables/table_export.h"
 #include "console/widgets/tab_order.h"
 #include "shared/core/uuid_text.h"
+
+#include <numeric>
 
 #include <QMenu>
 #include <QShortcut>
@@ -200,6 +203,27 @@ Callback ObjectPage::asking(const Confirmation &question, const ConfirmDialog::A
                             const QString &notice)
 {
     return [=, this] { confirm(question, call, notice); };
+}
+
+void ObjectPage::exportRows(const QString &name, const std::shared_ptr<TableModel> &rows)
+{
+    chooseExportFile(*this, tr("Export all %1").arg(name), name, [=, this](const QString &path) {
+        std::vector<int> columns(static_cast<std::size_t>(rows->columnCount()));
+        std::iota(columns.begin(), columns.end(), 0);
+        auto *all = new TableFilterModel(*rows, this);
+        auto *writing = new TableExport(*all, columns, path, all);
+        // The connection keeps the rows alive.
+        connect(writing, &TableExport::finished, writing,
+                [this, rows, all, name, path](int, const QString &problem) {
+                    all->deleteLater();
+                    if (problem.isEmpty())
+                        tell({.text = tr("Exported all %1 to %2.").arg(name, path)});
+                    else
+                        tell({.text = tr("Export to %1 failed: %2").arg(path, problem),
+                              .tone = Tone::Bad});
+                });
+        writing->start();
+    });
 }
 
 void ObjectPage::showRow(int row)

@@ -44,6 +44,18 @@ public:
     [[nodiscard]] Callback asking(const Confirmation &question, const ConfirmDialog::Action &call,
                                   const QString &notice = {});
 
+    /// Returns the `exportAll` of a section. `name` says what the rows are: `sessions`.
+    template <typename T>
+    [[nodiscard]] Callback exporting(const QString &name, const std::vector<Column<T>> &columns,
+                                     const std::vector<T> &rows)
+    {
+        return [=, this] {
+            const auto table = std::make_shared<RowTableModel<T>>(columns);
+            table->setRows(rows);
+            exportRows(name, table);
+        };
+    }
+
     /// Returns the action of another kind of object for a line of a card, such as “Revoke…”.
     template <typename T>
     [[nodiscard]] Action actionFor(const T &object, const RecordAction<T> &action)
@@ -91,6 +103,7 @@ protected:
                  const QString &notice);
 
 private:
+    void exportRows(const QString &name, const std::shared_ptr<TableModel> &rows);
     void showList();
     void addToHeader(const RecordTable::Button &look, const std::function<void()> &press);
     void makeHeader();

@@ -93,11 +93,8 @@ namespace sb::console {
 /// `told` gets the result, while the dialog may still show the password.
 [[nodiscard]] QDialog *newUser(Session &session, NameDirectory &names,
                                std::function<void(const Notice &)> told, QWidget *parent = nullptr);
-/// Lists and ends the sessions of the user with that e-mail address.
-[[nodiscard]] QDialog *showSessions(Session &session, const QUuid &userId, const QString &email,
-                                    QWidget *parent = nullptr);
-[[nodiscard]] QDialog *showTokens(Session &session, const api::User &user,
-                                  QWidget *parent = nullptr);
+/// Lists and ends the sessions of the signed-in user.
+[[nodiscard]] QDialog *showOwnSessions(Session &session, QWidget *parent = nullptr);
 
 /// True when the mapping means this application of its server. `all` are those of the server.
 [[nodiscard]] bool isMapped(const api::ArgocdApplication &application,

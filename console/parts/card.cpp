@@ -9,12 +9,6 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr std::size_t itemsAtFirst = 8;
-
-} // namespace
-
 Card::Card(QWidget *parent)
     : QFrame(parent), m_column(new QVBoxLayout(this)), m_more(new QFrame(this)),
       m_showAll(new QPushButton(m_more))

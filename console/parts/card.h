@@ -15,6 +15,8 @@ class Card final : public QFrame
     Q_OBJECT
 
 public:
+    static constexpr std::size_t itemsAtFirst = 8;
+
     explicit Card(QWidget *parent = nullptr);
 
     /// Shows the first 8 items and a button for the others, and then `rest`. Lines of `rest`

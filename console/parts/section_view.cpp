@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 SectionView::SectionView(QWidget *parent)
     : QWidget(parent), m_column(new QVBoxLayout(this)), m_heading(new QWidget(this)),
       m_title(new TextBlock(tr("Section"), m_heading)), m_action(new ActionButton(m_heading)),
-      m_card(new Card(this)), m_timeline(new Timeline(this)),
+      m_export(new ActionButton(m_heading)), m_card(new Card(this)), m_timeline(new Timeline(this)),
       m_text(new TextBlock(tr("Remark"), this))
 {
     m_title->setIsName(true);
@@ -16,6 +16,7 @@ SectionView::SectionView(QWidget *parent)
     auto *line = new QHBoxLayout(m_heading);
     line->setContentsMargins(0, spacing::half, 0, 0);
     line->addWidget(m_title, 1);
+    line->addWidget(m_export, 0, Qt::AlignTop);
     line->addWidget(m_action, 0, Qt::AlignTop);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(spacing::one);
@@ -34,7 +35,17 @@ void SectionView::show(const Section &section)
     m_title->show(title);
     m_action->show(section.action, section.title);
     m_heading->setVisible(!section.title.isEmpty());
-    m_card->show(section.lines, section.rest);
+    m_lines = section.lines;
+    m_rest = section.rest;
+    const bool isList = section.exportAll && !m_lines.empty();
+    m_export->show(isList ? Action{.name = u"exportSection"_s,
+                                   .text = tr("Export…"),
+                                   .run = section.exportAll,
+                                   .what = tr("Saves the whole list as CSV or JSON lines")}
+                          : Action(),
+                   section.title);
+    offerSearch(isList && m_lines.size() > Card::itemsAtFirst);
+    showLines();
     showBoxes(section.boxes);
     m_timeline->show(section.steps);
     m_timeline->setVisible(!section.steps.empty());
@@ -43,6 +54,40 @@ void SectionView::show(const Section &section)
     m_text->setVisible(!section.text.text.isEmpty());
     setVisible(!m_card->isHidden() || m_boxRow || !m_timeline->isHidden() || m_widget ||
                !m_text->isHidden());
+}
+
+void SectionView::startOver()
+{
+    m_card->setUnfolded(false);
+    if (m_search)
+        m_search->clear();
+}
+
+void SectionView::offerSearch(bool isOffered)
+{
+    if (isOffered && !m_search) {
+        m_search = new QLineEdit(this);
+        m_search->setObjectName(u"searchSection"_s);
+        m_search->setAccessibleName(tr("Search"));
+        m_search->setPlaceholderText(tr("Search"));
+        m_search->setToolTip(tr("Shows only the lines that contain this text"));
+        m_column->insertWidget(m_column->indexOf(m_card), m_search);
+        connect(m_search, &QLineEdit::textChanged, this, &SectionView::showLines);
+    }
+    if (m_search)
+        m_search->setVisible(isOffered);
+}
+
+void SectionView::showLines()
+{
+    if (!m_search || m_search->isHidden())
+        return m_card->show(m_lines, m_rest);
+    std::vector<CardLine> found = m_lines;
+    std::erase_if(found, [text = m_search->text().trimmed()](const CardLine &line) {
+        return !spokenText(line).contains(text, Qt::CaseInsensitive);
+    });
+    const CardLine none{.name = tr("Search"), .text = tr("No line contains this text.")};
+    m_card->show(found, found.empty() ? std::vector{none} : m_rest);
 }
 
 void SectionView::showWidget(QWidget *widget)

@@ -4,6 +4,7 @@
 #include "console/parts/card.h"
 #include "console/parts/story.h"
 
+#include <QLineEdit>
 #include <QPointer>
 
 namespace sb::console {
@@ -17,10 +18,14 @@ public:
 
     /// What has not changed keeps its focus. An empty section hides the view.
     void show(const Section &section);
+    /// Folds the card and ends the search, for another object.
+    void startOver();
 
     [[nodiscard]] Card &card() { return *m_card; }
 
 private:
+    void offerSearch(bool isOffered);
+    void showLines();
     void showBoxes(const std::vector<PeopleBox> &boxes);
     void showWidget(QWidget *widget);
 
@@ -28,6 +33,11 @@ private:
     QWidget *m_heading;
     TextBlock *m_title;
     ActionButton *m_action;
+    ActionButton *m_export;
+    /// Null until a section needs it.
+    QLineEdit *m_search = nullptr;
+    std::vector<CardLine> m_lines;
+    std::vector<CardLine> m_rest;
     Card *m_card;
     QWidget *m_boxRow = nullptr;
     std::vector<PeopleBox> m_boxes;

@@ -50,6 +50,8 @@ struct Section
     QWidget *widget = nullptr;
     /// Grey. It also says why there is nothing: `You may not see who has this role.`
     Sentence text = {};
+    /// For a list of objects: what “Export…” does. A long one also gets a search field.
+    Callback exportAll = {};
 };
 
 struct Story

@@ -129,7 +129,7 @@ void StoryDetail::show(const QString &id, const Story &story, const QJsonObject 
     m_json = json;
     if (std::exchange(m_id, id) != id) {
         for (SectionView *view : m_views)
-            view->card().setUnfolded(false);
+            view->startOver();
         scrollToTop();
     }
     showStory();

@@ -103,15 +103,9 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer"_s);
-        test::press(users, u"sessions"_s);
-        auto *dialog = fixture.dialog<console::PlainDialog>(u"sessionsDialog"_s);
-        QCOMPARE(dialog->windowTitle(), u"Sessions of developer@example.org"_s);
-        auto *endAll = ConsoleFixture::child<QPushButton>(dialog, u"endOtherSessions"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return endAll->isEnabled(); }));
-        ConsoleFixture::click(endAll);
+        test::press(users, u"endOtherSessions"_s);
         confirmIt(fixture);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::listIn(dialog, u"sessions"_s).shownState() == u"empty"_s; }));
+        QTRY_VERIFY(test::sectionIn(users, u"userSessions"_s).contains(u"not signed in anywhere"));
         QCOMPARE(fixture.broker.count(openSessions + " AND user_id = '" +
                                       fixture.broker.idOf(u"developer"_s).toByteArray() + "'"),
                  0);

@@ -392,12 +392,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot"_s);
-        test::press(page, u"tokens"_s);
-        auto *tokens = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
-        // Without tokens, there is nothing to filter.
-        const auto *create = ConsoleFixture::child<QPushButton>(tokens, u"newToken"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return tokens->focusWidget() == create; }));
-        clickOn(tokens, u"newToken"_s);
+        test::press(page, u"newToken"_s);
         QPointer<console::OnceDialog> dialog =
             fixture.dialog<console::OnceDialog>(u"newTokenDialog"_s);
         auto *all = ConsoleFixture::child<QCheckBox>(dialog, u"all"_s);
@@ -417,13 +412,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.call("GET", me, {}, {}, bearer).status, 200);
         ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return test::listIn(tokens, u"tokens"_s).shownState() == u"table"_s; }));
-        test::listIn(tokens, u"tokens"_s).view().selectSourceRow(0);
-        tokens->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(tokens, test::deadlineMs));
-        test::listIn(tokens, u"tokens"_s).view().setFocus();
-        QTest::keyClick(&test::listIn(tokens, u"tokens"_s).view(), Qt::Key_Delete);
+        test::press(page, u"revokeToken"_s, u"ci-deploy"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
@@ -439,9 +428,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot"_s);
-        test::press(page, u"trusts"_s);
-        auto *trusts = fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
-        clickOn(trusts, u"newTrust"_s);
+        test::press(page, u"newTrust"_s);
         const QPointer<QDialog> form = fixture.dialog<QDialog>(u"newTrustDialog"_s);
         typeInto(form, u"name"_s, u"deploy"_s);
         typeInto(form, u"issuer"_s, u"https://ci.example.org"_s);
@@ -457,12 +444,9 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fault->text().contains(u"Name your pipeline"); }));
         send(u"project_id=42\n\n ref=main\nref=next\n"_s);
         waitUntilClosed(form);
-        console::TablePanel &list = test::listIn(trusts, u"trusts"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return list.shownState() == u"table"_s; }));
-        QVERIFY(list.view().table()->table().searchText(0).contains(
-            u"project_id=42, ref=main or next"));
-        list.view().selectSourceRow(0);
-        clickOn(trusts, u"removeTrust"_s);
+        QTRY_VERIFY(
+            test::sectionIn(page, u"userTrusts"_s).contains(u"project_id=42, ref=main or next"));
+        test::press(page, u"removeTrust"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);

@@ -313,10 +313,7 @@ public:
         open<console::FormDialog>(users, u"editUser"_s, u"edit-user"_s);
         leaving(*users);
         test::chooseRow(users, u"robot"_s);
-        test::press(users, u"tokens"_s);
-        auto *tokens = m_fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
-        shoot(*tokens, u"tokens-empty"_s);
-        test::clickOn(tokens, u"newToken"_s);
+        test::press(users, u"newToken"_s);
         auto *token = m_fixture.dialog<console::OnceDialog>(u"newTokenDialog"_s);
         ConsoleFixture::child<QCheckBox>(token, u"all"_s)->setChecked(false);
         shoot(*token, u"new-token"_s);
@@ -326,8 +323,6 @@ public:
         shoot(*token, u"new-token-secret"_s);
         ConsoleFixture::child<QCheckBox>(token, u"stored"_s)->setChecked(true);
         token->close();
-        shoot(*tokens, u"tokens"_s);
-        tokens->close();
         shoot(u"service-account"_s);
         trusts(*users);
         auto *roles = m_fixture.page<console::ObjectPage>(u"roles"_s);
@@ -429,9 +424,7 @@ private:
     /// Takes the question before a user is disabled, and the values that the user knows.
     void trusts(console::ObjectPage &users)
     {
-        test::press(&users, u"trusts"_s);
-        auto *list = m_fixture.dialog<console::PlainDialog>(u"trustsDialog"_s);
-        test::clickOn(list, u"newTrust"_s);
+        test::press(&users, u"newTrust"_s);
         auto *form = m_fixture.dialog<console::FormDialog>(u"newTrustDialog"_s);
         test::typeInto(form, u"name"_s, u"deploy"_s);
         test::typeInto(form, u"issuer"_s, u"https://token.actions.githubusercontent.com"_s);
@@ -440,8 +433,7 @@ private:
         shoot(*form, u"new-trust"_s);
         test::clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
-        shoot(*list, u"trusts"_s);
-        list->close();
+        shoot(u"trusts"_s);
     }
 
     void leaving(console::ObjectPage &users)

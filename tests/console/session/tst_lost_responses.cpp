@@ -444,13 +444,9 @@ private Q_SLOTS:
         Fixture fixture;
         fixture.signIn(u"admin"_s);
         auto *list = fixture.page<console::TablePage>(page);
-        QWidget *opener = list;
-        if (button == u"newToken"_s) {
+        if (button == u"newToken"_s)
             test::chooseRow(list, u"admin@example.org"_s);
-            test::press(list, u"tokens"_s);
-            opener = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
-        }
-        clickOn(opener, button);
+        test::press(list, button);
         console::FormDialog *dialog = nullptr;
         QVERIFY(ConsoleFixture::waitFor([&] {
             dialog = nullptr;

@@ -74,7 +74,7 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     add<console::ChangePasswordDialog>(dialogs, session);
     add<console::ReauthenticationDialog>(dialogs, session);
     add<console::SecondFactorDialog>(dialogs, session);
-    dialogs.emplace_back(console::showSessions(session, session.user().id, session.user().email));
+    dialogs.emplace_back(console::showOwnSessions(session));
     add<console::CommandPalette>(dialogs, std::vector<console::PaletteCommand>(), nullptr);
     add<console::SubmitRequestDialog>(dialogs, session, fixture.store());
     add<console::KeyChoiceDialog>(dialogs, u"Choose keys"_s, u"They are added."_s,
@@ -108,7 +108,7 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
           console::newEnvironment(session, project),
           console::newUser(session, names, [](const console::Notice &) {}),
           console::editUser(session, robot), console::newToken(session, robot),
-          console::showTokens(session, robot), console::showTrusts(session, robot, nullptr),
+          console::trusts(session, robot).creation.dialog({}, nullptr),
           console::newEndpoint(session), console::newMapping(session, names, {})})
         dialogs.emplace_back(dialog);
     dialogs.emplace_back(console::editRole(session, {}));
