@@ -26,6 +26,9 @@ public:
     void show(const api::AccessRequest &request);
     void showSet(const RequestSet &set);
 
+    /// Returns the note with the gravest warnings.
+    [[nodiscard]] Banner &warnings() { return m_warnings->isHidden() ? *m_delays : *m_warnings; }
+
     [[nodiscard]] Card &card() { return *m_card; }
 
 private:
@@ -41,6 +44,8 @@ public:
     RequestBrief(const NameOf &projectName, QWidget *parent);
 
     void show(const api::AccessRequest &request);
+
+    [[nodiscard]] Banner &warnings() { return m_story->warnings(); }
 
 private:
     NameOf m_projectName;

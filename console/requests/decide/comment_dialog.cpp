@@ -1,5 +1,6 @@
 #include "console/requests/decide/comment_dialog.h"
 
+#include "console/requests/decide/vote_parts.h"
 #include "console/style/text_style.h"
 
 #include <algorithm>
@@ -18,12 +19,12 @@ CommentDialog::CommentDialog(Session &session, const api::AccessRequest &request
     m_text->setFixedHeight(fontMetrics().height() * 5 + spacing::two);
     const bool hasColleague = request.requesterId == session.user().id &&
                               !std::ranges::all_of(request.askedValues, &api::AskedValue::isByLink);
-    addField(u"/text"_s, tr("&Comment"), m_text,
-             tr("This is no vote. Everyone who can see the request reads it. %1You cannot change "
-                "it. Do not put a value here.")
-                 .arg(hasColleague
-                          ? tr("So does a colleague who is asked for a value and has commented. ")
-                          : QString()));
+    addField(u"/text"_s, tr("&Comment"), m_text);
+    addBesideLabel(*m_text, {hintAbove(*m_text, tr("You cannot change it. Put no value here."))});
+    QString effect = tr("This is no vote. Everyone who can see the request reads it.");
+    if (hasColleague)
+        effect += u' ' + tr("So does a colleague who is asked for a value and has commented.");
+    addEffect(Tone::Info, effect);
     sendButton().setToolTip(tr("Ctrl+Enter from the comment"));
     m_text->setFocus();
 }

@@ -1,6 +1,7 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 
 #include "console/requests/batch_text.h"
+#include "console/requests/decide/vote_parts.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_story.h"
 #include "console/requests/timeline_text.h"
@@ -149,9 +150,10 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
-    addField(u"/reason"_s, isApproval() ? tr("&Comment") : tr("Reaso&n"), m_text,
-             isApproval() ? tr("Optional. It is kept with each vote.")
-                          : tr("The requester sees it at each request."));
+    addField(u"/reason"_s, isApproval() ? tr("&Comment") : tr("Reaso&n"), m_text);
+    addBesideLabel(
+        *m_text, {hintAbove(*m_text, isApproval() ? tr("Optional. It is kept with each vote.")
+                                                  : tr("The requester sees it at each request."))});
     column().addStretch(1);
     m_effect->setObjectName(u"effect"_s);
     addBelowForm(*m_effect);
@@ -289,7 +291,7 @@ void DecideBatchDialog::showEffect()
 
 void DecideBatchDialog::settle()
 {
-    m_settling.start(std::chrono::milliseconds(500));
+    m_settling.start(settlingTime);
     offerButton();
 }
 
@@ -324,6 +326,8 @@ void DecideBatchDialog::lookNext()
         return;
     row->isDue = false;
     m_session.requests().get(row->request.id, m_look, [this, row](const auto &answer) {
+        const QString effect = m_effect->text();
+        const bool warns = answer && hasNewWarning(row->request, *answer);
         if (call().isRunning())
             row->isDue = true;
         else if (answer)
@@ -334,6 +338,10 @@ void DecideBatchDialog::lookNext()
         // The name of the project may have arrived meanwhile.
         showCommon();
         showEffect();
+        if (warns || m_effect->text() != effect) {
+            makeRoom();
+            bringIntoSight(warns ? *row->warnings->parentWidget() : *m_effect);
+        }
         lookNext();
     });
 }

@@ -1,5 +1,6 @@
 #include "console/requests/decide/decide_request_dialog.h"
 
+#include "console/requests/decide/vote_parts.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_words.h"
 #include "console/requests/timeline_text.h"
@@ -11,7 +12,7 @@
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 
-#include <algorithm>
+#include <QMenu>
 
 namespace sb::console {
 
@@ -19,9 +20,6 @@ using namespace Qt::StringLiterals;
 using client::ApiResult;
 
 namespace {
-
-/// Keys and clicks that were meant for another window may still arrive within this time.
-constexpr std::chrono::milliseconds settlingTime(500);
 
 QString titleOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
@@ -82,7 +80,7 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     column().insertWidget(1, m_order);
     addBelowForm(m_order->summary());
     addBelowForm(*m_effect);
-    connect(m_order, &OrderView::grown, this, &DecideRequestDialog::settle);
+    connect(m_order, &OrderView::grown, this, [this] { pointOut(m_order->summary()); });
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     if (decision == Decision::Approve)
@@ -124,7 +122,8 @@ void DecideRequestDialog::showFacts()
 void DecideRequestDialog::makeApprove()
 {
     m_text->setObjectName(u"comment"_s);
-    addRow(tr("&Comment"), m_text, tr("Optional. Visible to everyone who can see this request."));
+    addField(u"/comment"_s, tr("&Comment"), m_text);
+    addBesideLabel(*m_text, {hintAbove(*m_text, tr("Optional. All who see the request read it."))});
     sendButton().setToolTip(tr("Enter, or Ctrl+Enter from the comment"));
     // The button gets the focus when it is enabled.
     setFocus();
@@ -133,18 +132,22 @@ void DecideRequestDialog::makeApprove()
 void DecideRequestDialog::makeReject()
 {
     setTone(sendButton(), u"danger"_s);
-    auto *templates = new QComboBox(this);
+    auto *templates = new QPushButton(tr("&Usual reasons…"), this);
     templates->setObjectName(u"templates"_s);
-    templates->addItem(tr("Choose a text…"));
-    templates->addItems(reasonTemplates());
-    connect(templates, &QComboBox::activated, this, [this, templates](int index) {
-        if (index > 0)
-            m_text->setPlainText(templates->itemText(index));
-    });
-    addRow(tr("&Template"), templates);
     templates->setToolTip(tr("Fills in the reason. You can edit it."));
+    templates->setAutoDefault(false);
+    setTone(*templates, u"inlineLink"_s);
+    auto *menu = new QMenu(templates);
+    for (const QString &reason : reasonTemplates())
+        menu->addAction(reason, this, [this, reason] {
+            m_text->setPlainText(reason);
+            m_text->setFocus();
+        });
+    connect(templates, &QPushButton::clicked, menu,
+            [=] { menu->popup(templates->mapToGlobal(templates->rect().bottomLeft())); });
     m_text->setObjectName(u"reason"_s);
-    addField(u"/reason"_s, tr("Reaso&n"), m_text, tr("The requester sees it."));
+    addField(u"/reason"_s, tr("Reaso&n"), m_text);
+    addBesideLabel(*m_text, {hintAbove(*m_text, tr("The requester sees it.")), templates});
     sendButton().setToolTip(tr("Ctrl+Enter from the reason"));
     m_text->setFocus();
 }
@@ -158,6 +161,13 @@ void DecideRequestDialog::settle()
 {
     sendButton().setEnabled(false);
     m_settling.start(settlingTime);
+}
+
+void DecideRequestDialog::pointOut(QWidget &news)
+{
+    settle();
+    makeRoom();
+    bringIntoSight(news);
 }
 
 void DecideRequestDialog::settled()
@@ -251,14 +261,15 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
                                              : outcome);
     }
     const QString before = m_effect->text();
-    const bool hasNewWarning = std::ranges::any_of(request.warnings, [this](const QString &code) {
-        return !m_request.warnings.contains(code);
-    });
+    const bool warns = hasNewWarning(m_request, request);
     m_request = request;
     showFacts();
-    // The user has read something else.
-    if (m_hasLooked && (m_effect->text() != before || hasNewWarning))
-        settle();
+    if (warns)
+        pointOut(m_brief->warnings());
+    else if (m_hasLooked && m_effect->text() != before)
+        pointOut(*m_effect);
+    else if (!m_hasLooked)
+        makeRoom();
     if (awaitsKeys(request))
         m_lookPause.start(keysPause);
 }

@@ -7,7 +7,6 @@
 #include "console/requests/request_story.h"
 #include "console/session/session.h"
 
-#include <QComboBox>
 #include <QPlainTextEdit>
 #include <QTimer>
 
@@ -39,6 +38,8 @@ private:
     /// Disables the button for a moment, because the user has not read the dialog yet.
     void settle();
     void settled();
+    /// Settles again, with the part in sight that the user has not read.
+    void pointOut(QWidget &news);
     /// Fetches the request. If it was decided elsewhere, the dialog can no longer send.
     void look();
     void tellNotLoaded(const client::ApiError &error);

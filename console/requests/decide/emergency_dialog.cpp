@@ -1,5 +1,6 @@
 #include "console/requests/decide/emergency_dialog.h"
 
+#include "console/requests/decide/vote_parts.h"
 #include "console/requests/decision_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -17,7 +18,7 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
                                    : tr("Approve in an emergency?"),
                  request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
                  Enter::DoesNothing, parent),
-      m_session(session), m_requestId(request.id), m_isReview(request.emergency.has_value()),
+      m_session(session), m_request(request), m_isReview(request.emergency.has_value()),
       m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s),
       m_brief(new RequestBrief(projectName, this)), m_effect(new Banner(this)),
       m_text(new QPlainTextEdit(this))
@@ -31,13 +32,18 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_text->setObjectName(u"text"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
-    addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text,
-             tr("Everyone who can see the request reads it. Do not put a value here."));
+    addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text);
+    addBesideLabel(*m_text,
+                   {hintAbove(*m_text, tr("All who see the request read it. Put no value here."))});
+    connect(m_order, &OrderView::grown, this, &EmergencyDialog::makeRoom);
+    m_settling.setSingleShot(true);
+    m_settling.callOnTimeout(this, &EmergencyDialog::offerButton);
+    connect(&call(), &client::CallSlot::runningChanged, this, &EmergencyDialog::offerButton);
     m_lookPause.setSingleShot(true);
     m_lookPause.callOnTimeout(this, &EmergencyDialog::look);
     showRequest(request);
     m_text->setFocus();
-    sendButton().setEnabled(!m_awaitsRequest);
+    offerButton();
     connect(&m_session, &Session::refreshDue, this, [this, request](const HeardEvents &events) {
         if (mayChangeRequest(events, request))
             look();
@@ -66,23 +72,38 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
 
 void EmergencyDialog::look()
 {
-    m_session.requests().get(m_requestId, m_look, [this](const auto &answer) { take(answer); });
+    m_session.requests().get(m_request.id, m_look, [this](const auto &answer) { take(answer); });
 }
 
 void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &answer)
 {
     if (answer) {
+        const QString before = m_effect->text();
+        const bool warns = hasNewWarning(std::exchange(m_request, *answer), *answer);
         showRequest(*answer);
-        if (std::exchange(m_awaitsRequest, false)) {
-            clearProblem();
-            sendButton().setEnabled(true);
+        if (warns || m_effect->text() != before) {
+            makeRoom();
+            bringIntoSight(warns ? m_brief->warnings() : *m_effect);
         }
+        if (warns && !m_isReview)
+            m_settling.start(settlingTime);
+        if (std::exchange(m_awaitsRequest, false))
+            clearProblem();
+        offerButton();
     } else if (m_awaitsRequest) {
         showProblem(tr("You can approve when the request has been loaded. %1")
                         .arg(problemText(answer.error())));
         if (answer.error().isTransient())
             m_lookPause.start(keysPause);
     }
+}
+
+void EmergencyDialog::offerButton()
+{
+    // A disabled button would pass the focus on to Cancel.
+    if (m_settling.isActive() && focusWidget() == &sendButton())
+        setFocus();
+    sendButton().setEnabled(!m_awaitsRequest && !m_settling.isActive() && !call().isRunning());
 }
 
 void EmergencyDialog::send()
@@ -94,13 +115,13 @@ void EmergencyDialog::send()
     QObject *context = call().start();
     const auto done = closing<api::AccessRequest>();
     if (m_isReview)
-        return m_session.requests().closeReview(m_requestId, text, key().text(), context, done);
+        return m_session.requests().closeReview(m_request.id, text, key().text(), context, done);
     m_order->sign(context, done, [this, text, context, done](const QString &signature) {
         const client::RequestApi &requests = m_session.requests();
         if (signature.isEmpty())
-            requests.approveInEmergency(m_requestId, text, key().text(), context, done);
+            requests.approveInEmergency(m_request.id, text, key().text(), context, done);
         else
-            requests.signInEmergency(m_requestId, text, signature, key().text(), context, done);
+            requests.signInEmergency(m_request.id, text, signature, key().text(), context, done);
     });
 }
 

@@ -28,9 +28,10 @@ private:
     /// Fetches the request, because lists lack its warnings and new ones can arise.
     void look();
     void take(const client::ApiResult<api::AccessRequest> &answer);
+    void offerButton();
 
     Session &m_session;
-    QUuid m_requestId;
+    api::AccessRequest m_request;
     bool m_isReview;
     QString m_pointer;
     RequestBrief *m_brief;
@@ -39,6 +40,8 @@ private:
     client::CallSlot m_look{this};
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
     QTimer m_lookPause;
+    /// Holds the button back after a new warning.
+    QTimer m_settling;
     /// An approval waits for the first fetch, because the page's facts can be five minutes old.
     bool m_awaitsRequest = !m_isReview;
     OrderToApprove *m_order =

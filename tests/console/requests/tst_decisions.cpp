@@ -10,6 +10,7 @@
 #include <QJsonObject>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
@@ -284,9 +285,10 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-reason"_s)->isVisible());
         QVERIFY(!dialog->problem().isEmpty());
         QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
-        auto *templates = ConsoleFixture::child<QComboBox>(dialog, u"templates"_s);
-        templates->setCurrentIndex(1);
-        Q_EMIT templates->activated(1);
+        test::clickOn(dialog, u"templates"_s);
+        auto *templates = fixture.dialog<QMenu>();
+        QTest::keyClick(templates, Qt::Key_Down);
+        QTest::keyClick(templates, Qt::Key_Return);
         QVERIFY(
             !ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->toPlainText().isEmpty());
         QCOMPARE(dialog->problem(), QString());
