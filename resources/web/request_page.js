@@ -14,7 +14,7 @@ import {forBrowsers, lockRemark} from './locked.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {change, details} from './request_facts.js';
-import {deletesOrRestores, historyText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
+import {approvalEffect, deletesOrRestores, historyText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
   statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, reloadSoon, scrollToTop, setTitle} from './router.js';
@@ -147,8 +147,9 @@ export function requestPage(id) {
     // The server has no value left then, but the person has.
     const isBelow = values.hasAny() && !isOpen(request);
     progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
+    const next = request.may_decide ? approvalEffect(request) : progressText(request);
     say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
-      (isBelow ? 'Your values are below. Copy or save them before you leave.' : progressText(request)) + reviewText(request));
+      (isBelow ? 'Your values are below. Copy or save them before you leave.' : next) + reviewText(request));
     drawActions();
   }
 

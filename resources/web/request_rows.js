@@ -22,7 +22,7 @@ export const withSummary = {with_summary: 'true'};
 /** @param {AccessRequest} request */
 function votes({status, approve_count: given, required_approvals: needed, quorum}) {
   const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waits for ${quorum.waits_for}` : ''}`;
-  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given}/${needed}`);
+  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given} of ${needed}`);
 }
 
 /** @param {RowParts} parts */
@@ -30,7 +30,7 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
   const {values_expire_at: end, created_at: start} = request;
   return h('a', {'class': 'row', 'href': addressOf(path), 'data-key': path, 'aria-current': isCurrent && 'true'},
     h('span', {class: 'what'}, !isOwn(request) && h('span', {class: 'person', title: request.requester_email}, requesterName(request)),
-      ' ', h('span', {class: 'action'}, action), ' ', h('strong', {}, place)),
+      !isOwn(request) && ' · ', h('span', {class: 'action'}, action), ' ', h('strong', {}, place)),
     h('span', {class: 'when'}, votes(request), ' ', h('time', {datetime: start, title: exact(start)}, end ? `${timeLeft(end)} left` : shortAge(start))),
     h('span', {class: 'second'}, h('span', {class: 'why', dir: 'auto'}, request.justification), h('span', {class: 'tags'}, ...tags)));
 }

@@ -352,6 +352,7 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
         fixture.submit(u"developer"_s, u"shop/staging/legacy"_s, QJsonObject{{u"A"_s, u"v"_s}},
                        u"a long reason\n"_s.repeated(30));
     visit(u"approver"_s, u"/requests/"_s + id);
+    person.see(u"This is approval 1 of 2."_s);
     const QString readToTheEnd = u"(scroller.scrollTop = 9999, scroller.scrollTop > 300)"_s;
     person.expect(readToTheEnd);
     person.press(u"Approve…"_s);
@@ -380,7 +381,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
         fixture.submit(u"developer"_s, u"shop/prod/db"_s, QJsonObject{{u"PASSWORD"_s, u"new"_s}});
     QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     visit(u"approver"_s, u"/"_s);
-    person.see(u"1/2"_s);
+    person.see(u"1 of 2"_s);
     person.expect(
         u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
     person.look(u"groups-list"_s);

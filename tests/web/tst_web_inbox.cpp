@@ -151,7 +151,7 @@ private Q_SLOTS:
         submitAlike(u"shop/staging/ten-"_s, 10);
         const QString read = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray());
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
-        person.see(u"Sven Okafor change 10 secrets shop/staging"_s);
+        person.see(u"Sven Okafor · change 10 secrets shop/staging"_s);
         person.see(u"1 is different"_s);
         // Somebody waits for the read, so it comes first although it is newer.
         person.expect(
@@ -397,7 +397,7 @@ private Q_SLOTS:
 
         visit(u"omar"_s, u"/"_s);
         person.press(u"Emergency"_s);
-        person.see(u"Sven Okafor change 1 key"_s);
+        person.see(u"Sven Okafor · change 1 key"_s);
         person.look(u"on-call"_s);
         person.press(u"shop/prod/db"_s);
         person.see(u"Emergency…"_s);
