@@ -330,10 +330,15 @@ private Q_SLOTS:
                 fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(read), u"admin"_s).status,
                 200);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return inbox->detail().set().requests.size() == (grows ? 3U : 2U); }));
+            [&] { return inbox->panel().filter().table().rowCount() == (grows ? 3 : 2); }));
+        QCOMPARE(inbox->detail().set().requests.size(), grows ? 3U : 0U);
+        if (!grows)
+            QTRY_VERIFY(!inbox->detail().request().isPending());
         press(fixture, Qt::Key_A);
         press(fixture, Qt::Key_A, Qt::ShiftModifier);
         QVERIFY(!fixture.window().findChild<QDialog *>(u"decideSeveralDialog"_s));
+        if (!grows)
+            press(fixture, Qt::Key_Down);
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s)->isEnabled());
         press(fixture, Qt::Key_A);
         fixture.dialog<QDialog>(u"decideSeveralDialog"_s)->reject();
