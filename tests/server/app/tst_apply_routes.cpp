@@ -73,6 +73,10 @@ private Q_SLOTS:
         for (int attempt = 0; attempt < 2; ++attempt) {
             const Reply saved = site.apply(calls, {}, u"ada"_s, "key");
             QVERIFY2(saved.status == 200, saved.body.constData());
+            // The environment has no `new_id`.
+            QCOMPARE(saved.json()[u"new_ids"].toObject(),
+                     (QJsonObject{{u"11111111-1111-4111-8111-111111111111"_s,
+                                   site.value("SELECT id FROM projects")}}));
         }
         QCOMPARE(site.count("environments"), 1);
         QCOMPARE(site.events("environment.create"), 1);
@@ -202,6 +206,29 @@ private Q_SLOTS:
         const Reply saved = site.apply({addRole, callOf("PUT", second, none)});
         QCOMPARE(saved.json()[u"effect"][u"weaker_secrets"].toInt(), 1);
         QCOMPARE(site.events("protection.weaken"), 1);
+        QVERIFY(!saved.object().contains(u"new_ids"));
+    }
+
+    void aWeakeningNamesItsRuleIfItIsTheOnlyChange()
+    {
+        Site site;
+        site.sql("INSERT INTO stores (provider_type, name) VALUES ('file', 'eu')");
+        const auto laxRule = [](const QByteArray &name) {
+            const QByteArray id = R"("22222222-2222-4222-8222-222222222222")";
+            return QByteArrayList{
+                callOf("POST", u"workflows"_s, R"({"min_approvers":0,"name":")" + name + "\"}",
+                       R"(,"new_id":)" + id),
+                callOf("POST", u"policies"_s,
+                       R"({"name":")" + name + R"(","selector":{"secret_ref_prefix":")" + name +
+                           R"(/"},"workflow_id":)" + id + '}')};
+        };
+        QCOMPARE(site.apply(laxRule("alone")).status, 200);
+        QCOMPARE(site.apply(laxRule("mixed") << addShop).status, 200);
+        QCOMPARE(site.events("protection.weaken"), 2);
+        QCOMPARE(
+            site.value("SELECT string_agg(p.name, ',') FROM audit_events e JOIN policy_rules p ON "
+                       "e.resource = 'policy:' || p.id WHERE e.action = 'protection.weaken'"),
+            u"alone"_s);
     }
 
     void aTimeoutSavesNothing()
