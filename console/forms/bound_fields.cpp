@@ -39,6 +39,11 @@ void BoundFields::followInput(const QWidget &widget)
     showEffect();
 }
 
+void BoundFields::addUnshown(const QString &name, const Binding<std::any> &binding)
+{
+    m_fields.push_back({.binding = binding, .name = name});
+}
+
 void BoundFields::onlyIf(std::function<bool(const std::any &)> isNeeded)
 {
     m_fields.back().isNeeded = std::move(isNeeded);
@@ -173,7 +178,7 @@ QComboBox *BoundFields::reference(const QString &key, const QString &label,
                offered, text);
     Field &field = m_fields.back();
     field.binding.tell = [=, &names](const std::any &object) {
-        return names.nameOf(part.get(object));
+        return part.get(object).isNull() ? none : names.nameOf(part.get(object));
     };
     field.binding.problem = [=, &names, whenEmpty = text.whenEmpty] {
         if (whenEmpty.isEmpty() || list->currentData().isValid())
@@ -253,7 +258,7 @@ PermissionPicker *BoundFields::permissions(const QString &key, const QString &la
         const auto tell = [=, permission = each.key](const std::any &object) {
             return part.get(object).contains(permission) ? tr("allowed") : tr("not allowed");
         };
-        m_fields.push_back({.binding = {.tell = tell}, .name = permissionLabel(each.key)});
+        addUnshown(permissionLabel(each.key), {.tell = tell});
     }
     return picker;
 }

@@ -72,6 +72,7 @@ public:
         return widget;
     }
 
+    void addUnshown(const QString &name, const Binding<std::any> &binding);
     void onlyIf(std::function<bool(const std::any &)> isNeeded);
     QLineEdit *line(const QString &key, const QString &label, const AnyPart<QString> &part,
                     const FieldText &text);

@@ -4,6 +4,8 @@
 #include "console/session/session.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "console/texts/permission_text.h"
+#include "console/texts/rule_words.h"
 #include "shared/client/effect_listener.h"
 
 #include <algorithm>
@@ -100,17 +102,20 @@ void tryWhenFree(Session &session, const TrialCalls &calls, int attempts, QObjec
 
 Outlook outlookOf(const api::Effect &effect)
 {
-    Outlook outlook;
+    Outlook outlook{.effect = effect};
     QStringList paths;
     bool isDoubtful = effect.isWeaker || effect.takesFromEnvironment;
     for (const api::PathCheck &path : effect.paths) {
-        paths.append(path.text);
+        paths.append(withCapitalStart(coveredText(path, effect.isPartial)));
         isDoubtful = isDoubtful || path.isMistake();
         outlook.isDead = outlook.isDead || path.state == api::PathState::Dead;
         if (!outlook.mistake && !path.correction.empty())
             outlook.mistake = path;
     }
-    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(effect.lines);
+    paths.removeDuplicates();
+    QStringList changes;
+    std::ranges::transform(effect.lines, std::back_inserter(changes), inRuleWords);
+    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(changes);
     if (!effect.keptRules.isEmpty() && !outlook.lines.contains(oneLine(effect.keptRules)))
         outlook.lines.append(oneLine(effect.keptRules));
     if (effect.isWeaker && effect.lines.isEmpty())
@@ -204,6 +209,17 @@ void ChangePreview::offerCorrection(std::function<void(const api::PathCheck &)> 
     m_correct = std::move(correct);
 }
 
+void ChangePreview::setPresenter(std::function<Sentence(const Outlook &)> presenter)
+{
+    m_presenter = std::move(presenter);
+}
+
+void ChangePreview::renew()
+{
+    if (!m_input.isEmpty())
+        m_pause.start();
+}
+
 void ChangePreview::hurry()
 {
     if (m_pause.isActive() || (m_outlook.isUnknown && !m_call.isRunning()))
@@ -234,11 +250,11 @@ void ChangePreview::present(const Outlook &outlook)
 {
     const bool isNews = !outlook.lines.isEmpty() && outlook.lines != m_outlook.lines;
     m_outlook = outlook;
-    if (outlook.lines.isEmpty())
+    const Sentence note = m_presenter ? m_presenter(outlook) : Sentence(outlookText(outlook.lines));
+    if (note.text.isEmpty())
         hide();
     else
-        show(outlook.tone, outlookText(outlook.lines),
-             m_correct && outlook.mistake ? tr("Correct it") : QString());
+        show(outlook.tone, note, m_correct && outlook.mistake ? tr("Correct it") : QString());
     Q_EMIT answered(isNews);
 }
 

@@ -31,6 +31,8 @@ struct Outlook
     bool isRefused = false;
     /// The first path for which the server knows a correction.
     std::optional<api::PathCheck> mistake = {};
+    /// What the lines are about.
+    std::optional<api::Effect> effect = {};
 };
 
 [[nodiscard]] Outlook outlookOf(const api::Effect &effect);
@@ -58,6 +60,8 @@ public:
     void follow(const QJsonArray &input, Question question);
     /// For a form in which paths are entered. It then also refuses a path that can never match.
     void offerCorrection(std::function<void(const api::PathCheck &)> correct);
+    /// For a form that shows the outlook itself. `presenter` returns what is left for this note.
+    void setPresenter(std::function<Sentence(const Outlook &)> presenter);
 
     /// True while the text is not yet about the current input.
     [[nodiscard]] bool isPending() const { return m_pause.isActive() || m_call.isRunning(); }
@@ -67,6 +71,10 @@ public:
     /// True if saving may work, although nobody knows its effect.
     [[nodiscard]] bool lacksEffect() const { return m_outlook.isUnknown && !m_outlook.isRefused; }
 
+    [[nodiscard]] bool isWeaker() const { return m_outlook.effect && m_outlook.effect->isWeaker; }
+
+    /// Asks again for the same input, after somebody else has changed the rules.
+    void renew();
     /// Ends the pause, or repeats a question that has failed.
     void hurry();
 
@@ -83,6 +91,7 @@ private:
     QJsonArray m_input;
     Question m_question;
     std::function<void(const api::PathCheck &)> m_correct;
+    std::function<Sentence(const Outlook &)> m_presenter;
     Outlook m_outlook;
     QTimer m_pause;
     client::CallSlot m_call{this};

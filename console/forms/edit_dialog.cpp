@@ -7,9 +7,10 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-QStringList differencesOf(const std::vector<Fact> &before, const std::vector<Fact> &after)
+std::vector<Difference> differencesOf(const std::vector<Fact> &before,
+                                      const std::vector<Fact> &after)
 {
-    QStringList lines;
+    std::vector<Difference> found;
     for (const Fact &now : after) {
         const auto then = std::find_if(before.begin(), before.end(),
                                        [&](const Fact &fact) { return fact.name == now.name; });
@@ -17,10 +18,10 @@ QStringList differencesOf(const std::vector<Fact> &before, const std::vector<Fac
         if (was == now.value)
             continue;
         const QString nothing = tr("nothing");
-        lines.append(u"%1: %2 → %3"_s.arg(now.name, oneLine(was.isEmpty() ? nothing : was),
-                                          oneLine(now.value.isEmpty() ? nothing : now.value)));
+        found.push_back({now.name, oneLine(was.isEmpty() ? nothing : was),
+                         oneLine(now.value.isEmpty() ? nothing : now.value)});
     }
-    return lines;
+    return found;
 }
 
 EditDialogBase::EditDialogBase(const QString &title, const QString &sendText, bool isNew,
@@ -154,11 +155,13 @@ void EditDialogBase::lookAgain()
     }));
 }
 
-void EditDialogBase::showConflict(const QStringList &differences)
+void EditDialogBase::showConflict(const std::vector<Difference> &differences)
 {
-    const QString changes = differences.isEmpty()
-                                ? tr("Their version has no visible difference.")
-                                : tr("Their changes:\n%1").arg(differences.join(u'\n'));
+    QStringList lines;
+    for (const Difference &each : differences)
+        lines.append(u"%1: %2 → %3"_s.arg(each.name, each.before, each.after));
+    const QString changes = lines.isEmpty() ? tr("Their version has no visible difference.")
+                                            : tr("Their changes:\n%1").arg(lines.join(u'\n'));
     m_conflict->show(Tone::Warning,
                      tr("Someone else has changed this while you were editing. Your input is still "
                         "here.\n%1\nSave again to replace their version.")

@@ -13,9 +13,16 @@
 
 namespace sb::console {
 
-/// Returns a line for each fact that differs, e.g. `Priority: 100 → 50`.
-[[nodiscard]] QStringList differencesOf(const std::vector<Fact> &before,
-                                        const std::vector<Fact> &after);
+/// A fact that has changed. Each text is one safe line.
+struct Difference
+{
+    QString name = {};
+    QString before = {};
+    QString after = {};
+};
+
+[[nodiscard]] std::vector<Difference> differencesOf(const std::vector<Fact> &before,
+                                                    const std::vector<Fact> &after);
 
 /// A reason why an object would not have the effect that its form promises.
 template <typename T> struct Doubt
@@ -55,9 +62,6 @@ protected:
     void setDoubtCall(DoubtCall<std::any> doubt, IsEqual isEqual);
     void send() override;
 
-    /// After a part is saved: a conflict does not list that part as the change of another user.
-    void rebase(const std::any &object) { m_base.object = object; }
-
     /// Fetches the current version from the server.
     virtual void fetch(QObject *context, const client::PeopleCallback<Version> &done) = 0;
     virtual void create(const std::any &object, QObject *context,
@@ -74,7 +78,7 @@ private:
     void save();
     /// Fetches the other user's version and shows its changes. The form stays as it is.
     void lookAgain();
-    void showConflict(const QStringList &differences);
+    void showConflict(const std::vector<Difference> &differences);
     void takeTheirVersion();
 
     BoundFields *m_bound = nullptr;

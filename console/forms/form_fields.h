@@ -86,6 +86,14 @@ public:
                              .problem = binding.problem});
     }
 
+    /// Adds a part that has no field of its own, but counts in lists of changes.
+    void addUnshown(const QString &name, const Binding<T> &binding)
+    {
+        m_fields.addUnshown(name, {.fill = forAny(binding.fill),
+                                   .read = forAny(binding.read),
+                                   .tell = forAny(binding.tell)});
+    }
+
     /// Shows and checks the field that was added last only while it is needed.
     void onlyIf(const std::function<bool(const T &)> &isNeeded)
     {
@@ -180,20 +188,21 @@ public:
 
     /// Says below the form what the calls would do to the known secrets. A form with paths has
     /// `correct`, which applies the server's correction.
-    void preview(Session &session, const std::function<TrialCalls(const T &)> &callsOf,
-                 const std::function<void(T &, const api::PathCheck &)> &correct = {})
+    ChangePreview &preview(Session &session, const std::function<TrialCalls(const T &)> &callsOf,
+                           const std::function<void(T &, const api::PathCheck &)> &correct = {})
     {
         ChangePreview *banner = &this->addPreview(session);
         m_fields.observe([banner, callsOf](const std::any &object) {
             banner->follow(callsOf(std::any_cast<const T &>(object)));
         });
         if (!correct)
-            return;
+            return *banner;
         banner->offerCorrection([this, correct](const api::PathCheck &mistake) {
             T better = typed();
             correct(better, mistake);
             fillFields(better);
         });
+        return *banner;
     }
 
 protected:

@@ -1,116 +1,195 @@
 #include "console/policies/approvers_editor.h"
 
+#include "console/forms/choice_detail.h"
+#include "console/policies/line_buttons.h"
 #include "console/style/text_style.h"
-
-#include <QBoxLayout>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
 ApproversEditor::ApproversEditor(NameDirectory &names, QWidget *parent)
-    : QWidget(parent), m_names(names)
+    : QWidget(parent), m_names(names),
+      m_add(makeLineAdder({u"addGroup"_s, tr("Add group"), [this] { addGroup(); },
+                           tr("People with another role must approve, too")},
+                          parent))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing::half);
+    column->setSpacing(6);
     while (m_lines.size() <= api::maxFurtherGroups)
         addLine();
+    addEmergency();
     setFocusProxy(m_lines.front().number);
     connect(&names, &NameDirectory::changed, this, [this] {
-        for (const Line &line : m_lines)
-            offerRoles(line, line.role->currentData().toUuid());
+        for (QComboBox *list : findChildren<QComboBox *>())
+            offerRoles(*list, list->currentData().toUuid());
     });
     names.refresh(NameDirectory::Kind::Roles);
+}
+
+QHBoxLayout *ApproversEditor::addRow(const QString &start)
+{
+    auto *widget = new QWidget(this);
+    QLabel *label = makeLabel(TextRole::Muted, start, widget);
+    label->setMinimumWidth(label->fontMetrics().horizontalAdvance(tr("In an emergency")) + 2);
+    auto *row = new QHBoxLayout(widget);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing::one);
+    row->addWidget(label);
+    layout()->addWidget(widget);
+    return row;
+}
+
+QComboBox *ApproversEditor::makeRoles(const QString &none, const QString &detail)
+{
+    auto *list = new QComboBox(this);
+    list->addItem(none, QUuid());
+    list->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    showChoiceDetail(*list, [this, detail](const QVariant &role) {
+        const auto holders =
+            role.toUuid().isNull() ? std::nullopt : m_names.holdersOf(role.toUuid());
+        return holders ? detail.arg(counted(*holders, tr("person"), tr("people"))) : QString();
+    });
+    connect(list, &QComboBox::currentIndexChanged, this, &ApproversEditor::edited);
+    return list;
 }
 
 void ApproversEditor::addLine()
 {
     const std::size_t at = m_lines.size();
-    auto *widget = new QWidget(this);
-    const Line line{.widget = widget,
-                    .number = new QSpinBox(widget),
-                    .of = makeLabel(TextRole::Body, tr("of"), widget),
-                    .role = new QComboBox(widget)};
+    QHBoxLayout *row = addRow(at == 0 ? tr("Needs") : tr("and"));
+    const Line line{
+        .widget = row->parentWidget(),
+        .number = new QSpinBox(this),
+        .role = makeRoles(at == 0 ? tr("all who can approve") : tr("Choose a role"), u"· %1"_s),
+        .remover = makeLineRemover({u"removeGroup%1"_s.arg(at), tr("Remove group %1").arg(at + 1),
+                                    [this, at] { removeGroup(at); },
+                                    tr("Requests no longer need its approval")},
+                                   this)};
     line.number->setObjectName(at == 0 ? u"min_approvers"_s : u"groupNumber%1"_s.arg(at - 1));
     line.number->setAccessibleName(tr("Approvals from group %1").arg(at + 1));
     line.number->setToolTip(tr("Number of different people who must approve"));
     line.number->setRange(at == 0 ? 0 : 1, api::maxApprovers);
+    line.number->setFixedWidth(scaled(44));
     line.role->setObjectName(at == 0 ? u"approver_role_id"_s : u"groupRole%1"_s.arg(at - 1));
     line.role->setAccessibleName(tr("Role of group %1").arg(at + 1));
     line.role->setToolTip(tr("Only users with this role count. A person counts for one group"));
-    line.role->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    auto *row = new QHBoxLayout(widget);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(spacing::one);
-    if (at > 0)
-        row->addWidget(makeLabel(TextRole::Body, tr("and"), widget));
     row->addWidget(line.number);
-    row->addWidget(line.of);
+    row->addWidget(makeLabel(TextRole::Muted, tr("of"), this));
     row->addWidget(line.role, 1);
-    layout()->addWidget(widget);
+    row->addWidget(line.remover);
     m_lines.push_back(line);
     connect(line.number, &QSpinBox::valueChanged, this, &ApproversEditor::edited);
-    connect(line.role, &QComboBox::currentIndexChanged, this, [this] {
-        showNeededLines();
-        Q_EMIT edited();
-    });
 }
 
-void ApproversEditor::offerRoles(const Line &line, const QUuid &chosen)
+void ApproversEditor::addEmergency()
 {
-    const QSignalBlocker quiet(line.role);
-    line.role->clear();
-    line.role->addItem(&line == &m_lines.front() ? tr("all who can approve") : tr("nobody else"),
-                       QUuid());
+    QComboBox *role = makeRoles(tr("nobody"), tr("· %1, without votes"));
+    role->setObjectName(u"emergency_role_id"_s);
+    role->setAccessibleName(tr("Role for emergencies"));
+    role->setToolTip(
+        tr("Users with this role can approve without votes. An approver must review it later"));
+    const auto remove = [role] {
+        role->setFocus();
+        role->setCurrentIndex(0);
+    };
+    m_emergency = {.role = role,
+                   .remover =
+                       makeLineRemover({u"removeEmergency"_s, tr("Remove the role for emergencies"),
+                                        remove, tr("Nobody can approve without votes")},
+                                       this)};
+    QHBoxLayout *row = addRow(tr("In an emergency"));
+    row->addWidget(role, 1);
+    row->addWidget(m_emergency.remover);
+    connect(role, &QComboBox::currentIndexChanged, this,
+            [this](int at) { m_emergency.remover->setVisible(at > 0); });
+}
+
+void ApproversEditor::offerRoles(QComboBox &list, const QUuid &chosen)
+{
+    const QSignalBlocker quiet(list);
+    list.model()->removeRows(1, list.count() - 1);
     for (const auto &[id, name] : m_names.entries(NameDirectory::Kind::Roles))
-        line.role->addItem(oneLine(name), id);
-    if (line.role->findData(chosen) < 0)
-        line.role->addItem(oneLine(m_names.nameOf(chosen)), chosen);
-    line.role->setCurrentIndex(line.role->findData(chosen));
+        list.addItem(oneLine(name), id);
+    if (list.findData(chosen) < 0)
+        list.addItem(oneLine(m_names.nameOf(chosen)), chosen);
+    list.setCurrentIndex(list.findData(chosen));
 }
 
-void ApproversEditor::showNeededLines()
+void ApproversEditor::addGroup()
 {
-    bool isNeeded = true;
-    for (std::size_t at = 1; at < m_lines.size(); ++at) {
+    api::ApproverGroups more = groups();
+    more.emplace_back();
+    showGroups(more);
+    m_lines.at(more.size() - 1).role->setFocus();
+    Q_EMIT edited();
+}
+
+void ApproversEditor::removeGroup(std::size_t at)
+{
+    api::ApproverGroups fewer = groups();
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
+    setFocus();
+    showGroups(fewer);
+    Q_EMIT edited();
+}
+
+void ApproversEditor::showGroups(const api::ApproverGroups &shown)
+{
+    const QSignalBlocker quiet(this);
+    for (std::size_t at = 0; at < m_lines.size(); ++at) {
         const Line &line = m_lines[at];
-        line.widget->setVisible(isNeeded);
-        isNeeded = isNeeded && line.role->currentIndex() > 0;
-        line.number->setVisible(isNeeded);
-        line.of->setVisible(isNeeded);
+        line.widget->setVisible(at < shown.size());
+        if (at >= shown.size())
+            continue;
+        line.number->setValue(shown[at].minApprovers);
+        offerRoles(*line.role, shown[at].roleId);
+        line.remover->setVisible(shown.size() > 1);
     }
+    m_add->setEnabled(shown.size() < m_lines.size());
+}
+
+api::ApproverGroups ApproversEditor::groups() const
+{
+    api::ApproverGroups shown;
+    for (const Line &line : m_lines) {
+        if (shown.empty() || !line.widget->isHidden())
+            shown.push_back({.roleId = line.role->currentData().toUuid(),
+                             .minApprovers = line.number->value()});
+    }
+    return shown;
 }
 
 void ApproversEditor::show(const api::Workflow &workflow)
 {
-    api::ApproverGroups groups = api::groupsOf(workflow);
-    groups.resize(m_lines.size());
-    for (std::size_t at = 0; at < m_lines.size(); ++at) {
-        const QSignalBlocker quiet(m_lines[at].number);
-        m_lines[at].number->setValue(groups[at].minApprovers);
-        offerRoles(m_lines[at], groups[at].roleId);
-    }
-    showNeededLines();
+    showGroups(api::groupsOf(workflow));
+    offerRoles(*m_emergency.role, workflow.emergencyRoleId.value_or(QUuid()));
+    m_emergency.remover->setVisible(workflow.emergencyRoleId.has_value());
 }
 
 void ApproversEditor::read(api::Workflow &workflow) const
 {
-    const QUuid first = m_lines.front().role->currentData().toUuid();
-    workflow.minApprovers = m_lines.front().number->value();
-    workflow.approverRoleId = first.isNull() ? std::nullopt : std::optional(first);
-    workflow.furtherGroups.clear();
-    for (std::size_t at = 1; at < m_lines.size() && m_lines[at].role->currentIndex() > 0; ++at)
-        workflow.furtherGroups.push_back({.roleId = m_lines[at].role->currentData().toUuid(),
-                                          .minApprovers = m_lines[at].number->value()});
+    const auto ifSet = [](const QUuid &id) {
+        return id.isNull() ? std::nullopt : std::optional(id);
+    };
+    const api::ApproverGroups all = groups();
+    workflow.minApprovers = all.front().minApprovers;
+    workflow.approverRoleId = ifSet(all.front().roleId);
+    workflow.furtherGroups.assign(all.begin() + 1, all.end());
+    std::erase_if(workflow.furtherGroups, [](const auto &group) { return group.roleId.isNull(); });
+    workflow.emergencyRoleId = ifSet(m_emergency.role->currentData().toUuid());
 }
 
-void ApproversEditor::chooseRole(const QUuid &id)
+QString ApproversEditor::problem() const
 {
-    offerRoles(m_lines.front(), id);
-    m_lines.front().role->setFocus();
-    m_names.reload(NameDirectory::Kind::Roles);
-    Q_EMIT edited();
+    const api::ApproverGroups all = groups();
+    if (std::any_of(all.begin() + 1, all.end(),
+                    [](const auto &group) { return group.roleId.isNull(); }))
+        return tr("Choose a role for each group, or remove the group.");
+    return all.size() > 1 && all.front().minApprovers == 0
+               ? tr("Each group needs at least 1 approval. Raise the number, or remove the group.")
+               : QString();
 }
 
 } // namespace sb::console

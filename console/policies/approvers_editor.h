@@ -1,10 +1,12 @@
-// Editor for the groups that must approve, in lines that read “1 of leads”, “and 1 of security”.
+// Editor for who approves, in lines that read “Needs 1 of leads”, “and 1 of security”, and “In an
+// emergency on-call”.
 #pragma once
 
 #include "console/session/name_directory.h"
 
+#include <QBoxLayout>
 #include <QComboBox>
-#include <QLabel>
+#include <QPushButton>
 #include <QSpinBox>
 
 namespace sb::console {
@@ -17,10 +19,12 @@ public:
     /// `names` must outlive the editor.
     ApproversEditor(NameDirectory &names, QWidget *parent);
 
+    /// The form places this link.
+    [[nodiscard]] QPushButton *adder() const { return m_add; }
+
     void show(const api::Workflow &workflow);
     void read(api::Workflow &workflow) const;
-    /// Gives the first group a role that `names` may not have yet.
-    void chooseRole(const QUuid &id);
+    [[nodiscard]] QString problem() const;
 
 Q_SIGNALS:
     void edited();
@@ -30,17 +34,25 @@ private:
     {
         QWidget *widget = nullptr;
         QSpinBox *number = nullptr;
-        QLabel *of = nullptr;
         QComboBox *role = nullptr;
+        QWidget *remover = nullptr;
     };
 
+    QHBoxLayout *addRow(const QString &start);
+    /// `none` is the entry without a role. `detail` has a place for the number of holders.
+    QComboBox *makeRoles(const QString &none, const QString &detail);
     void addLine();
-    void offerRoles(const Line &line, const QUuid &chosen);
-    /// A line appears once the one before it has a role.
-    void showNeededLines();
+    void addEmergency();
+    void offerRoles(QComboBox &list, const QUuid &chosen);
+    void addGroup();
+    void removeGroup(std::size_t at);
+    void showGroups(const api::ApproverGroups &shown);
+    [[nodiscard]] api::ApproverGroups groups() const;
 
     NameDirectory &m_names;
+    QPushButton *m_add;
     std::vector<Line> m_lines;
+    Line m_emergency;
 };
 
 } // namespace sb::console

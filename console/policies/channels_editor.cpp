@@ -1,46 +1,39 @@
 #include "console/policies/channels_editor.h"
 
-#include "console/style/icon.h"
+#include "console/policies/line_buttons.h"
 #include "console/style/text_style.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/typed_input.h"
 
 #include <algorithm>
 
-#include <QToolButton>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
 ChannelsEditor::ChannelsEditor(QWidget *parent)
-    : QWidget(parent), m_people(new TickList({{tr("Requester by e-mail"), u"email:requester"_s},
-                                              {tr("Approvers by e-mail"), u"email:approvers"_s}},
+    : QWidget(parent), m_people(new TickList({{tr("Approvers by e-mail"), u"email:approvers"_s},
+                                              {tr("Requester by e-mail"), u"email:requester"_s}},
                                              tr("They hear what happens to their requests"), this)),
-      m_add(new QPushButton(icon(u"add"_s), tr("Add address"), this)),
       m_column(new QVBoxLayout(this))
 {
-    m_add->setObjectName(u"addChannel"_s);
-    m_add->setToolTip(tr("Notifies an e-mail address, Slack, Teams or a webhook"));
-    m_add->setAutoDefault(false);
-    auto *first = new QHBoxLayout;
-    first->addWidget(m_people, 1);
-    first->addWidget(m_add);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(spacing::half);
-    m_column->addLayout(first);
-    setFocusProxy(m_people->focusProxy());
-    connect(m_people, &TickList::edited, this, &ChannelsEditor::edited);
-    connect(m_add, &QPushButton::clicked, this, [this] {
+    const auto add = [this] {
         addLine(u"email:"_s);
         m_lines.back().kind->setFocus();
-    });
+    };
+    m_add = makeLineAdder({u"addChannel"_s, tr("Add address"), add,
+                           tr("Notifies an e-mail address, Slack, Teams or a webhook")},
+                          parent);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(spacing::half);
+    m_column->addWidget(m_people);
+    setFocusProxy(m_people->focusProxy());
+    connect(m_people, &TickList::edited, this, &ChannelsEditor::edited);
 }
 
 void ChannelsEditor::offerOnlyAddresses()
 {
     m_people->hide();
-    static_cast<QHBoxLayout *>(m_column->itemAt(0)->layout())->addStretch(1);
     setFocusProxy(m_add);
 }
 
@@ -69,28 +62,25 @@ void ChannelsEditor::addLine(const QString &channel)
                                         : tr("URL of the webhook, https://…"));
     };
     explain();
-    auto *remove = new QToolButton(widget);
-    remove->setObjectName(u"removeChannel"_s);
-    remove->setIcon(icon(u"delete"_s));
-    remove->setAccessibleName(tr("Remove address"));
-    remove->setToolTip(tr("It gets no more notifications"));
+    const auto remove = [this, widget] {
+        m_add->setFocus();
+        removeLine(widget);
+        Q_EMIT edited();
+    };
     auto *row = new QHBoxLayout(widget);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing::one);
     row->addWidget(kind);
     row->addWidget(address, 1);
-    row->addWidget(remove);
+    row->addWidget(makeLineRemover(
+        {u"removeChannel"_s, tr("Remove address"), remove, tr("It gets no more notifications")},
+        widget));
     m_column->addWidget(widget);
     widget->show();
     m_lines.push_back({.widget = widget, .kind = kind, .address = address});
     connect(kind, &QComboBox::currentIndexChanged, address, explain);
     connect(kind, &QComboBox::currentIndexChanged, this, &ChannelsEditor::edited);
     connect(address, &QLineEdit::textChanged, this, &ChannelsEditor::edited);
-    connect(remove, &QToolButton::clicked, this, [this, widget] {
-        m_add->setFocus();
-        removeLine(widget);
-        Q_EMIT edited();
-    });
 }
 
 void ChannelsEditor::removeLine(QWidget *widget)

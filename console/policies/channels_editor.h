@@ -18,6 +18,9 @@ class ChannelsEditor : public QWidget
 public:
     explicit ChannelsEditor(QWidget *parent);
 
+    /// The form places this link.
+    [[nodiscard]] QPushButton *adder() const { return m_add; }
+
     /// For channels that belong to no request.
     void offerOnlyAddresses();
     void setValue(const QStringList &channels);
@@ -41,7 +44,7 @@ private:
     void removeLine(QWidget *widget);
 
     TickList *m_people;
-    QPushButton *m_add;
+    QPushButton *m_add = nullptr;
     QVBoxLayout *m_column;
     std::vector<Line> m_lines;
     /// The channels of `setValue`.

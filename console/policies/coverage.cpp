@@ -4,6 +4,7 @@
 #include "console/policies/coverage_columns.h"
 #include "console/policies/rule_list.h"
 #include "console/tables/columns.h"
+#include "console/texts/rule_words.h"
 #include "console/widgets/button_box.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -27,6 +28,14 @@ namespace {
 QString folderEnvironment(const CoverageRow &row)
 {
     return row.rules.environment.isEmpty() ? tr("none") : row.rules.environment;
+}
+
+QString uncoveredText(const api::PathCheck &path)
+{
+    const QString sentence = path.kind == api::RuleKind::Policy   ? tr("The rule “%1” %2")
+                             : path.kind == api::RuleKind::Target ? tr("The environment “%1” %2")
+                                                                  : tr("A grant of “%1” %2");
+    return sentence.arg(path.rule, coveredText(path, false));
 }
 
 class CoveragePage final : public RecordPage<CoverageRow>
@@ -92,8 +101,10 @@ private:
 
     CardLine lineOf(const QString &deed, const api::Requirement &needed)
     {
-        CardLine line{.name = deed,
-                      .title = Sentence(deed + u' ').add(oneLine(needed.text), Stress::Bold)};
+        CardLine line{
+            .name = deed,
+            .title =
+                Sentence(deed + u' ').add(oneLine(requirementText(needed.text)), Stress::Bold)};
         const auto rule = std::ranges::find_if(m_rules, [&](const Rule &each) {
             return needed.policy.isEmpty() ? each.id == needed.workflowId
                                            : each.isPolicy() && each.name == needed.policy;
@@ -121,7 +132,7 @@ private:
             .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
                         .addItem(oneLine(row.rules.environment)),
             .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
-                       withBoldStart(oneLine(note))}},
+                       withBoldStart(oneLine(inRuleWords(note)))}},
             .sections = {{.name = u"needs"_s,
                           .lines = {lineOf(deed(row.rules.change, tr("change")), row.rules.change),
                                     lineOf(deed(row.rules.read, tr("read")), row.rules.read)}}}};
@@ -152,9 +163,9 @@ private:
         QStringList mistakes;
         QStringList notes;
         for (const api::PathCheck &path : coverage.paths)
-            (path.isMistake() ? mistakes : notes).append(oneLine(path.text));
+            (path.isMistake() ? mistakes : notes).append(oneLine(uncoveredText(path)));
         for (const QString &gap : coverage.gaps)
-            mistakes.append(oneLine(gap));
+            mistakes.append(oneLine(inRuleWords(gap)));
         const QStringList lines = mistakes + notes;
         m_gaps->parentWidget()->setVisible(!lines.isEmpty());
         m_gaps->show(mistakes.isEmpty() ? Tone::Info : Tone::Warning, lines.mid(0, 2).join(u'\n'),
@@ -238,17 +249,29 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
          .title = tr("Environment"),
          .text = folderEnvironment,
          .width = 128,
-         .rank = 2},
+         .rank = 2,
+         .isHidden = true},
         {.id = u"change"_s,
          .title = tr("Change"),
-         .text = [](const Row &row) { return row.rules.change.text; },
+         .text = [](const Row &row) { return requirementText(row.rules.change.text); },
          .width = 240},
         {.id = u"read"_s,
          .title = tr("Read"),
-         .text = [](const Row &row) { return row.rules.read.text; },
+         .text =
+             [](const Row &row) {
+                 return row.rules.read.text == row.rules.change.text
+                            ? tr("the same")
+                            : requirementText(row.rules.read.text);
+             },
          .width = 160,
-         .rank = 1},
-        {.id = u"note"_s, .title = tr("Note"), .text = &Row::note, .width = 184, .rank = 3},
+         .rank = 1,
+         .exact = [](const Row &row) { return requirementText(row.rules.read.text); }},
+        {.id = u"note"_s,
+         .title = tr("Note"),
+         .text = &Row::note,
+         .width = 184,
+         .rank = 3,
+         .isHidden = true},
         {.id = u"rule"_s,
          .title = tr("Rule"),
          .text = ruleOf,

@@ -16,82 +16,137 @@ struct RulePlace
     QVariant before = {};
 };
 
+Rules onlyPolicies(Rules rules)
+{
+    std::erase_if(rules, [](const Rule &rule) { return !rule.isPolicy(); });
+    return rules;
+}
+
 class MoveRuleDialog final : public FormFields<RulePlace, FormDialog>
 {
 public:
-    MoveRuleDialog(Session &session, NameDirectory &names, const Rules &rules, int from, int before,
-                   QWidget *parent)
-        : FormFields(tr("Move %1").arg(labelOf(rules.at(static_cast<std::size_t>(from)))),
-                     tr("&Move rule"), Enter::Sends, parent),
-          m_session(session), m_from(static_cast<std::size_t>(from))
+    MoveRuleDialog(Session &session, NameDirectory &names, const Rules &rules, const Rule &moved,
+                   int before, QWidget *parent)
+        : FormFields(tr("Move rule “%1”").arg(oneLine(moved.name)), tr("&Move rule"), Enter::Sends,
+                     parent),
+          m_session(session), m_names(names), m_rules(onlyPolicies(rules)), m_id(moved.id)
     {
         setObjectName(u"moveRuleDialog"_s);
-        Choices places;
-        for (const Rule &rule : rules) {
-            if (!rule.isPolicy())
-                break;
-            const int at = static_cast<int>(m_policies.size());
-            m_policies.push_back(rule);
-            const QString where = whereOf(rule, std::cref(names));
-            if (at < from)
-                places.emplace_back(tr("Above %1: %2").arg(labelOf(rule), where), at);
-            if (at > from)
-                places.emplace_back(tr("Below %1: %2").arg(labelOf(rule), where), at + 1);
-        }
-        choice(u"place"_s, tr("&New place"), &RulePlace::before, always(places),
-               {.tip = tr("Of two rules that fit a request, the upper one decides"),
-                .placeholder = tr("Choose a place"),
-                .whenEmpty = tr("Choose a place.")})
+        choice(
+            u"place"_s, tr("&New place"), &RulePlace::before,
+            [this](const QVariant &) { return places(); },
+            {.hint = tr("If a file has your rules, change the order there, too. Otherwise “sbctl "
+                        "apply” resets it."),
+             .placeholder = places().empty() ? tr("There is no other place") : tr("Choose a place"),
+             .whenEmpty = tr("Choose a place.")})
             ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        tellEffect(always(RuleEffect{
-            tr("The first rule that fits decides. If you keep your rules in a file, change the "
-               "order there, too. Otherwise the next “sbctl apply” resets it.")}));
-        preview(session, [this](const RulePlace &place) {
-            TrialCalls calls;
-            for (const PriorityChange &change : changesFor(place)) {
-                api::Policy moved =
-                    *std::ranges::find(m_policies, change.policyId, &api::Policy::id);
-                moved.priority = change.priority;
-                calls.push_back(client::trial::saving(moved));
-            }
-            return calls;
-        });
+        tellEffect(
+            always(RuleEffect{tr("Of two rules that fit a request, the upper one decides.")}));
+        m_trial =
+            &preview(session, [this](const RulePlace &place) { return callsOf(editsFor(place)); });
+        reserveRoom(144);
         fillFields({before});
     }
 
 private:
-    [[nodiscard]] std::vector<PriorityChange> changesFor(const RulePlace &place) const
+    using Edits = std::vector<client::Versioned<api::Policy>>;
+
+    [[nodiscard]] std::size_t from() const
     {
-        return place.before.isValid() ? movedPolicy(m_policies, m_from, place.before.toUInt())
-                                      : std::vector<PriorityChange>();
+        return static_cast<std::size_t>(std::ranges::find(m_rules, m_id, &Rule::id) -
+                                        m_rules.begin());
+    }
+
+    [[nodiscard]] Choices places() const
+    {
+        Choices found;
+        const std::size_t own = from();
+        for (std::size_t at = 0; own < m_rules.size() && at < m_rules.size(); ++at) {
+            const Rule &rule = m_rules[at];
+            const QString other = u"%1: %2"_s.arg(labelOf(rule), whereOf(rule, std::cref(m_names)));
+            if (at < own)
+                found.emplace_back(tr("Above %1").arg(other), static_cast<int>(at));
+            // Below a rule for all requests, it would never decide.
+            if (at != own && rule.position > 0 && rule.selector.empty())
+                break;
+            if (at > own)
+                found.emplace_back(tr("Below %1").arg(other), static_cast<int>(at + 1));
+        }
+        return found;
+    }
+
+    [[nodiscard]] Edits editsFor(const RulePlace &place) const
+    {
+        Edits edits;
+        if (!place.before.isValid())
+            return edits;
+        const std::vector<api::Policy> policies(m_rules.begin(), m_rules.end());
+        for (const PriorityChange &change : movedPolicy(policies, from(), place.before.toUInt())) {
+            edits.push_back(
+                {.value = *std::ranges::find(policies, change.policyId, &api::Policy::id)});
+            edits.back().value.priority = change.priority;
+        }
+        return edits;
+    }
+
+    static TrialCalls callsOf(const Edits &edits)
+    {
+        TrialCalls calls;
+        for (const auto &edit : edits)
+            calls.emplace_back(client::trial::saving(edit.value)).ifMatch =
+                QString::fromUtf8(edit.entityTag);
+        return calls;
     }
 
     void send() override
     {
         if (!isValid())
             return;
-        QObject *context = call().start();
-        apply(changesFor(typed()), context, closing<void>());
+        m_edits = editsFor(typed());
+        fetchTag(0);
     }
 
-    /// Applies the changes one by one, and stops at the first error.
-    void apply(std::vector<PriorityChange> changes, QObject *context,
-               const client::PeopleCallback<void> &done)
+    /// The list has no tags. They come first, so an unchanged list proves that they are its own.
+    void fetchTag(std::size_t at)
     {
-        const PriorityChange next = changes.front();
-        changes.erase(changes.begin());
-        changingPolicy(m_session, next.policyId, [next](api::Policy &now) {
-            now.priority = next.priority;
-        })(context, [=, this](client::ApiResult<void> answer) {
-            if (!answer || changes.empty())
-                return done(std::move(answer));
-            apply(changes, context, done);
+        const client::RuleApi &calls = m_session.apis().rules;
+        if (at == m_edits.size()) {
+            QObject *context = call().start();
+            return fetchRules(
+                calls, context,
+                call().ending<Rules>(std::bind_front(&MoveRuleDialog::saveIfSame, this)));
+        }
+        calls.policy(m_edits[at].value.id, call(), [this, at](const auto &policy) {
+            if (!policy)
+                return fail(policy.error());
+            m_edits[at].entityTag = policy->entityTag;
+            fetchTag(at + 1);
         });
     }
 
+    void saveIfSame(const client::ApiResult<Rules> &current)
+    {
+        if (!current)
+            return fail(current.error());
+        if (const Rules seen = std::exchange(m_rules, onlyPolicies(*current)); seen != m_rules) {
+            fillFields({});
+            return showProblem(tr("The rules have changed meanwhile. Choose the place again."));
+        }
+        QObject *context = call().start();
+        if (m_edits.size() > 1)
+            return saveTogether(m_session, *m_trial, callsOf(m_edits), key().text(), context,
+                                closing<api::EffectAnswer>());
+        m_session.apis().rules.replacePolicy(m_edits.front().value, m_edits.front().entityTag,
+                                             context, closing<void>());
+    }
+
     Session &m_session;
-    std::vector<api::Policy> m_policies;
-    std::size_t m_from;
+    NameDirectory &m_names;
+    /// As the user has seen them.
+    Rules m_rules;
+    QUuid m_id;
+    Edits m_edits;
+    ChangePreview *m_trial = nullptr;
 };
 
 } // namespace
@@ -99,7 +154,8 @@ private:
 QDialog *moveRule(Session &session, NameDirectory &names, const Rules &rules, int from, int before,
                   QWidget *parent)
 {
-    return new MoveRuleDialog(session, names, rules, from, before, parent);
+    return new MoveRuleDialog(session, names, rules, rules.at(static_cast<std::size_t>(from)),
+                              before, parent);
 }
 
 } // namespace sb::console

@@ -18,8 +18,7 @@ struct PriorityChange
 /// Returns the fewest changes that move the policy at `from` directly before the one at `before`.
 /// `policies.size()` moves it to the end. The result is empty when the policy is already there.
 /// `policies` must be in evaluation order. Neighbours without a gap between them are shifted too.
-/// The changes must be applied in order, so that no policy passes another one on the way. The moved
-/// policy comes last.
+/// The moved policy comes last.
 [[nodiscard]] std::vector<PriorityChange> movedPolicy(const std::vector<api::Policy> &policies,
                                                       std::size_t from, std::size_t before);
 

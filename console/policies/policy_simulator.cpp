@@ -1,12 +1,11 @@
 #include "console/policies/policy_simulator.h"
 
-#include "console/forms/scope_choices.h"
 #include "console/requests/explanation_text.h"
 #include "console/session/error_text.h"
 #include "console/style/tr.h"
 #include "console/texts/secret_text.h"
-#include "shared/api/provider_types.h"
 #include "shared/api/secret_name.h"
+#include "shared/client/server_features.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
@@ -17,12 +16,31 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// JSON pointers of the server's errors, and the keys of the fields.
-const std::pair<QLatin1StringView, QString> placePointers[] = {
-    {"/target_provider_config/kvMount"_L1, u"kv_mount"_s},
-    {"/cluster_name"_L1, u"cluster_name"_s},
-    {"/project_id"_L1, u"project_id"_s},
-    {"/environment"_L1, u"environment"_s}};
+PlaceFields::Place testedPlace(const QString &provider, const QString &store, const QString &mount)
+{
+    return {.provider = provider,
+            .options = mount.isEmpty() ? QJsonObject() : QJsonObject{{u"kvMount"_s, mount}},
+            .cluster = store,
+            .isStoreUnnamed = store.isEmpty()};
+}
+
+/// Returns a line for each group: `1 of leads: Ben, Carla`.
+QString testedApprovers(const api::Explanation &explanation)
+{
+    if (!explanation.quorum)
+        return approversText(explanation);
+    QStringList lines;
+    for (const api::GroupVotes &group : explanation.quorum->groups) {
+        const QString people =
+            group.approvers.isEmpty() ? tr("nobody") : group.approvers.join(u", "_s);
+        lines.append(
+            oneLine(tr("%1 of %2: %3")
+                        .arg(QString::number(group.minApprovers),
+                             group.roleId.isNull() ? tr("all who can approve") : group.roleName,
+                             group.hasMoreApprovers ? tr("%1 and more").arg(people) : people)));
+    }
+    return lines.join(u'\n');
+}
 
 /// Returns `Decides`, or why the rule does not.
 QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
@@ -46,53 +64,51 @@ QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
 PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget *parent)
     : FormDialog(tr("Test a request"), tr("&Test request"), Enter::Sends, parent),
       m_session(session), m_names(names), m_secret(new SecretPicker(this)),
-      m_action(new QComboBox(this)), m_provider(new QComboBox(this)),
-      m_place(new ScopeEditor({u"kv_mount"_s, u"cluster_name"_s, u"project_id"_s, u"environment"_s},
-                              this)),
-      m_verdict(new Banner(this)), m_facts(new FactList(this)), m_tried(new Card(this))
+      m_action(new QComboBox(this)), m_place(session, names, this), m_verdict(new Banner(this)),
+      m_facts(new FactList(this)), m_tried(new Card(this))
 {
     setObjectName(u"simulator"_s);
     m_verdict->setObjectName(u"verdict"_s);
     m_secret->setObjectName(u"secretRef"_s);
-    m_secret->setAccessibleName(tr("Secret"));
     m_secret->setToolTip(tr("A known secret fills in the other fields"));
     m_action->setObjectName(u"action"_s);
-    m_action->setAccessibleName(tr("Action"));
     m_action->setToolTip(tr("What the request asks for"));
     m_action->addItem(tr("Change"), u"patch"_s);
     m_action->addItem(tr("Read"), u"read"_s);
-    m_provider->setObjectName(u"provider"_s);
-    m_provider->setAccessibleName(tr("Provider"));
-    m_provider->setToolTip(tr("The kind of secret store"));
-    for (const api::ProviderType &type : api::providerTypes)
-        m_provider->addItem(type.label.toString(), type.name.toString());
-    m_place->setWhenEmpty(u"kv_mount"_s, tr("The agent's default"));
-    for (const QString &key : {u"cluster_name"_s, u"project_id"_s, u"environment"_s})
-        m_place->setWhenEmpty(key, tr("Automatic"));
-    m_place->insertField(0, tr("Secret"), m_secret);
-    m_place->insertField(1, tr("Action"), m_action);
-    m_place->insertField(2, tr("Provider"), m_provider);
-    column().addWidget(m_place);
+    setSubheading(tr("Shows which rule would decide. It creates no request and tells nobody."));
+    addField(u"/target_secret_ref"_s, tr("&Secret"), m_secret);
+    addRow(tr("&Action"), m_action);
+    Fold *place = &fold(tr("Shows provider, store, project and environment"), tr("Place"));
+    for (const PlaceFields::Row &row : m_place.rows())
+        addField(row.pointer, row.label, row.field);
+    const auto sumUp = [this, place] {
+        place->setSummary(m_place.hasPlace() ? m_place.parts().join(u" · "_s)
+                                             : tr("Follows from the name"));
+    };
+    sumUp();
     column().addWidget(m_facts);
     column().addWidget(m_tried);
-    column().addStretch(1);
     addBelowForm(*m_verdict);
-    sendButton().setToolTip(tr("Creates no request and notifies nobody"));
+    reserveRoom(340);
     buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
     if (!session.may(model::permissions::secretList))
         m_secret->offerNoList();
     connect(m_secret, &SecretPicker::searchWanted, this, &PolicySimulator::findSecrets);
     connect(m_secret, &SecretPicker::secretChosen, this, &PolicySimulator::fillFrom);
     connect(m_secret, &QLineEdit::textChanged, this, &PolicySimulator::forgetResult);
-    connect(m_place, &ScopeEditor::edited, this, &PolicySimulator::forgetResult);
-    for (const QComboBox *list : {m_action, m_provider})
-        connect(list, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
-    const auto offer = [this] { offerPlaces(*m_place, m_names); };
-    connect(&names, &NameDirectory::changed, this, offer);
-    offer();
-    names.refresh(NameDirectory::Kind::Environments);
-    m_place->setValue({});
-    forgetResult();
+    connect(m_secret, &QLineEdit::textEdited, this, [this] {
+        if (std::exchange(m_isPlaceOfName, false))
+            m_place.fill({.provider = m_place.provider()});
+    });
+    connect(m_action, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
+    connect(&m_place, &PlaceFields::changed, place, sumUp);
+    connect(&m_place, &PlaceFields::typed, this, [this, sumUp] {
+        m_isPlaceOfName = false;
+        sumUp();
+        forgetResult();
+    });
+    m_place.offerServedProviders([this] { return !m_secret->text().isEmpty(); });
+    names.refresh(NameDirectory::Kind::Projects);
 }
 
 void PolicySimulator::findSecrets(const QString &words)
@@ -103,56 +119,64 @@ void PolicySimulator::findSecrets(const QString &words)
         {.search = words}, {.limit = SecretPicker::maxSuggested}, m_search, [this](auto answer) {
             // Without suggestions, the path can still be typed.
             if (answer)
-                m_secret->suggest(std::move(answer->items), std::cref(m_names));
+                m_secret->suggest(std::move(answer->items), std::cref(m_names),
+                                  !m_place.hasPlace());
         });
 }
 
 void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
 {
-    if (m_provider->findData(secret.providerType) < 0)
-        m_provider->addItem(secret.providerType, secret.providerType);
-    m_provider->setCurrentIndex(m_provider->findData(secret.providerType));
-    api::Scope place;
-    const auto add = [&place](const QString &key, const QString &value) {
-        if (!value.isEmpty())
-            place[key] = value;
-    };
-    add(u"kv_mount"_s, mountOf(secret));
-    add(u"cluster_name"_s, secret.clusterName);
-    add(u"project_id"_s, secret.projectId ? core::toText(*secret.projectId) : QString());
-    add(u"environment"_s, secret.environment.value_or(QString()));
-    m_place->setValue(place);
+    PlaceFields::Place place =
+        testedPlace(secret.providerType, secret.clusterName, mountOf(secret));
+    place.project = secret.projectId ? core::toText(*secret.projectId) : QString();
+    place.environment = secret.environment.value_or(QString());
+    m_isPlaceOfName = true;
+    m_place.forgetTyped();
+    m_place.fill(place);
+    // The suggestion can arrive after the user has started the test.
+    if (call().isRunning() || !m_verdict->isHidden())
+        simulate();
 }
 
+/// Finds the place as the form of a real request does.
 void PolicySimulator::send()
 {
-    if (m_secret->isTyped() && !api::isPlainPath(m_secret->text()) && !m_secret->chooseNamed())
-        return showProblem(
-            tr("No known secret has this name. Enter the path, and set its store below."));
-    const api::Scope place = m_place->value();
-    const auto of = [&](const QString &key) {
-        const auto found = place.find(key);
-        return found == place.end() ? QString() : found->second;
-    };
-    client::RequestDraft draft{
-        {.type = api::Word<api::RequestType>::fromText(m_action->currentData().toString()),
-         .targetProviderType = m_provider->currentData().toString(),
-         .targetSecretRef = m_secret->text().trimmed(),
-         .clusterName = of(u"cluster_name"_s),
-         .environment = of(u"environment"_s)},
-        of(u"project_id"_s)};
-    setTone(*m_secret, draft.targetSecretRef.isEmpty() ? u"bad"_s : QString());
-    if (draft.targetSecretRef.isEmpty()) {
-        m_secret->setFocus();
-        return showProblem(tr("Enter the path of a secret."));
-    }
-    if (const QString problem = m_place->problem(); !problem.isEmpty())
-        return showProblem(problem);
-    if (const QString mount = of(u"kv_mount"_s); !mount.isEmpty())
-        draft.targetProviderConfig.insert(u"kvMount"_s, mount);
+    forgetResult();
+    const QString name = m_secret->text().trimmed();
+    if (name.isEmpty())
+        return showFault(u"/target_secret_ref"_s, tr("Enter the path of a secret."));
+    if (m_isPlaceOfName || m_place.hasPlace())
+        return simulate();
+    m_session.apis().inventory.resolveName(name, call(), [this, name](const auto &secret) {
+        if (secret)
+            takeResolved(secret->location);
+        else if (!api::isPlainPath(name) && !client::isMissingFeature(secret.error()))
+            return showFault(u"/target_secret_ref"_s, problemText(secret.error()));
+        simulate();
+    });
+}
+
+void PolicySimulator::takeResolved(const api::Location &where)
+{
+    // The test finds the store of a plain path by the same rules.
+    if (m_secret->text().trimmed() == where.effectiveRef)
+        return m_place.fill({.provider = where.providerType});
+    m_secret->setText(where.effectiveRef);
+    m_isPlaceOfName = true;
+    m_place.fill(testedPlace(where.providerType, where.clusterName.value_or(QString()),
+                             where.kvMount.value_or(QString())));
+}
+
+void PolicySimulator::simulate()
+{
+    client::RequestDraft draft;
+    draft.type = api::Word<api::RequestType>::fromText(m_action->currentData().toString());
+    draft.targetSecretRef = m_secret->text().trimmed();
+    m_place.writeTo(draft);
+    forgetResult();
     m_session.apis().rules.simulate(draft, call(), [this](const auto &answer) {
         if (!answer)
-            return showError(answer.error());
+            return showRefusal(answer.error());
         showResult(*answer);
     });
 }
@@ -162,13 +186,13 @@ void PolicySimulator::showResult(const api::Explanation &explanation)
     m_verdict->show(Tone::Info, QString(ruleText(explanation) + u' ' +
                                         tr("You are the requester in this test.")));
     const QString notInLock = u"not_in_lock"_s;
-    m_facts->show(
-        {{tr("Warnings"), explanation.warnings.contains(notInLock)
-                              ? model::warningText(notInLock)
-                              : explanation.quorum.value_or(api::Quorum()).warning},
-         {explanation.quorum ? tr("Groups") : tr("Can approve"), approversText(explanation)},
-         {tr("In an emergency"), emergencyApproversText(explanation)},
-         {tr("Agents"), agentsText(explanation.agents)}});
+    m_facts->show({{tr("Warnings"), explanation.warnings.contains(notInLock)
+                                        ? model::warningText(notInLock)
+                                        : explanation.quorum.value_or(api::Quorum()).warning},
+                   {tr("Can approve"), testedApprovers(explanation)},
+                   {tr("In an emergency"), emergencyApproversText(explanation)},
+                   {tr("Tested in"), m_place.parts().join(u" · "_s)},
+                   {tr("Agents"), agentsText(explanation.agents)}});
     std::vector<CardLine> lines;
     lines.reserve(explanation.considered.size());
     for (const api::ConsideredPolicy &tried : explanation.considered)
@@ -176,34 +200,12 @@ void PolicySimulator::showResult(const api::Explanation &explanation)
                          .leadRole = TextRole::Body,
                          .text = triedText(tried, std::cref(m_names))});
     m_tried->show(lines, {});
-    makeRoom();
     if (explanation.policy)
         Q_EMIT decided(explanation.policy->id);
 }
 
-void PolicySimulator::showError(const client::ApiError &error)
-{
-    forgetResult();
-    QStringList problems;
-    for (const core::ErrorDetail &detail : error.error.details) {
-        for (const auto &[pointer, key] : placePointers) {
-            QComboBox *field = detail.pointer == pointer ? m_place->field(key) : nullptr;
-            if (!field)
-                continue;
-            setTone(*field, u"bad"_s);
-            if (problems.isEmpty())
-                field->setFocus();
-            problems.append(u"%1: %2"_s.arg(wordOfBound(key), detail.detail));
-        }
-    }
-    showProblem(problems.isEmpty() ? problemText(error) : problems.join(u'\n'));
-}
-
 void PolicySimulator::forgetResult()
 {
-    setTone(*m_secret, {});
-    for (const auto &[pointer, key] : placePointers)
-        setTone(*m_place->field(key), {});
     call().cancel();
     clearProblem();
     m_verdict->hide();

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "console/forms/form_dialog.h"
-#include "console/forms/scope_editor.h"
 #include "console/parts/card.h"
+#include "console/requests/submit/place_fields.h"
 #include "console/requests/submit/secret_picker.h"
 #include "console/session/name_directory.h"
 #include "console/widgets/fact_list.h"
@@ -21,11 +21,6 @@ public:
 
     [[nodiscard]] SecretPicker &secret() { return *m_secret; }
 
-    [[nodiscard]] QComboBox &provider() { return *m_provider; }
-
-    /// Optional fields: KV mount, cluster, project and environment.
-    [[nodiscard]] ScopeEditor &place() { return *m_place; }
-
     /// Returns the displayed result. Empty without one.
     [[nodiscard]] QString verdict() const
     {
@@ -39,17 +34,18 @@ private:
     void send() override;
     void findSecrets(const QString &words);
     void fillFrom(const api::DiscoveredSecret &secret);
+    void takeResolved(const api::Location &where);
+    void simulate();
     void showResult(const api::Explanation &explanation);
-    /// Marks the fields that the error is about.
-    void showError(const client::ApiError &error);
     void forgetResult();
 
     Session &m_session;
     NameDirectory &m_names;
     SecretPicker *m_secret;
     QComboBox *m_action;
-    QComboBox *m_provider;
-    ScopeEditor *m_place;
+    PlaceFields m_place;
+    /// The place has come with the name of the secret, and goes with it.
+    bool m_isPlaceOfName = false;
     Banner *m_verdict;
     FactList *m_facts;
     Card *m_tried;

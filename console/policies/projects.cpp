@@ -5,6 +5,7 @@
 #include "console/policies/channels_editor.h"
 #include "console/policies/targets_editor.h"
 #include "console/tables/columns.h"
+#include "console/texts/rule_words.h"
 #include "console/texts/scope_text.h"
 #include "console/texts/workflow_text.h"
 #include "shared/client/trial_calls.h"
@@ -21,6 +22,9 @@ using api::Environment;
 using api::Project;
 
 namespace {
+
+/// For the sentence about the effect, and the dry run below it.
+constexpr int roomForPreview = 144;
 
 QString targetText(const api::EnvironmentTarget &target)
 {
@@ -62,8 +66,23 @@ QString watchText(const Environment &environment)
     if (rule.outsideChanges)
         parts.append(tr("Changes outside"));
     if (!rule.notificationChannels.isEmpty())
-        parts += channelsText(rule.notificationChannels).split(u'\n');
+        parts.append(channelsText(withHostsOnly(rule.notificationChannels)));
     return parts.isEmpty() ? tr("None") : parts.join(u"; "_s);
+}
+
+RuleEffect watchEffect(const Environment &environment)
+{
+    const api::WatchRule rule = watchOf(environment);
+    const QString due =
+        rule.maxAgeSeconds > 0
+            ? tr("A secret is due %1 after its last change").arg(durationText(rule.maxAgeSeconds))
+            : tr("Only secrets with a date come due");
+    const auto addresses = static_cast<int>(rule.notificationChannels.size());
+    return {tr("%1, and %2 told of that%3.")
+                .arg(due,
+                     addresses == 0 ? tr("nobody is")
+                                    : counted(addresses, tr("address is"), tr("addresses are")),
+                     rule.outsideChanges ? tr(" and of changes outside") : QString())};
 }
 
 Choices environmentStages()
@@ -295,8 +314,11 @@ QDialog *newProject(Session &session, QWidget *parent)
     form->line(u"name"_s, tr("&Name"), &Project::name,
                {.tip = tr("For example the name of a product or a team"),
                 .whenEmpty = tr("Enter a name.")});
-    form->line(u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
-               {.hint = tr("The team that is responsible."), .placeholder = tr("Optional")});
+    form->line(
+        u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
+        {.tip = tr("The team that is responsible"), .placeholder = tr("Optional, such as a team")});
+    form->tellEffect(always(
+        RuleEffect{tr("The project has no secrets until you give it an environment with paths.")}));
     return form->start(
         {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::create)});
 }
@@ -308,12 +330,12 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         tr("&Create environment"), {.projectId = project.id, .type = api::EnvironmentType::Dev},
         parent);
     QLineEdit *name = form->line(u"name"_s, tr("&Name"), &Environment::name,
-                                 {.hint = tr("Rules select requests by this name."),
+                                 {.tip = tr("Rules select requests by this name"),
                                   .placeholder = tr("For example dev"),
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
-                     {.hint = tr("Rules and roles can be for all environments of a type.")});
+                     {.tip = tr("Rules and roles can be for all environments of a type")});
     // Policies depend on the stage, so a forgotten field should be right.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
@@ -326,6 +348,10 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         });
     QObject::connect(stage, &QComboBox::activated, stage,
                      [following] { QObject::disconnect(following); });
+    form->tellEffect([](const Environment &typed) {
+        return RuleEffect{
+            tr("Rules and roles for the type “%1” apply to its requests.").arg(stageOf(typed))};
+    });
     // Requesters can name the new environment, and may get a weaker policy with it.
     form->preview(session, [](const Environment &typed) {
         return typed.name.isEmpty() ? TrialCalls() : TrialCalls{client::trial::creating(typed)};
@@ -340,13 +366,14 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
     auto *form = new RecordForm<Environment>(
         u"editStageDialog"_s,
         tr("Edit type of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
-        tr("&Save"), environment, parent);
+        tr("&Change type"), environment, parent);
+    form->reserveRoom(roomForPreview);
     form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
                  {.tip = tr("Requests for the type Production are marked")});
     form->tellEffect([before = environment.type](const Environment &changed) -> RuleEffect {
         if (before == api::EnvironmentType::Prod && changed.type != before)
             return {tr("Rules and roles for production no longer apply to new requests. You "
-                       "need the permission policy.edit for this."),
+                       "need the permission “Edit rules” for this."),
                     Tone::Warning};
         return {
             tr("Rules and roles for the type “%1” apply to new requests.").arg(stageOf(changed))};
@@ -372,7 +399,7 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
     auto *form = new RecordForm<Environment>(
         u"editWatchDialog"_s,
         tr("Edit watch of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
-        tr("&Save"), environment, parent);
+        tr("&Save watch"), environment, parent);
     const auto daysOf = [](const Environment &each) {
         return static_cast<int>(watchOf(each).maxAgeSeconds / secondsOfDay);
     };
@@ -382,19 +409,16 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
             watchIn(each).maxAgeSeconds = days * secondsOfDay;
     };
     form->number(u"max_age_seconds"_s, tr("Maximum &age in days"), {daysOf, setDays}, 0, maxDays,
-                 {.hint = tr("A secret is due this long after its last change. With 0, only "
-                             "secrets with a date come due.")});
-    form->check(
-        u"outside_changes"_s, tr("Changes &outside"), tr("Report them"),
-        {[](const Environment &each) { return watchOf(each).outsideChanges; },
-         [](Environment &each, const bool &isOn) { watchIn(each).outsideChanges = isOn; }},
-        {.hint =
-             tr("Secrets that change, appear or go without a request. Discoveries notice them.")});
+                 {.tip = tr("With 0, only secrets with a date come due")});
+    form->check(u"outside_changes"_s, tr("Changes &outside"),
+                tr("Report secrets that change, appear or go without a request"),
+                {[](const Environment &each) { return watchOf(each).outsideChanges; },
+                 [](Environment &each, const bool &isOn) { watchIn(each).outsideChanges = isOn; }},
+                {.tip = tr("Discoveries notice them")});
     auto *channels = new ChannelsEditor(form);
     channels->offerOnlyAddresses();
     form->add(
-        u"notification_channels"_s, tr("No&tify"), channels, &ChannelsEditor::edited,
-        {.hint = tr("Optional. Without an address, nobody gets a message.")},
+        u"notification_channels"_s, tr("Who is &told"), channels, &ChannelsEditor::edited, {},
         {.fill =
              [=](const Environment &each) {
                  channels->setValue(watchOf(each).notificationChannels);
@@ -405,6 +429,9 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
                  return channelsText(watchOf(each).notificationChannels);
              },
          .problem = [=] { return channels->problem(); }});
+    form->addBesideLabel(*channels, {channels->adder()});
+    form->tellEffect(watchEffect);
+    form->reserveRoom(120);
     const auto replace = [&session](const Environment &changed, const QByteArray &tag,
                                     QObject *context, client::PeopleCallback<void> done) {
         session.apis().projects.setWatch(changed.id, watchOf(changed), tag, context,
@@ -422,7 +449,7 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
     // Several projects may have an environment of the same name.
     auto *form = new RecordForm<Environment>(
         u"editTargetsDialog"_s,
-        tr("Edit secret paths of “%1” in “%2”").arg(name, oneLine(project.name)), tr("&Save"),
+        tr("Edit secret paths of “%1” in “%2”").arg(name, oneLine(project.name)), tr("&Save paths"),
         environment, parent);
     auto *targets = new TargetsEditor(form);
     form->add(u"targets"_s, tr("S&ecret paths"), targets, &TargetsEditor::edited, {},
@@ -430,6 +457,7 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
                .read = [=](Environment &each) { each.targets = targets->value(); },
                .tell = targetsText});
     form->tellEffect(targetsEffect);
+    form->reserveRoom(roomForPreview);
     form->preview(
         session,
         [](const Environment &typed) { return TrialCalls{client::trial::settingTargets(typed)}; },

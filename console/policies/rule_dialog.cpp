@@ -1,8 +1,7 @@
 #include "console/policies/rule_dialog.h"
 
-#include "console/policies/approvers_editor.h"
 #include "console/requests/submit/access_field.h"
-#include "console/style/icon.h"
+#include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/client/usual_channels.h"
@@ -70,14 +69,13 @@ RuleDialog::RuleDialog(Session &session, NameDirectory &names, const std::option
       m_session(session), m_names(names),
       m_policyId(policy ? std::optional(policy->id) : std::nullopt),
       m_mayEditWorkflow(!policy || session.may(model::permissions::workflowEdit)),
-      m_workflow{.value = workflow}, m_note(new Banner(this))
+      m_workflow{.value = workflow}, m_deed(sendText), m_outcome(new RuleOutcome(this)),
+      m_note(new Banner(this))
 {
     const bool isNew = m_policyId.value_or(workflow.id).isNull();
     setObjectName(policy ? u"editPolicyDialog"_s : u"editWorkflowDialog"_s);
     if (policy)
-        bounds(u"selector"_s, tr("&Where"), inPolicy(&Policy::selector),
-               ScopeEditor::selectorKeys(), names,
-               {.tip = tr("A request must match every field that you fill in")});
+        addConditions();
     else if (isNew)
         line(u"name"_s, tr("&Name"), &Workflow::name,
              {.tip = tr("Rules refer to the workflow by this name"),
@@ -85,72 +83,67 @@ RuleDialog::RuleDialog(Session &session, NameDirectory &names, const std::option
     if (m_mayEditWorkflow) {
         addApprovers();
         addChannels();
-        addSharing();
+        addMore();
     } else {
         addWorkflowChoice();
-    }
-    fold(tr("Shows the name, the priority, reasons, reminders, emergencies and time limits"));
-    if (policy)
         addPolicySettings();
-    if (m_mayEditWorkflow) {
-        addRequirements();
-        addTimeLimits();
-        addWorkflowState();
     }
-    explainEffect();
-    m_note->setObjectName(u"note"_s);
-    m_note->hide();
-    addBelowForm(*m_note);
+    addOutcome();
     names.refresh(Kind::Grants);
     begin(fields(), RuleDraft{workflow, policy.value_or(Policy())});
+    if (isNew && policy && policy->selector.empty())
+        m_conditions->addCondition();
     if (isNew && m_mayEditWorkflow)
         askForChannels();
 }
 
-void RuleDialog::onlyIfOwn(bool needsVotes)
+void RuleDialog::onlyIfOwn()
 {
-    onlyIf([=, this](const RuleDraft &each) {
-        return hasOwnWorkflow(each) && (!needsVotes || each.minApprovers > 0);
-    });
+    onlyIf(std::bind_front(&RuleDialog::hasOwnWorkflow, this));
+}
+
+void RuleDialog::addConditions()
+{
+    m_conditions = new ConditionsEditor(m_names, this);
+    add(u"selector"_s, tr("&Where"), m_conditions, &ConditionsEditor::edited, {},
+        {.fill = [this](const RuleDraft &each) { m_conditions->setValue(each.policy.selector); },
+         .read = [this](RuleDraft &each) { each.policy.selector = m_conditions->value(); },
+         .tell =
+             [this](const RuleDraft &each) {
+                 return whereOf(each.policy.selector, std::cref(m_names));
+             },
+         .problem = [this] { return m_conditions->problem(); }});
+    addBesideLabel(*m_conditions, {m_conditions->adder()});
 }
 
 void RuleDialog::addApprovers()
 {
-    auto *editor = new ApproversEditor(m_names, this);
-    add(u"further_groups"_s, tr("Who a&pproves"), editor, &ApproversEditor::edited, {},
-        {.fill = [=](const RuleDraft &each) { editor->show(each); },
-         .read = [=](RuleDraft &each) { editor->read(each); },
-         .tell = [this](const RuleDraft &each) { return needsOf(each, std::cref(m_names)); }});
+    m_approvers = new ApproversEditor(m_names, this);
+    add(u"further_groups"_s, tr("Who a&pproves"), m_approvers, &ApproversEditor::edited, {},
+        {.fill = [this](const RuleDraft &each) { m_approvers->show(each); },
+         .read = [this](RuleDraft &each) { m_approvers->read(each); },
+         .tell =
+             [this](const RuleDraft &each) {
+                 return requirementText(needsOf(each, std::cref(m_names)));
+             },
+         .problem = [this] { return m_approvers->problem(); }});
+    addBesideLabel(*m_approvers, {m_approvers->adder()});
     onlyIfOwn();
-    if (!m_session.may(model::permissions::roleEdit))
-        return;
-    auto *button = new QPushButton(icon(u"add"_s), tr("Create rol&e…"), this);
-    button->setObjectName(u"create-approver_role_id"_s);
-    button->setToolTip(tr("Creates a role for the first group"));
-    button->setAutoDefault(false);
-    editor->findChild<QComboBox *>(u"approver_role_id"_s)
-        ->parentWidget()
-        ->layout()
-        ->addWidget(button);
-    connect(button, &QPushButton::clicked, this, [this, editor] {
-        // What an approver needs, as far as the user can hand it on.
-        QStringList needed{model::permissions::secretApprove, model::permissions::secretList};
-        needed.removeIf([this](const QString &each) { return !m_session.may(each); });
-        FormDialog *dialog = editRole(m_session, {.permissions = needed}, this);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(dialog, &FormDialog::made, editor, &ApproversEditor::chooseRole);
-        dialog->open();
-    });
+    const auto onCall = [this](const RuleDraft &each) {
+        return each.emergencyRoleId ? m_names.nameOf(*each.emergencyRoleId) : tr("nobody");
+    };
+    addUnshown(tr("In an emergency"), {.tell = onCall});
 }
 
 void RuleDialog::addChannels()
 {
     m_channels = new ChannelsEditor(this);
-    add(u"notification_channels"_s, tr("&Tell by"), m_channels, &ChannelsEditor::edited, {},
+    add(u"notification_channels"_s, tr("Who is &told"), m_channels, &ChannelsEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_channels->setValue(each.notificationChannels); },
          .read = [this](RuleDraft &each) { each.notificationChannels = m_channels->value(); },
          .tell = [](const RuleDraft &each) { return channelsText(each.notificationChannels); },
          .problem = [this] { return m_channels->problem(); }});
+    addBesideLabel(*m_channels, {m_channels->adder()});
     onlyIfOwn();
 }
 
@@ -182,36 +175,73 @@ void RuleDialog::tickUsualChannels()
         m_channels->setValue(m_usualChannels);
 }
 
-void RuleDialog::addSharing()
+void RuleDialog::addMore()
 {
-    const auto answers = [this](const QVariant &) {
-        return Choices{{tr("Change all %1 rules").arg(m_sharers + 1), true},
-                       {tr("Change only this rule"), false}};
+    QFormLayout &outer = form();
+    auto *card = new QFrame(this);
+    card->setProperty("role", u"card"_s);
+    auto *folds = new QVBoxLayout(card);
+    folds->setContentsMargins(0, 0, 0, 0);
+    folds->setSpacing(0);
+    addRow(tr("More"), card);
+    const auto startFold = [&](const QString &name, const QString &title, const QString &tip) {
+        auto *added = new Fold(name, title, tip, card);
+        added->setProperty("role", u"line"_s);
+        setTone(*added, folds->count() == 0 ? u"first"_s : QString());
+        added->layout()->setContentsMargins(12, spacing::half, 12, spacing::half);
+        added->button().setMinimumWidth(scaled(168));
+        added->form().setRowWrapPolicy(QFormLayout::WrapLongRows);
+        added->form().setHorizontalSpacing(spacing::two);
+        added->form().setContentsMargins(spacing::half, spacing::half, 0, spacing::one);
+        folds->addWidget(added);
+        continueIn(*added);
+        return added;
     };
-    choice(u"shared"_s, tr("Other rules s&hare these settings"), &RuleDraft::isForAll, answers,
-           {.tip = tr("Otherwise this rule gets a workflow of its own"),
-            .whenEmpty = tr("Choose which rules change."),
-            .name = tr("Rules that change")})
-        ->setPlaceholderText(tr("Choose"));
-    onlyIf([this](const RuleDraft &each) { return m_sharers > 0 && changesWorkflow(each); });
+    m_reasonFold = startFold(u"reasonFold"_s, tr("Reason and sign-in"),
+                             tr("Shows what requesters and approvers must do"));
+    addRequirements();
+    m_timeFold = startFold(u"timeFold"_s, tr("Time limits"),
+                           tr("Shows how long requests, values and access last"));
+    addTimeLimits();
+    m_nameFold = startFold(u"nameFold"_s, m_policyId ? tr("Name and workflow") : tr("Status"),
+                           tr("Shows how other rules can use these settings"));
+    if (m_policyId) {
+        addPolicySettings();
+        addWorkflowChoice();
+    }
+    addWorkflowState();
+    // As high as the other fields, so that each stands on the line of its label.
+    for (QCheckBox *box : card->findChildren<QCheckBox *>())
+        box->setMinimumHeight(scaled(32));
+    continueIn(outer);
+    m_sharing = add(u"shared"_s, {}, new SharingChoice(this), &SharingChoice::edited, {}, {});
+    onlyIf([this](const RuleDraft &each) {
+        return m_sharing->hasOthers() && each.policy.workflowId == m_workflow.value.id;
+    });
 }
 
 void RuleDialog::addPolicySettings()
 {
     line(u"name"_s, tr("&Name"), inPolicy(&Policy::name),
          {.tip = tr("Requests show it as the reason for their approvals"),
-          .placeholder = tr("Optional. Leave empty to name it after its place.")});
-    number(u"priority"_s, tr("Pr&iority"), inPolicy(&Policy::priority), -1'000'000, 1'000'000,
-           {.hint = tr("Rules with a higher priority come first, then the older ones.")});
-    check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), inPolicy(&Policy::enabled),
-          {.name = tr("Enabled")});
-    if (!m_mayEditWorkflow)
-        return;
-    addWorkflowChoice();
-    offerCreation(tr("Create work&flow…"), tr("Creates a workflow that several rules can use"),
-                  m_names, Kind::Workflows, [this](const RuleDraft &each, QWidget *owner) {
-                      return editWorkflow(m_session, m_names, {.name = each.policy.name}, owner);
-                  });
+          .placeholder = tr("Leave empty to name it after its place")});
+    // “Move” and “Disable” change these two.
+    addUnshown(
+        tr("Priority"),
+        {.fill =
+             [this](const RuleDraft &each) {
+                 if (m_priority != each.policy.priority)
+                     m_priority.reset();
+             },
+         .read =
+             [this](RuleDraft &each) {
+                 each.policy.priority = m_priority.value_or(each.policy.priority);
+             },
+         .tell = [](const RuleDraft &each) { return QString::number(each.policy.priority); }});
+    const auto status = [](const RuleDraft &each) {
+        return each.policy.enabled ? tr("Enabled") : tr("Disabled");
+    };
+    addUnshown(tr("Status"), {.tell = status});
 }
 
 void RuleDialog::addWorkflowChoice()
@@ -219,7 +249,8 @@ void RuleDialog::addWorkflowChoice()
     const auto textOf = [this](const NameDirectory::Entry &entry) {
         const Workflow each = m_names.workflow(entry.first).value_or(Workflow());
         return oneLine(u"%1 (%2)"_s.arg(
-            entry.second, each.enabled ? needsOf(each, std::cref(m_names)) : tr("disabled")));
+            entry.second,
+            each.enabled ? requirementText(needsOf(each, std::cref(m_names))) : tr("disabled")));
     };
     // No existing workflow is preset, because it could let requests through without approval.
     reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("Who a&pproves"),
@@ -255,19 +286,15 @@ void RuleDialog::addRequirements()
     check(u"allow_self_approval"_s, tr("&Own requests"),
           tr("Approvers can approve their own requests"), &Workflow::allowSelfApproval,
           {.name = tr("Approvers can approve their own requests")});
-    onlyIfOwn();
     check(u"require_justification"_s, tr("Reason"), tr("Re&quired"),
           &Workflow::requireJustification, {.name = tr("Reason required")});
-    onlyIfOwn();
     line(
         u"justification_pattern"_s, tr("Ticket pattern"), &Workflow::justificationPattern,
         {.tip = tr("A regular expression. A request is refused unless its reason contains a match"),
-         .placeholder = tr("Optional, like \\bOPS-[0-9]+\\b. Leave empty for any text.")});
-    onlyIfOwn();
+         .placeholder = tr("Optional, like \\bOPS-[0-9]+\\b")});
     line(u"justification_hint"_s, tr("Hint for requesters"), &Workflow::justificationHint,
          {.tip = tr("Requesters see it at the reason, and when a ticket number is missing"),
-          .placeholder = tr("Optional, such as: Name the ticket, like OPS-123")});
-    onlyIfOwn();
+          .placeholder = tr("Optional, such as: Name the ticket")});
     addSeconds(
         u"fresh_login_seconds"_s, tr("&Last sign-in"), &Workflow::freshLoginSeconds,
         {0, 300, 900, 3'600, 28'800},
@@ -275,7 +302,20 @@ void RuleDialog::addRequirements()
             return each == 0 ? tr("At any time") : tr("At most %1 ago").arg(durationText(each));
         },
         tr("Who decides a request or reveals a value must have signed in within this time"));
-    onlyIfOwn();
+}
+
+void RuleDialog::addTimeLimits()
+{
+    const auto limit = [this](const QString &key, const QString &label,
+                              const Part<RuleDraft, std::int64_t> &seconds,
+                              const QString &tip) { duration(key, label, seconds, {.tip = tip}); };
+    limit(u"request_ttl_seconds"_s, tr("Requests e&xpire after"), &Workflow::requestTtlSeconds,
+          tr("The time that approvers have for a decision"));
+    addSeconds(
+        u"max_access_seconds"_s, tr("Longest access"), &Workflow::maxAccessSeconds,
+        accessLengths(0),
+        [](qint64 each) { return each == 0 ? tr("One reveal") : api::accessLengthText(each); },
+        tr("For how long one approval can let the requester of a read reveal the values again"));
     addSeconds(
         u"remind_after_seconds"_s, tr("Remind &by mail"), &Workflow::remindAfterSeconds,
         {0, 900, 3'600, 14'400, 86'400, 259'200},
@@ -283,24 +323,6 @@ void RuleDialog::addRequirements()
             return each == 0 ? tr("Never") : tr("After %1").arg(durationText(each));
         },
         tr("Each approver gets one mail with everything that waits for them"));
-    onlyIfOwn(true);
-    reference(u"emergency_role_id"_s, tr("Emer&gency role"), &Workflow::emergencyRoleId, m_names,
-              Kind::Roles,
-              {.tip = tr("Users with this role can approve without votes. An approver must review "
-                         "it later")},
-              tr("Nobody"));
-    onlyIfOwn(true);
-}
-
-void RuleDialog::addTimeLimits()
-{
-    const auto limit = [this](const QString &key, const QString &label,
-                              const Part<RuleDraft, std::int64_t> &seconds, const QString &tip) {
-        duration(key, label, seconds, {.tip = tip});
-        onlyIfOwn();
-    };
-    limit(u"request_ttl_seconds"_s, tr("Requests e&xpire after"), &Workflow::requestTtlSeconds,
-          tr("The time that approvers have for a decision"));
     limit(u"wrap_ttl_created_seconds"_s, tr("Delete &values after"),
           &Workflow::wrapTtlCreatedSeconds, tr("Undecided changes expire then, too"));
     limit(u"wrap_ttl_approved_seconds"_s, tr("&Approval valid for"),
@@ -316,14 +338,6 @@ void RuleDialog::addTimeLimits()
                    each.revealTtlSeconds = seconds;
            }},
           tr("The time that requesters have after an agent has read the values"));
-    addSeconds(
-        u"max_access_seconds"_s, tr("Longest access"), &Workflow::maxAccessSeconds,
-        accessLengths(0),
-        [](qint64 each) {
-            return each == 0 ? tr("One reveal") : tr("Up to %1").arg(api::accessLengthText(each));
-        },
-        tr("For how long one approval can let the requester of a read reveal the values again"));
-    onlyIfOwn();
 }
 
 void RuleDialog::addWorkflowState()
@@ -332,53 +346,116 @@ void RuleDialog::addWorkflowState()
         u"description"_s, tr("Description"), &Workflow::description,
         {.tip = tr("Helps others to choose a workflow for a rule"), .placeholder = tr("Optional")});
     onlyIfOwn();
-    check(m_policyId ? u"workflow_enabled"_s : u"enabled"_s, tr("Status of the workflow"),
-          tr("Enabled"), &Workflow::enabled, {.name = tr("Workflow enabled")});
+    check(m_policyId ? u"workflow_enabled"_s : u"enabled"_s, tr("Workflow status"), tr("Enabled"),
+          &Workflow::enabled, {.name = tr("Workflow enabled")});
     onlyIfOwn();
-    check(u"is_default"_s, tr("&Default"), tr("Use the workflow for requests that no rule fits"),
+    check(u"is_default"_s, tr("&Default"), tr("Use the workflow where no rule fits"),
           &Workflow::isDefault);
     onlyIfOwn();
 }
 
-void RuleDialog::explainEffect()
+void RuleDialog::addOutcome()
 {
-    const auto chosen = [this](const RuleDraft &each) {
-        return hasOwnWorkflow(each) ? std::optional<Workflow>(each)
-                                    : m_names.workflow(each.policy.workflowId);
-    };
-    const QString usualText = sendButton().text();
-    tellEffect(
-        [=, this](const RuleDraft &each) {
-            const NameOf nameOf = std::cref(m_names);
-            const RuleEffect effect = m_policyId ? policyEffect(each.policy, chosen(each), nameOf)
-                                                 : workflowEffect(each, nameOf);
-            Workflow needed = chosen(each).value_or(Workflow());
-            const QUuid role = roleWithTooFew(needed, m_names);
-            // Requests can be approved even if nobody has the emergency role.
-            needed.emergencyRoleId.reset();
-            const bool canBeMet = roleWithTooFew(needed, m_names).isNull();
-            sendButton().setText(canBeMet ? usualText : tr("&Save anyway"));
-            return role.isNull()
-                       ? effect
-                       : withHolders(effect, nameOf(role), m_names.holdersOf(role).value_or(0));
-        },
-        [=, this](const RuleDraft &each, QWidget *owner) {
-            return grantApproverRole(m_session, m_names, each.policy.selector,
-                                     chosen(each).value_or(Workflow()), owner);
-        });
-    const auto tried = std::bind_front(&RuleDialog::callsOf, this);
-    if (!m_policyId)
-        return preview(m_session, tried);
-    preview(m_session, tried, [](RuleDraft &each, const api::PathCheck &mistake) {
+    m_note->setObjectName(u"note"_s);
+    const auto correct = [](RuleDraft &each, const api::PathCheck &mistake) {
         correctPlace(each.policy.selector, mistake);
+    };
+    m_trial = &preview(m_session, std::bind_front(&RuleDialog::callsOf, this),
+                       m_policyId ? std::function(correct) : nullptr);
+    m_trial->setPresenter([this](const Outlook &outlook) {
+        nameDeed();
+        return m_outcome->showOutlook(outlook);
     });
-    setDoubtCall(
-        [this](const std::any &object, QObject *context, const auto &done) {
-            doubt(std::any_cast<const RuleDraft &>(object), context, done);
-        },
-        [](const std::any &one, const std::any &other) {
-            return std::any_cast<const RuleDraft &>(one) == std::any_cast<const RuleDraft &>(other);
-        });
+    tellEffect(std::bind_front(&RuleDialog::follow, this),
+               [this](const RuleDraft &each, QWidget *owner) {
+                   return grantApproverRole(m_session, m_names, each.policy.selector,
+                                            settingsOf(each).value_or(Workflow()), owner);
+               });
+    // The effect names roles, and counts their holders.
+    if (m_approvers)
+        connect(&m_names, &NameDirectory::changed, m_approvers, &ApproversEditor::edited);
+    if (m_policyId)
+        setDoubtCall(
+            [this](const std::any &object, QObject *context, const auto &done) {
+                doubt(std::any_cast<const RuleDraft &>(object), context, done);
+            },
+            [](const std::any &one, const std::any &other) {
+                return std::any_cast<const RuleDraft &>(one) ==
+                       std::any_cast<const RuleDraft &>(other);
+            });
+    QVBoxLayout &side = addSide();
+    side.addWidget(m_outcome, 1);
+    // Here the notes cover no field.
+    for (Banner *note : findChildren<Banner *>()) {
+        if (note != &problemNote())
+            side.addWidget(note);
+    }
+    reserveRoom(m_mayEditWorkflow ? 96 : 200);
+}
+
+RuleEffect RuleDialog::follow(const RuleDraft &draft)
+{
+    const NameOf nameOf = std::cref(m_names);
+    const auto settings = settingsOf(draft);
+    if (m_mayEditWorkflow)
+        sumUp(draft);
+    nameDeed();
+    if (!settings || (m_conditions && !m_conditions->problem().isEmpty())) {
+        m_outcome->showRule(
+            settings ? tr("Say where the rule applies.") : tr("Choose who approves."), {}, {});
+        return {};
+    }
+    const api::Selector &selector = draft.policy.selector;
+    const QString needs = oneLine(needsOf(*settings, nameOf));
+    const bool isStored = !m_workflow.entityTag.isEmpty();
+    m_outcome->showRule(
+        m_policyId ? ruleSentence(selector, oneLine(whereOf(selector, nameOf)), needs)
+                   : workflowSentence(needs),
+        allTermsOf(*settings, selector, nameOf),
+        isStored ? differencesOf(fields().factsOf(RuleDraft{m_workflow.value, m_policy}),
+                                 fields().factsOf(RuleDraft{*settings, policyOf(draft)}))
+                 : std::vector<Difference>());
+    const RuleEffect note = ruleNote(draft.policy, *settings);
+    const QUuid role = roleWithTooFew(*settings, m_names);
+    return role.isNull() ? note
+                         : withHolders(note, nameOf(role), m_names.holdersOf(role).value_or(0));
+}
+
+void RuleDialog::sumUp(const RuleDraft &draft)
+{
+    Sentence reason(!draft.justificationPattern.isEmpty() ? tr("Ticket required")
+                    : draft.requireJustification          ? tr("Reason required")
+                                                          : tr("Reason optional"));
+    reason.addItem(draft.allowSelfApproval ? tr("own approvals count") : tr("no own approvals"));
+    if (draft.freshLoginSeconds > 0)
+        reason.addItem(tr("recent sign-in"));
+    m_reasonFold->setSummary(reason.text);
+    m_timeFold->setSummary(
+        tr("Expires after %1 · %2")
+            .arg(durationText(draft.requestTtlSeconds),
+                 draft.maxAccessSeconds == 0
+                     ? tr("one reveal")
+                     : tr("access up to %1").arg(api::accessLengthText(draft.maxAccessSeconds))));
+    const QString name =
+        draft.policy.name.isEmpty() ? tr("Named after its place") : oneLine(draft.policy.name);
+    const QString status = draft.enabled ? tr("Enabled") : tr("Disabled");
+    m_nameFold->setSummary(m_policyId ? name : status);
+    const bool isOwn = hasOwnWorkflow(draft);
+    m_reasonFold->setVisible(isOwn);
+    m_timeFold->setVisible(isOwn);
+    setTone(*m_nameFold, isOwn ? QString() : u"first"_s);
+}
+
+void RuleDialog::nameDeed()
+{
+    Workflow needed = settingsOf(typed()).value_or(Workflow());
+    // Requests can be approved even if nobody has the emergency role.
+    needed.emergencyRoleId.reset();
+    if (m_trial->isWeaker())
+        sendButton().setText(m_policyId ? tr("&Save weaker rule") : tr("&Save weaker workflow"));
+    else
+        sendButton().setText(roleWithTooFew(needed, m_names).isNull() ? m_deed
+                                                                      : tr("&Save anyway"));
 }
 
 QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy, QWidget *parent)

@@ -4,8 +4,11 @@
 
 #include "console/forms/edit_dialog.h"
 #include "console/forms/form_fields.h"
+#include "console/policies/approvers_editor.h"
 #include "console/policies/channels_editor.h"
-#include "console/policies/rule_list.h"
+#include "console/policies/conditions_editor.h"
+#include "console/policies/rule_outcome.h"
+#include "console/policies/sharing_choice.h"
 
 #include <set>
 
@@ -15,8 +18,6 @@ namespace sb::console {
 struct RuleDraft : api::Workflow
 {
     api::Policy policy = {};
-    /// The answer to the question about a shared workflow. Invalid without one.
-    QVariant isForAll = {};
 
     bool operator==(const RuleDraft &) const = default;
 };
@@ -34,12 +35,13 @@ public:
 
 private:
     /// What saving does to the workflow.
-    enum class Way { Keep, Create, Replace, Undecided };
+    enum class Way { Keep, Create, Replace };
     using Done = client::PeopleCallback<void>;
 
+    void addConditions();
     void addApprovers();
     void addChannels();
-    void addSharing();
+    void addMore();
     void addPolicySettings();
     void addWorkflowChoice();
     void addRequirements();
@@ -49,16 +51,19 @@ private:
                     const std::set<qint64> &usual, const std::function<QString(qint64)> &textOf,
                     const QString &tip);
     /// Hides the last field while the rule has another workflow than that of the form.
-    void onlyIfOwn(bool needsVotes = false);
-    void explainEffect();
+    void onlyIfOwn();
+    void addOutcome();
+    /// Shows all that follows from the input without a call. Returns the note about it.
+    RuleEffect follow(const RuleDraft &draft);
+    void sumUp(const RuleDraft &draft);
+    void nameDeed();
     void askForChannels();
     void tickUsualChannels();
 
     [[nodiscard]] bool hasOwnWorkflow(const RuleDraft &draft) const;
     [[nodiscard]] bool changesWorkflow(const RuleDraft &draft) const;
-    /// True if both the workflow and the requests that the rule decides change. Between two saves,
-    /// a mix of both versions would be live. So the policy switches to a new workflow.
-    [[nodiscard]] bool needsOneStep(const RuleDraft &draft) const;
+    /// Returns the settings that the rule will have. nullopt until a workflow is chosen.
+    [[nodiscard]] std::optional<api::Workflow> settingsOf(const RuleDraft &draft) const;
     [[nodiscard]] Way wayOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Policy policyOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Workflow workflowOf(const RuleDraft &draft) const;
@@ -66,7 +71,8 @@ private:
     void doubt(const RuleDraft &draft, QObject *context,
                const client::PeopleCallback<Doubt<std::any>> &done);
 
-    void setSharers(int count);
+    /// Returns true if a rule shares the workflow that did not before.
+    bool noteSharers(const Rules &rules);
     void send() override;
     void fetch(QObject *context, const client::PeopleCallback<Version> &done) override;
     void fetchWorkflow(const client::Versioned<api::Policy> &policy, QObject *context,
@@ -79,10 +85,9 @@ private:
 
     void replace(const std::any &object, const QByteArray &policyTag, QObject *context,
                  const Done &done) override;
-    void saveWorkflow(const RuleDraft &draft, QObject *context, const Done &done);
-    void saveRest(RuleDraft rest, const QByteArray &policyTag, QObject *context, const Done &done);
-    /// Says where the saved workflow applies while the policy is not saved.
-    [[nodiscard]] QString reachOfWorkflow() const;
+    void saveBoth(const RuleDraft &draft, const QByteArray &policyTag, QObject *context,
+                  const Done &done);
+    void saveWorkflow(const api::Workflow &workflow, QObject *context, const Done &done);
     void savePolicy(const api::Policy &policy, const QByteArray &tag, QObject *context,
                     const Done &done);
 
@@ -97,13 +102,27 @@ private:
     api::Policy m_policy;
     /// As the server has it. Without an ID, it does not exist yet.
     client::Versioned<api::Workflow> m_workflow;
-    /// The other rules that use it.
-    int m_sharers = 0;
-    /// Stands for a new workflow in a dry run.
-    QUuid m_newId = QUuid::createUuid();
+    /// Set once the user has chosen to put the rule above one that hides it.
+    std::optional<int> m_priority;
+    /// Stand for the new objects in a series of calls.
+    QUuid m_newWorkflowId = QUuid::createUuid();
+    QUuid m_newPolicyId = QUuid::createUuid();
+    /// Name of the workflow in a series that may be saved, although no response has said so. The
+    /// next attempt must be the same, so that the server repeats its response.
+    QString m_sentName;
+    QString m_deed;
     bool m_offersChannels = false;
     QStringList m_usualChannels;
+    // A form has only the parts that it needs and that the user may edit.
+    ConditionsEditor *m_conditions = nullptr;
+    ApproversEditor *m_approvers = nullptr;
     ChannelsEditor *m_channels = nullptr;
+    SharingChoice *m_sharing = nullptr;
+    Fold *m_reasonFold = nullptr;
+    Fold *m_timeFold = nullptr;
+    Fold *m_nameFold = nullptr;
+    ChangePreview *m_trial = nullptr;
+    RuleOutcome *m_outcome;
     Banner *m_note;
 };
 

@@ -1,5 +1,7 @@
 #include "console/policies/rule_list.h"
 
+#include "console/texts/rule_words.h"
+
 #include <algorithm>
 
 namespace sb::console {
@@ -21,8 +23,12 @@ Rule ruleOfWorkflow(const api::Workflow &workflow, int position)
 }
 
 /// The server lists `policies` in the order in which it tries them.
-Rules rulesOf(const std::vector<api::Policy> &policies, const std::vector<api::Workflow> &workflows)
+Rules rulesOf(const std::vector<api::Policy> &policies, std::vector<api::Workflow> workflows)
 {
+    // “Details” shows the source.
+    for (api::Workflow &workflow : workflows)
+        workflow.source.insert(u"notification_channels"_s, QJsonArray::fromStringList(withHostsOnly(
+                                                               workflow.notificationChannels)));
     Rules rules;
     QSet<QUuid> used;
     int tried = 0;
@@ -137,6 +143,29 @@ void CostlyLoad::follow(const HeardEvents &events)
             return subjects.contains(event.type.section(u'.', 0, 0));
         }))
         demand();
+}
+
+void saveTogether(Session &session, ChangePreview &preview, const TrialCalls &calls,
+                  const QString &key, QObject *context,
+                  const client::PeopleCallback<api::EffectAnswer> &done)
+{
+    // Without an effect, the user has chosen to go on anyway.
+    const bool isWarned = !preview.isPending() && (preview.isWeaker() || preview.lacksEffect());
+    const auto explain = [done, &preview](const client::ApiResult<api::EffectAnswer> &saved) {
+        if (saved || saved.error().error.details.empty())
+            return done(saved);
+        client::ApiError refusal = saved.error();
+        if (refusal.error.details.front().pointer == "/fail_if_weaker"_L1) {
+            preview.renew();
+            refusal.error.message =
+                tr("Nothing is saved, because this change now makes a rule weaker. "
+                   "Read the new effect before you try again.");
+        }
+        // They repeat the message, with the number of a call that the user does not know.
+        refusal.error.details.clear();
+        done(client::apiFailure(refusal));
+    };
+    session.apis().rules.apply({.calls = calls, .failIfWeaker = !isWarned}, key, context, explain);
 }
 
 ConfirmDialog::Action changingPolicy(Session &session, const QUuid &id,

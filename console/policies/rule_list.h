@@ -1,6 +1,7 @@
 // Policies and workflows as one list of rules, in the order in which they decide.
 #pragma once
 
+#include "console/forms/change_preview.h"
 #include "console/pages/records.h"
 #include "console/texts/rule_sentence.h"
 #include "console/texts/workflow_text.h"
@@ -70,6 +71,10 @@ private:
 /// The form of the rule, which offers to tell people by e-mail.
 [[nodiscard]] QDialog *addChannel(Session &session, NameDirectory &names, const Rule &rule,
                                   QWidget *parent);
+/// Saves all calls or none. They may weaken the rules only if `preview` has warned of that.
+void saveTogether(Session &session, ChangePreview &preview, const TrialCalls &calls,
+                  const QString &key, QObject *context,
+                  const client::PeopleCallback<api::EffectAnswer> &done);
 /// Returns a call that changes the current version of a policy, because a list may be out of date.
 [[nodiscard]] ConfirmDialog::Action changingPolicy(Session &session, const QUuid &id,
                                                    std::function<void(api::Policy &)> change);

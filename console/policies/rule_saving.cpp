@@ -1,6 +1,8 @@
 // Loads, tries and saves the policy and the workflow of a RuleDialog.
 #include "console/policies/rule_dialog.h"
+#include "console/texts/rule_words.h"
 #include "shared/client/trial_calls.h"
+#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
 #include <QJsonDocument>
@@ -42,14 +44,6 @@ bool haveSameSettings(const Workflow &one, const Workflow &stored)
     return bodyOf(one) == bodyOf(stored);
 }
 
-int sharersAmong(const Rules &rules, const QUuid &workflowId, const QUuid &policyId)
-{
-    return static_cast<int>(std::ranges::count_if(rules, [&](const Rule &rule) {
-        return rule.workflowId == workflowId && rule.id != policyId &&
-               (rule.isPolicy() || rule.workflow.isDefault);
-    }));
-}
-
 std::optional<client::ApiError> refusedInputOf(const api::DryRun &trial)
 {
     for (const api::DryRunResponse &answer : trial.answers) {
@@ -76,12 +70,10 @@ bool RuleDialog::changesWorkflow(const RuleDraft &draft) const
     return !haveSameSettings(draft, m_workflow.value);
 }
 
-bool RuleDialog::needsOneStep(const RuleDraft &draft) const
+std::optional<Workflow> RuleDialog::settingsOf(const RuleDraft &draft) const
 {
-    const Policy &typedPolicy = draft.policy;
-    return m_policyId && changesWorkflow(draft) && m_policy.workflowId == m_workflow.value.id &&
-           (typedPolicy.selector != m_policy.selector ||
-            typedPolicy.priority != m_policy.priority || typedPolicy.enabled != m_policy.enabled);
+    return hasOwnWorkflow(draft) ? std::optional<Workflow>(draft)
+                                 : m_names.workflow(draft.policy.workflowId);
 }
 
 RuleDialog::Way RuleDialog::wayOf(const RuleDraft &draft) const
@@ -89,14 +81,10 @@ RuleDialog::Way RuleDialog::wayOf(const RuleDraft &draft) const
     if (!m_policyId)
         return m_workflow.value.id.isNull() ? Way::Create : Way::Replace;
     if (draft.policy.workflowId.isNull())
-        return m_mayEditWorkflow ? Way::Create : Way::Undecided;
+        return Way::Create;
     if (!changesWorkflow(draft))
         return Way::Keep;
-    if (m_sharers > 0 && !draft.isForAll.isValid())
-        return Way::Undecided;
-    if (needsOneStep(draft))
-        return m_sharers > 0 && draft.isForAll.toBool() ? Way::Undecided : Way::Create;
-    return m_sharers == 0 || draft.isForAll.toBool() ? Way::Replace : Way::Create;
+    return m_sharing->needsCopy() ? Way::Create : Way::Replace;
 }
 
 Policy RuleDialog::policyOf(const RuleDraft &draft) const
@@ -119,7 +107,8 @@ Workflow RuleDialog::workflowOf(const RuleDraft &draft) const
     workflow.isDefault = workflow.isDefault && !m_workflow.value.isDefault;
     const auto taken = m_names.entries(Kind::Workflows);
     const auto isTaken = [&](const NameDirectory::Entry &entry) {
-        return entry.second.compare(workflow.name, Qt::CaseInsensitive) == 0;
+        return entry.second != m_sentName &&
+               entry.second.compare(workflow.name, Qt::CaseInsensitive) == 0;
     };
     const QString name = policyOf(draft).name;
     workflow.name = name;
@@ -131,8 +120,11 @@ Workflow RuleDialog::workflowOf(const RuleDraft &draft) const
 TrialCalls RuleDialog::callsOf(const RuleDraft &draft) const
 {
     const Way way = wayOf(draft);
+    if ((m_conditions && !m_conditions->problem().isEmpty()) ||
+        (way == Way::Create && !m_mayEditWorkflow))
+        return {};
     // No rule uses a new workflow yet.
-    if (way == Way::Undecided || (!m_policyId && way == Way::Create && !draft.isDefault))
+    if (!m_policyId && way == Way::Create && !draft.isDefault)
         return {};
     TrialCalls trial;
     if (way != Way::Keep)
@@ -141,19 +133,19 @@ TrialCalls RuleDialog::callsOf(const RuleDraft &draft) const
         return trial;
     Policy policy = policyOf(draft);
     if (way == Way::Create)
-        trial.front().newId = policy.workflowId = m_newId;
+        trial.front().newId = policy.workflowId = m_newWorkflowId;
     trial.push_back(client::trial::saving(policy));
     return trial;
 }
 
-/// Runs the lint as if the rule were saved, and offers a priority above the rule that hides it.
+/// Runs the lint as if the rule were saved, and offers a place above the rule that hides it.
 void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                        const client::PeopleCallback<Doubt<std::any>> &done)
 {
     using Found = Doubt<std::any>;
     const TrialCalls tried = callsOf(draft);
     // Without a dry run, the user has chosen to go on anyway.
-    if (tried.empty() || findChild<ChangePreview *>()->lacksEffect())
+    if (tried.empty() || m_trial->lacksEffect())
         return done(Found());
     calls().tryCalls(tried, context, [=, this](const client::ApiResult<api::DryRun> &trial) {
         // Older servers have no dry run.
@@ -161,33 +153,39 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
             return done(client::apiFailure(trial));
         if (!trial || trial->answers.size() < tried.size())
             return done(Found());
-        // Saving says why it fails, or repeats a call whose answer was lost.
-        if (tried.size() == 1 && refusesInput(trial->answers.front().status))
-            return done(Found());
-        // A mistake in the policy must not leave a saved workflow behind.
-        if (const auto refusal = refusedInputOf(*trial))
+        // Saving one object says why it fails, or repeats a call whose answer was lost. The error
+        // of a series names no field.
+        if (const auto refusal = refusedInputOf(*trial)) {
+            if (tried.size() == 1 || !m_sentName.isEmpty())
+                return done(Found());
             return done(client::apiFailure(*refusal));
+        }
         const QUuid id = m_policyId->isNull() ? QUuid(trial->answers.back().body[u"id"].toString())
                                               : *m_policyId;
         const auto finding = findingAbout(id, *trial);
         if (finding && finding->policyId != id)
             return done(Found{
                 .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
-                            .arg(core::quoted(finding->policyName), finding->detail)});
+                            .arg(core::quoted(finding->policyName),
+                                 inRuleWords(finding->summary.isEmpty() ? finding->detail
+                                                                        : finding->summary))});
         if (!finding || !finding->otherPolicyId)
-            return done(Found{.text = finding.value_or(api::LintFinding()).detail});
-        calls().policy(*finding->otherPolicyId, context,
-                       [=](const client::ApiResult<client::Versioned<Policy>> &other) {
-                           if (!other)
-                               return done(client::apiFailure(other));
-                           const int higher = other->value.priority + 1;
-                           done(Found{.text = finding->detail,
-                                      .action = tr("Use priority %1").arg(higher),
-                                      .remedy = [higher](std::any &object) {
-                                          std::any_cast<RuleDraft &>(object).policy.priority =
-                                              higher;
-                                      }});
-                       });
+            return done(Found{.text = inRuleWords(finding.value_or(api::LintFinding()).detail)});
+        const auto offerMove = [=,
+                                this](const client::ApiResult<client::Versioned<Policy>> &other) {
+            if (!other)
+                return done(client::apiFailure(other));
+            const auto raise = [this, higher = other->value.priority + 1](std::any &object) {
+                m_priority = std::any_cast<RuleDraft &>(object).policy.priority = higher;
+            };
+            done(Found{.text = finding->summary.isEmpty()
+                                   ? inRuleWords(finding->detail)
+                                   : tr("%1 The rule %2 comes first.")
+                                         .arg(finding->summary, core::quoted(other->value.name)),
+                       .action = tr("Move above"),
+                       .remedy = raise});
+        };
+        calls().policy(*finding->otherPolicyId, context, offerMove);
     });
 }
 
@@ -202,7 +200,8 @@ void RuleDialog::fetch(QObject *context, const client::PeopleCallback<Version> &
             if (!policy)
                 return done(client::apiFailure(policy));
             m_policy = policy->value;
-            setSharers(sharersAmong(*rules, m_policy.workflowId, *m_policyId));
+            if (m_sharing)
+                noteSharers(*rules);
             fetchWorkflow(*policy, context, done);
         });
     });
@@ -217,42 +216,41 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
             return done(client::apiFailure(workflow));
         const bool isFirst = m_workflow.entityTag.isEmpty();
         m_workflow = *workflow;
-        done(Version{.entityTag = policy.entityTag,
-                     .object = RuleDraft{workflow->value, policy.value}});
-        // After a conflict, the form may need other fields.
-        fillFields(typed());
-        if (isFirst)
+        const RuleDraft stored{workflow->value, policy.value};
+        done(Version{.entityTag = policy.entityTag, .object = stored});
+        if (!isFirst) {
+            // After a conflict, the same input has another effect.
+            fields().fill(fields().typed(stored));
+            m_trial->renew();
+        } else if (m_mayEditWorkflow) {
             tickUsualChannels();
+            m_approvers->setFocus();
+        }
     });
 }
 
-void RuleDialog::setSharers(int count)
+bool RuleDialog::noteSharers(const Rules &rules)
 {
-    m_sharers = count;
-    if (auto *answers = findChild<QComboBox *>(u"shared"_s))
-        answers->setPlaceholderText(tr("Change all %1 rules, or only this one?").arg(count + 1));
+    Rules others;
+    std::ranges::copy_if(rules, std::back_inserter(others), [this](const Rule &rule) {
+        return rule.workflowId == m_policy.workflowId && rule.id != m_policy.id &&
+               (rule.isPolicy() || rule.workflow.isDefault);
+    });
+    return m_sharing->setOthers(others, std::cref(m_names));
 }
 
 void RuleDialog::send()
 {
-    const RuleDraft draft = typed();
-    if (needsOneStep(draft) && m_sharers > 0 && draft.isForAll.toBool())
-        return showFault(u"/shared"_s,
-                         tr("You have also changed which requests this rule decides. Save that "
-                            "separately, or change only this rule."));
-    if (!m_policyId || wayOf(draft) != Way::Replace)
+    if (m_policy.id.isNull() || wayOf(typed()) != Way::Replace)
         return EditDialogBase::send();
     // Another rule may have got the workflow since the form was opened.
     const auto recount = [this](const client::ApiResult<Rules> &rules) {
         if (!rules)
             return fail(rules.error());
-        const int count = sharersAmong(*rules, m_workflow.value.id, *m_policyId);
-        if (count > m_sharers) {
-            setSharers(count);
-            RuleDraft unanswered = typed();
-            unanswered.isForAll = QVariant();
-            fillFields(unanswered);
-        }
+        if (noteSharers(*rules))
+            return showFault(
+                u"/shared"_s,
+                tr("Another rule has got these settings meanwhile. Choose which rules change."));
         EditDialogBase::send();
     };
     QObject *context = call().start();
@@ -263,71 +261,62 @@ void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QO
                          const Done &done)
 {
     const auto draft = std::any_cast<RuleDraft>(object);
-    if (wayOf(draft) == Way::Keep)
+    const Way way = wayOf(draft);
+    if (!m_policyId)
+        return saveWorkflow(workflowOf(draft), context, done);
+    if (way == Way::Keep)
         return savePolicy(policyOf(draft), policyTag, context, done);
-    saveWorkflow(draft, context, [=, this](const client::ApiResult<void> &first) {
-        if (!first || !m_policyId)
-            return done(first);
-        calls().workflow(m_workflow.value.id, context,
-                         [=, this](const client::ApiResult<client::Versioned<Workflow>> &saved) {
-                             // With the old tag, another attempt can only end in a conflict.
-                             if (saved && haveSameSettings(m_workflow.value, saved->value))
-                                 m_workflow = *saved;
-                             saveRest(draft, policyTag, context, done);
-                         });
-    });
+    if (way == Way::Create || policyOf(draft) != m_policy)
+        return saveBoth(draft, policyTag, context, done);
+    // Only the workflow changes, but for the place that the user has seen.
+    calls().policy(m_policy.id, context,
+                   [=, this, workflow = workflowOf(draft)](const auto &policy) {
+                       if (!policy)
+                           return done(client::apiFailure(policy));
+                       if (policy->entityTag != policyTag)
+                           return done(client::apiFailure(client::refusalOf({.status = 412})));
+                       saveWorkflow(workflow, context, done);
+                   });
 }
 
-void RuleDialog::saveRest(RuleDraft rest, const QByteArray &policyTag, QObject *context,
+void RuleDialog::saveBoth(const RuleDraft &draft, const QByteArray &policyTag, QObject *context,
                           const Done &done)
 {
-    rest.policy.workflowId = m_workflow.value.id;
-    if (m_policy.workflowId == m_workflow.value.id)
-        rebase(RuleDraft{m_workflow.value, m_policy});
-    savePolicy(
-        policyOf(rest), policyTag, context, [=, this](const client::ApiResult<void> &answer) {
-            if (!answer) {
-                // The next attempt goes on from here.
-                m_names.reload(Kind::Workflows);
-                fillFields(RuleDraft{m_workflow.value, rest.policy, rest.isForAll});
-                m_note->show(Tone::Warning,
-                             tr("The workflow “%1” is saved, with approvers, channels and time "
-                                "limits. %2 Saving the rest of the rule has failed.")
-                                 .arg(oneLine(m_workflow.value.name), reachOfWorkflow()));
-            }
-            done(answer);
-        });
+    TrialCalls series = callsOf(draft);
+    if (m_policy.id.isNull()) {
+        series.back().newId = m_newPolicyId;
+    } else {
+        // Saving the original as it is changes nothing, but fails if the copy is out of date.
+        if (wayOf(draft) == Way::Create)
+            series.insert(series.begin(), client::trial::saving(m_workflow.value));
+        series.front().ifMatch = QString::fromUtf8(m_workflow.entityTag);
+        series.back().ifMatch = QString::fromUtf8(policyTag);
+    }
+    if (wayOf(draft) == Way::Create)
+        m_sentName = workflowOf(draft).name;
+    const auto finish = [=, this](const client::ApiResult<api::EffectAnswer> &saved) {
+        if (!saved) {
+            if (saved.error().status / 100 == 4)
+                m_sentName.clear();
+            return done(client::apiFailure(saved));
+        }
+        if (const QUuid id(saved->newIds.value(core::toText(m_newPolicyId)).toString());
+            !id.isNull())
+            Q_EMIT made(id);
+        done({});
+    };
+    saveTogether(m_session, *m_trial, series, key().text(), context, finish);
 }
 
-QString RuleDialog::reachOfWorkflow() const
+void RuleDialog::saveWorkflow(const Workflow &workflow, QObject *context, const Done &done)
 {
-    if (m_policy.workflowId != m_workflow.value.id)
-        return m_workflow.value.isDefault ? tr("It already applies to requests that no rule fits.")
-                                          : tr("It applies nowhere until the rest is saved.");
-    const QString place = oneLine(whereOf(m_policy.selector, std::cref(m_names)));
-    return m_sharers > 0 ? tr("It already applies to “%1”, and in every other rule that shares it.")
-                               .arg(place)
-                         : tr("It already applies to “%1”.").arg(place);
-}
-
-void RuleDialog::saveWorkflow(const RuleDraft &draft, QObject *context, const Done &done)
-{
-    const Workflow workflow = workflowOf(draft);
     if (!workflow.id.isNull())
-        return calls().replaceWorkflow(workflow, m_workflow.entityTag, context,
-                                       [=, this](const client::ApiResult<void> &answer) {
-                                           if (answer)
-                                               m_workflow.value = workflow;
-                                           done(answer);
-                                       });
+        return calls().replaceWorkflow(workflow, m_workflow.entityTag, context, done);
     calls().createWorkflow(workflow, key().text(), context,
                            [=, this](const client::ApiResult<Workflow> &answer) {
                                if (!answer)
                                    return done(client::apiFailure(answer));
-                               m_workflow = {.value = *answer};
-                               m_sharers = 0;
-                               if (!m_policyId)
-                                   Q_EMIT made(answer->id);
+                               Q_EMIT made(answer->id);
                                done({});
                            });
 }

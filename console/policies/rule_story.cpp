@@ -2,6 +2,7 @@
 
 #include "console/style/time_text.h"
 #include "console/texts/permission_text.h"
+#include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -80,7 +81,7 @@ std::vector<Fact> ruleDetails(const Rule &rule, const NameOf &nameOf)
 Section channelsOf(const api::Workflow &workflow)
 {
     Section section{.name = u"channels"_s, .title = tr("Who is told")};
-    for (const QString &channel : workflow.notificationChannels)
+    for (const QString &channel : withHostsOnly(workflow.notificationChannels))
         section.lines.push_back({.lead = wordOfChannelKind(channel.section(u':', 0, 0)),
                                  .leadRole = TextRole::Body,
                                  .text = oneLine(channel.section(u':', 1))});
@@ -156,7 +157,7 @@ ListRow RuleTeller::rowOf(const Rule &rule) const
             .title = whereOf(rule, nameOf()),
             .aside = insights.coverage && rule.position > 0 ? ruleSecretsText(secrets) : QString(),
             .chips = chipsOf(rule),
-            .note = needsOf(rule, nameOf())};
+            .note = requirementText(needsOf(rule, nameOf()))};
 }
 
 Action RuleTeller::moving(const QUuid &id, const QUuid &otherId, bool isAbove) const
@@ -183,8 +184,9 @@ Note RuleTeller::noteOf(const Rule &rule, const api::LintFinding &finding) const
     const auto other = finding.otherPolicyId ? find(*finding.otherPolicyId) : rules.end();
     if (finding.code != api::LintCode::Shadowed || other == rules.end() ||
         finding.summary.isEmpty())
-        return {Tone::Warning, withBoldStart(oneLine(finding.summary.isEmpty() ? finding.detail
-                                                                               : finding.summary))};
+        return {Tone::Warning,
+                withBoldStart(oneLine(finding.summary.isEmpty() ? inRuleWords(finding.detail)
+                                                                : finding.summary))};
     const QString cause = finding.isOtherWeaker
                               ? tr(" %1 comes first, and is less strict.")
                               : tr(" %1 or another earlier rule fits all its requests.");

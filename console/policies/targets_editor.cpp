@@ -1,6 +1,6 @@
 #include "console/policies/targets_editor.h"
 
-#include "console/style/icon.h"
+#include "console/policies/line_buttons.h"
 #include "console/style/text_style.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
@@ -8,8 +8,6 @@
 #include <algorithm>
 
 #include <QHBoxLayout>
-#include <QPushButton>
-#include <QToolButton>
 
 namespace sb::console {
 
@@ -58,12 +56,10 @@ TargetsEditor::TargetsEditor(QWidget *parent) : QWidget(parent), m_list(new QVBo
     column->setSpacing(spacing::one);
     m_list->setSpacing(spacing::half);
     column->addLayout(m_list);
-    auto *add = new QPushButton(icon(u"add"_s), tr("&Add path"), this);
-    add->setObjectName(u"addTarget"_s);
-    add->setAutoDefault(false);
-    add->setToolTip(tr("One more line, for another path"));
-    column->addWidget(add, 0, Qt::AlignLeft);
-    connect(add, &QPushButton::clicked, this, [this] { addLine().path->setFocus(); });
+    column->addWidget(
+        makeLineAdder({u"addTarget"_s, tr("Add path"), [this] { addLine().path->setFocus(); },
+                       tr("One more line, for another path")},
+                      this));
     addLine();
 }
 
@@ -133,17 +129,15 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     };
     connect(made->provider, &QComboBox::currentIndexChanged, made->widget, followProvider);
     followProvider();
-    auto *gone = new QToolButton(made->widget);
-    gone->setObjectName(u"removeTarget"_s);
-    gone->setIcon(icon(u"delete"_s));
-    gone->setAccessibleName(tr("Remove"));
-    gone->setToolTip(tr("These secrets no longer belong to the environment"));
+    QWidget *gone =
+        makeLineRemover({u"removeTarget"_s, tr("Remove path"), [this, made] { remove(*made); },
+                         tr("These secrets no longer belong to the environment")},
+                        made->widget);
     row->addWidget(gone, 0, Qt::AlignBottom);
     m_list->addWidget(made->widget);
     // A layout shows new widgets later, but only a visible one can have the focus.
     made->widget->show();
     connect(made->provider, &QComboBox::currentIndexChanged, this, &TargetsEditor::edited);
-    connect(gone, &QToolButton::clicked, this, [this, made] { remove(*made); });
     m_lines.push_back(std::move(line));
     showHeadings();
     return *made;

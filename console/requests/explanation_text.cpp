@@ -2,8 +2,10 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "console/texts/rule_words.h"
 #include "shared/api/access_text.h"
 #include "shared/api/emergency.h"
+#include "shared/api/rule_text.h"
 
 namespace sb::console {
 
@@ -27,13 +29,11 @@ QString approversText(const api::Explanation &explanation)
 QString ruleText(const api::Explanation &explanation)
 {
     const api::AppliedWorkflow workflow = explanation.workflow.value_or(api::AppliedWorkflow());
-    const QString approvals =
-        counted(explanation.votes.required, tr("approval is needed"), tr("approvals are needed"));
-    const QString who =
-        !workflow.furtherGroups.empty() ? u", "_s + api::groupsText(api::groupsOf(workflow))
-        : workflow.approverRoleName.isEmpty()
-            ? QString()
-            : u' ' + tr("from the role “%1”").arg(oneLine(workflow.approverRoleName));
+    const QString needs =
+        requirementText(api::needsText({.minApprovers = workflow.minApprovers,
+                                        .approverRoleId = workflow.approverRoleId,
+                                        .approverRoleName = workflow.approverRoleName,
+                                        .furtherGroups = workflow.furtherGroups}));
     const QString rule = explanation.policy
                              ? tr("Rule “%1”").arg(oneLine(explanation.policy->name))
                              : tr("The default rule “%1” applies").arg(oneLine(workflow.name));
@@ -41,11 +41,11 @@ QString ruleText(const api::Explanation &explanation)
                                ? QString()
                                : u' ' + tr("A read can ask for access for up to %1.")
                                             .arg(api::accessLengthText(workflow.maxAccessSeconds));
-    return u"%1: %2%3. %4%5"_s.arg(rule, approvals, who,
-                                   workflow.allowSelfApproval
-                                       ? tr("Requesters may approve their own requests.")
-                                       : tr("Requesters cannot approve their own requests."),
-                                   access);
+    return tr("%1: the request needs %2. %3%4")
+        .arg(rule, oneLine(needs),
+             workflow.allowSelfApproval ? tr("Requesters may approve their own requests.")
+                                        : tr("Requesters cannot approve their own requests."),
+             access);
 }
 
 QString emergencyApproversText(const api::Explanation &explanation)

@@ -67,7 +67,7 @@ QString meaningOf(ErrorCode code)
     case ErrorCode::SelfApproval:
         return tr("You cannot decide your own request.");
     case ErrorCode::NotEligible:
-        return tr("You cannot decide this request. Its workflow needs other approvers.");
+        return tr("You cannot decide this request. Its rule needs other approvers.");
     case ErrorCode::WrapConsumed:
         return tr("This value was revealed before. Each value can be revealed once.");
     case ErrorCode::WrapExpired:

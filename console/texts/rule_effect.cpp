@@ -4,6 +4,7 @@
 #include "console/style/tr.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/rule_sentence.h"
+#include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/name_prefix.h"
@@ -11,8 +12,6 @@
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
-
-#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -105,9 +104,7 @@ QString approvalsEffect(const api::Workflow &workflow, Access access)
 
 Sentence withNeeds(Sentence start, const QString &needs)
 {
-    // The name of a role can have a plus, too.
-    static const QRegularExpression plus(uR"( \+ (?=\d+ of ))"_s);
-    const QStringList groups = needs.split(plus);
+    const QStringList groups = groupsIn(needs);
     for (qsizetype at = 0; at < groups.size(); ++at)
         start.add(at == 0 ? QString() : tr(" and ")).add(groups[at], Stress::Bold);
     return start.add(u"."_s);
@@ -184,28 +181,37 @@ QString termsOf(const api::Workflow &workflow, const api::Selector &selector)
                       freshLoginEffect(workflow, access)});
 }
 
-RuleEffect policyEffect(const api::Policy &policy, const std::optional<api::Workflow> &workflow,
-                        const NameOf &nameOf)
+RuleEffect ruleNote(const api::Policy &policy, const api::Workflow &workflow)
 {
-    const QString state =
-        policy.enabled ? QString() : tr("Disabled: has no effect until you enable it.");
-    const QString advice = prefixAdvice(api::namePrefixOf(policy.selector));
-    if (!workflow)
-        return {sentences({state, tr("Choose a workflow to see who must approve."), advice})};
-    if (!workflow->enabled)
+    if (!workflow.enabled)
         return {tr("The workflow is disabled, so the next rule that fits decides."), Tone::Warning};
-    const Sentence rule = ruleSentence(policy.selector, oneLine(whereOf(policy.selector, nameOf)),
-                                       oneLine(needsOf(*workflow, nameOf)));
-    return {sentences({state, rule.text, advice, termsOf(*workflow, policy.selector),
-                       emergencyEffect(*workflow, nameOf)}),
-            policy.enabled && letsOneActAlone(*workflow) ? Tone::Warning : Tone::Info};
+    const QString advice = prefixAdvice(api::namePrefixOf(policy.selector));
+    if (!policy.enabled)
+        return {sentences({tr("Disabled: has no effect until you enable it."), advice})};
+    if (!letsOneActAlone(workflow))
+        return {advice};
+    return {sentences({approvalsEffect(workflow, accessOf(policy.selector)), advice}),
+            Tone::Warning};
 }
 
-RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
+RuleEffect policyEffect(const api::Policy &policy, const api::Workflow &workflow,
+                        const NameOf &nameOf)
 {
-    const QString state = workflow.enabled ? QString() : tr("Disabled: its rules have no effect.");
+    RuleEffect note = ruleNote(policy, workflow);
+    if (!policy.enabled || !workflow.enabled)
+        return note;
+    const Sentence rule = ruleSentence(policy.selector, oneLine(whereOf(policy.selector, nameOf)),
+                                       oneLine(needsOf(workflow, nameOf)));
+    return {sentences({rule.text, prefixAdvice(api::namePrefixOf(policy.selector)),
+                       termsOf(workflow, policy.selector), emergencyEffect(workflow, nameOf)}),
+            note.tone};
+}
+
+QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
+                   const NameOf &nameOf)
+{
     const QString where =
-        workflow.isDefault ? tr("It also decides every request that no rule fits.") : QString();
+        workflow.isDefault ? tr("These settings also hold where no rule fits.") : QString();
     const QString requestTime = durationText(workflow.requestTtlSeconds);
     const QString expiry =
         workflow.minApprovers == 0 ? QString()
@@ -215,9 +221,8 @@ RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
                  "values.")
                   .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
             : tr("Undecided requests expire after %1.").arg(requestTime);
-    return {sentences({state, workflowSentence(oneLine(needsOf(workflow, nameOf))).text, where,
-                       termsOf(workflow, {}), emergencyEffect(workflow, nameOf), expiry}),
-            workflow.enabled && letsOneActAlone(workflow) ? Tone::Warning : Tone::Info};
+    return sentences(
+        {termsOf(workflow, selector), emergencyEffect(workflow, nameOf), expiry, where});
 }
 
 RuleEffect withHolders(const RuleEffect &effect, const QString &roleName, int holders)

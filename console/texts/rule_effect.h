@@ -23,12 +23,11 @@ struct RuleEffect
     bool operator==(const RuleEffect &) const = default;
 };
 
-/// Returns e.g. `Applies to every request. 2 approvals are needed.` `workflow` is absent until one
-/// is chosen.
-[[nodiscard]] RuleEffect policyEffect(const api::Policy &policy,
-                                      const std::optional<api::Workflow> &workflow,
+/// Returns e.g. `Every other request needs 2 approvers. Nobody approves their own request.`
+[[nodiscard]] RuleEffect policyEffect(const api::Policy &policy, const api::Workflow &workflow,
                                       const NameOf &nameOf);
-[[nodiscard]] RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf);
+/// Returns only what is unusual about a rule. Mostly that is nothing.
+[[nodiscard]] RuleEffect ruleNote(const api::Policy &policy, const api::Workflow &workflow);
 /// Adds the warning that fewer people have a role than must approve.
 [[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const QString &roleName,
                                      int holders);

@@ -15,5 +15,8 @@ namespace sb::console {
 [[nodiscard]] Sentence workflowSentence(const QString &needs);
 /// Returns what else holds for the requests: `Nobody approves their own request.`
 [[nodiscard]] QString termsOf(const api::Workflow &workflow, const api::Selector &selector);
+/// The same, with emergencies and expiry.
+[[nodiscard]] QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
+                                 const NameOf &nameOf);
 
 } // namespace sb::console

@@ -30,7 +30,7 @@ QString channelsText(const QStringList &channels)
     for (const QString &channel : channels)
         lines.append(tr("%1: %2").arg(wordOfChannelKind(channel.section(u':', 0, 0)),
                                       channel.section(u':', 1)));
-    return lines.join(u'\n');
+    return lines.join(QStringLiteral("; "));
 }
 
 QString durationText(std::int64_t seconds)

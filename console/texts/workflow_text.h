@@ -12,7 +12,7 @@ namespace sb::console {
 [[nodiscard]] QString durationText(std::int64_t seconds);
 /// Returns e.g. `E-mail` for `email`.
 [[nodiscard]] QString wordOfChannelKind(const QString &kind);
-/// Returns a line for each notification channel, e.g. `E-mail: approvers`.
+/// Returns e.g. `E-mail: approvers; E-mail: requester`.
 [[nodiscard]] QString channelsText(const QStringList &channels);
 
 } // namespace sb::console

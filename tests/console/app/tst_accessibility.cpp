@@ -164,12 +164,13 @@ QStringList faultsIn(ConsoleFixture &fixture, QWidget *widget, const QString &wh
 }
 
 /// Returns the steps of the Tab key that lead up, or left in the same line. One of them leads back
-/// to the start.
+/// to the start. A side column begins at the top again.
 QStringList backwardStepsIn(QDialog &dialog)
 {
     const auto placeOf = [&dialog](const QWidget *widget) {
         return QRect(widget->mapTo(&dialog, QPoint()), widget->size());
     };
+    const auto *side = dialog.findChild<QWidget *>(u"side"_s);
     QStringList steps;
     QTest::keyClick(&dialog, Qt::Key_Tab);
     const QWidget *first = dialog.focusWidget();
@@ -178,6 +179,8 @@ QStringList backwardStepsIn(QDialog &dialog)
         const QWidget *before = now;
         QTest::keyClick(dialog.focusWidget(), Qt::Key_Tab);
         now = dialog.focusWidget();
+        if (side && side->isAncestorOf(now) && !side->isAncestorOf(before))
+            continue;
         const QRect from = placeOf(before);
         const QRect to = placeOf(now);
         const bool isInLine = to.center().y() >= from.top() && to.center().y() <= from.bottom();

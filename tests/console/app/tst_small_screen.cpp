@@ -56,7 +56,10 @@ QStringList errorTextsOf(ConsoleFixture &fixture, QDialog &dialog)
         faults.append(name + u": "_s + text);
     if (!qobject_cast<console::FormDialog *>(&dialog))
         return faults;
-    if (dialog.width() != console::scaled(560))
+    // A side column adds to the width, as far as the screen has room.
+    const auto *side = dialog.findChild<QWidget *>(u"side"_s);
+    const int missing = console::scaled(560) + (side ? side->width() : 0) - dialog.width();
+    if (missing < 0 || missing > (side ? console::spacing::one : 0))
         faults.append(u"%1 is %2 pixels wide"_s.arg(name).arg(dialog.width()));
     for (const QLabel *label : dialog.findChildren<QLabel *>()) {
         const QWidget *field = label->buddy();
@@ -103,6 +106,9 @@ private Q_SLOTS:
         const std::unique_ptr<QDialog> policy(console::editPolicy(fixture.session(), names, {}));
         for (QDialog *dialog : std::initializer_list<QDialog *>{workflow.get(), policy.get()}) {
             dialog->show();
+            if (auto *emptyCondition = dialog->findChild<QToolButton *>(u"removeCondition"_s))
+                emptyCondition->click();
+            ConsoleFixture::child<QWidget>(dialog, u"min_approvers"_s)->setProperty("value", 0);
             const auto *effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s);
             QVERIFY2(ConsoleFixture::waitFor([&] {
                          return effect->visibleRegion().boundingRect().size() == effect->size();

@@ -8,6 +8,7 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
@@ -90,9 +91,10 @@ class TestAdminForms : public QObject
 
 private Q_SLOTS:
 
-    void aPolicyIsMadeWithItsWorkflowRoleAndApprovers()
+    void aPolicyIsMadeWithItsWorkflowAndApprovers()
     {
         ConsoleFixture fixture;
+        fixture.addRole(u"security"_s, R"(["secret.approve","secret.list"])");
         fixture.broker.addUser(u"bea"_s, {u"approver"_s});
         fixture.broker.addUser(u"zoe"_s);
         fixture.signIn(u"admin"_s);
@@ -100,20 +102,16 @@ private Q_SLOTS:
         page->panel().quickFilter().setText(u"hides the new one"_s);
         clickOn(page, u"newPolicy"_s);
         const QPointer<FormDialog> policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
-        test::boundIn(policy, u"environment"_s)->setEditText(u"prod"_s);
+        test::setCondition(policy, u"environment"_s, u"prod"_s);
         ConsoleFixture::child<QSpinBox>(policy, u"min_approvers"_s)->setValue(2);
-        clickOn(policy, u"create-approver_role_id"_s);
-        const QPointer<FormDialog> role = fixture.dialog<FormDialog>(u"editRoleDialog"_s);
-        typeInto(role, u"name"_s, u"security"_s);
-        clickOn(role, u"send"_s);
-        waitUntilClosed(role.data());
+        chooseEntry(policy, u"approver_role_id"_s, u"security"_s);
         QVERIFY(comesToSay(policy, u"Nobody has the role “security” yet."_s));
         grantFromWarning(fixture, policy, u"bea"_s);
         QVERIFY(comesToSay(policy, u"Only 1 user has the role “security”."_s));
-        QVERIFY(comesToSay(policy, u"needs 2 of security."_s));
+        QVERIFY(test::ruleIn(policy).endsWith(u"needs 2 of security."_s));
         QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Save anyway"_s);
         grantFromWarning(fixture, policy, u"zoe"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !effectIn(policy).contains(u"Only"_s); }));
+        QTRY_VERIFY(ConsoleFixture::child<QWidget>(policy, u"effect"_s)->isHidden());
         QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Create rule"_s);
         clickOn(policy, u"send"_s);
         // No project has the environment yet.
@@ -158,7 +156,8 @@ private Q_SLOTS:
         clickOn(page, u"newPolicy"_s);
         auto *policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
         chooseEntry(policy, u"workflow_id"_s, u"w (1 of security)"_s);
-        QVERIFY(comesToSay(policy, u"needs 1 of security"_s));
+        test::setCondition(policy, u"secret_ref_prefix"_s, u"shop/"_s);
+        QVERIFY(test::ruleIn(policy).endsWith(u"needs 1 of security."_s));
     }
 
     void withAMailServerANewWorkflowTellsPeople()

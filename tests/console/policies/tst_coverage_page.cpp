@@ -5,6 +5,7 @@
 #include "console/policies/rule_list.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
+#include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
@@ -144,8 +145,9 @@ private Q_SLOTS:
             {u"crm/prod/"_s, u"eu-2"_s}};
         for (const auto &[path, store] : mistakes) {
             const QPointer<console::FormDialog> form = shop.newPolicy(names);
-            test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(path);
-            test::boundIn(form, u"cluster_name"_s)->setEditText(store);
+            test::setCondition(form, u"secret_ref_prefix"_s, path);
+            if (!store.isEmpty())
+                test::setCondition(form, u"cluster_name"_s, store);
             ConsoleFixture::child<QPushButton>(form, u"send"_s)->click();
             const QString said = ConsoleFixture::awaitPreview(form);
             QVERIFY2(said.startsWith(u"Covers no"_s), qPrintable(path + u": "_s + said));
@@ -203,13 +205,14 @@ private Q_SLOTS:
         shop.signIn(u"admin"_s);
         const auto warns = [](console::FormDialog *form) {
             const QString said = ConsoleFixture::awaitPreview(form);
+            const QString all = said + test::cardIn(form);
             delete form;
-            return said.contains(u"WEAKER"_s) && said.contains(u"shop/prod/"_s);
+            return said.contains(u"weaker"_s, Qt::CaseInsensitive) && all.contains(u"shop/prod/"_s);
         };
         QVERIFY(warns(shop.openFor(u"policies"_s, u"careful"_s, u"disablePolicy"_s)));
         QVERIFY(warns(shop.openFor(u"policies"_s, u"careful"_s, u"deletePolicy"_s)));
         console::FormDialog *form = shop.openFor(u"policies"_s, u"careful"_s, u"editPolicy"_s);
-        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"shop/prd/"_s);
+        test::setCondition(form, u"secret_ref_prefix"_s, u"shop/prd/"_s);
         QVERIFY(warns(form));
         form = shop.openFor(u"policies"_s, u"careful"_s, u"editPolicy"_s);
         ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(1);

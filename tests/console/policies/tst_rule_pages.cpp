@@ -6,11 +6,13 @@
 #include "console/policies/policy_simulator.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRadioButton>
 #include <QSpinBox>
 #include <QTest>
 
@@ -53,10 +55,9 @@ QJsonObject objectAt(ConsoleFixture &fixture, const QString &path)
     return fixture.broker.get(path, u"admin"_s).object();
 }
 
-/// The name stands under “Advanced”.
 void nameRule(QWidget *dialog, const QString &name)
 {
-    ConsoleFixture::child<QToolButton>(dialog, u"advanced"_s)->setChecked(true);
+    console::Fold::uncover(*ConsoleFixture::child<QLineEdit>(dialog, u"name"_s));
     typeInto(dialog, u"name"_s, name);
 }
 
@@ -71,31 +72,6 @@ QPointer<console::EditDialogBase> formOf(ConsoleFixture &fixture, const QString 
     return form;
 }
 
-/// Makes the rule for `crm/` with a workflow of its own, and returns the ID of that.
-QString crmRuleIn(ConsoleFixture &fixture)
-{
-    QString workflow = workflowOf(fixture.broker, "careful", 2);
-    policyOf(fixture.broker, "crm", workflow, R"({"secret_ref_prefix":"crm/"})", 100);
-    return workflow;
-}
-
-void moveCrmElsewhere(ConsoleFixture &fixture)
-{
-    const QString path = u"/api/v1/policies/"_s +
-                         fixture.broker.value("SELECT id FROM policy_rules WHERE name = 'crm'");
-    QJsonObject policy = objectAt(fixture, path);
-    policy.insert(u"priority"_s, 70);
-    QCOMPARE(fixture.broker.call("PUT", path, u"admin"_s, QJsonDocument(policy).toJson()).status,
-             204);
-}
-
-QString approvalsOfCrm(ConsoleFixture &fixture)
-{
-    return fixture.broker.value(
-        "SELECT w.min_approvers::text FROM policy_rules p JOIN "
-        "workflow_definitions w ON w.id = p.workflow_id WHERE p.name = 'crm'");
-}
-
 console::PolicySimulator &simulatorOf(ConsoleFixture &fixture)
 {
     clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"testRequest"_s);
@@ -106,8 +82,8 @@ void moveTo(ConsoleFixture &fixture, const QString &place)
 {
     press(fixture.page<console::ObjectPage>(u"policies"_s), u"movePolicy"_s);
     auto *form = fixture.dialog<console::FormDialog>(u"moveRuleDialog"_s);
-    QVERIFY(test::effectIn(form).contains(u"“sbctl apply” resets it"_s));
     auto *places = ConsoleFixture::child<QComboBox>(form, u"place"_s);
+    QVERIFY(places->accessibleDescription().contains(u"“sbctl apply” resets it"_s));
     places->setCurrentIndex(places->findText(place, Qt::MatchStartsWith));
     clickOn(form, u"send"_s);
     waitUntilClosed(form);
@@ -142,7 +118,7 @@ private Q_SLOTS:
         ConsoleFixture::child<QSpinBox>(expiry, u"number"_s)->setValue(2);
         auto *freshLogin = ConsoleFixture::child<QComboBox>(dialog, u"fresh_login_seconds"_s);
         freshLogin->setCurrentIndex(freshLogin->findData(qint64{900}));
-        const QString effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
+        const QString effect = test::ruleIn(dialog) + test::sectionIn(dialog, u"terms"_s);
         QVERIFY2(effect.contains(u"needs 2 approvers"_s) &&
                      effect.contains(u"expire after 2 days"_s),
                  qPrintable(effect));
@@ -182,24 +158,27 @@ private Q_SLOTS:
         const QString path = u"/api/v1/workflows/"_s + workflowOf(fixture.broker, "careful", 1);
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
-        for (const QString &role : {u"security"_s, u"nobody else"_s}) {
-            const bool isAdded = role == "security"_L1;
+        for (const bool isAdded : {true, false}) {
             chooseRow(page, u"careful"_s);
             clickOn(page, u"editWorkflow"_s);
             const QPointer<console::EditDialogBase> dialog =
                 fixture.dialog<console::EditDialogBase>();
             auto *roles = ConsoleFixture::child<QComboBox>(dialog, u"groupRole0"_s);
             auto *number = ConsoleFixture::child<QSpinBox>(dialog, u"groupNumber0"_s);
-            QVERIFY(ConsoleFixture::waitFor(
-                [&] { return roles->isEnabled() && roles->findText(role) >= 0; }));
+            test::settle(fixture.session());
             QCOMPARE(number->isVisible(), !isAdded);
-            roles->setCurrentIndex(roles->findText(role));
-            number->setValue(2);
+            if (isAdded) {
+                clickOn(dialog, u"addGroup"_s);
+                roles->setCurrentText(u"security"_s);
+                number->setValue(2);
+            } else {
+                ConsoleFixture::child<QToolButton>(dialog, u"removeGroup1"_s)->click();
+            }
             const auto *effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s);
-            QVERIFY(ConsoleFixture::waitFor([&] {
-                return effect->text().contains(u"Nobody has the role “security” yet."_s) == isAdded;
-            }));
-            QCOMPARE(effect->text().contains(u"needs 1 approver and 2 of security."_s), isAdded);
+            QCOMPARE(effect->text(), u"Nobody has the role “security” yet."_s);
+            QCOMPARE(effect->isVisible(), isAdded);
+            QCOMPARE(test::ruleIn(dialog).endsWith(u"needs 1 approver and 2 of security."_s),
+                     isAdded);
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
             const QJsonValue groups = objectAt(fixture, path).value("further_groups"_L1);
@@ -223,6 +202,7 @@ private Q_SLOTS:
             [&] { return workflow->findText(u"at once (no approval)"_s) >= 0; }));
         QCOMPARE(workflow->currentIndex(), -1);
         nameRule(dialog, u"everything"_s);
+        ConsoleFixture::child<QToolButton>(dialog, u"removeCondition"_s)->click();
         clickOn(dialog, u"send"_s);
         auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-workflow_id"_s);
         QVERIFY(fault->isVisible());
@@ -232,16 +212,14 @@ private Q_SLOTS:
         QVERIFY(!fault->isVisible());
 
         workflow->setCurrentIndex(workflow->findText(u"at once (no approval)"_s));
+        QCOMPARE(test::ruleIn(dialog), u"Every other request needs no approval."_s);
         QCOMPARE(test::effectIn(dialog),
-                 u"Every other request needs no approval. Values are written and "
-                 "revealed without anybody looking."_s);
-        test::boundIn(dialog, u"environment"_s)->setEditText(u"dev"_s);
-        QVERIFY2(test::effectIn(dialog).startsWith(u"A request in environment dev needs"_s),
-                 qPrintable(test::effectIn(dialog)));
+                 u"Values are written and revealed without anybody looking."_s);
+        test::setCondition(dialog, u"environment"_s, u"dev"_s);
+        QCOMPARE(test::ruleIn(dialog), u"A request in environment dev needs no approval."_s);
         // Only fields with choices have an arrow.
-        QVERIFY(test::boundIn(dialog, u"cluster_name"_s)->property("plain").toBool());
-        QVERIFY(!test::boundIn(dialog, u"provider_type"_s)->property("plain").toBool());
-        test::boundIn(dialog, u"provider_type"_s)->setEditText(u"volt"_s);
+        QVERIFY(dialog->findChild<QComboBox *>(u"environment"_s)->property("plain").toBool());
+        test::setCondition(dialog, u"project_id"_s, u"shpo"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-selector"_s)->isVisible());
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'everything'"), 0);
@@ -261,8 +239,8 @@ private Q_SLOTS:
         const QString careful = u"careful (2 approvers)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
-        test::boundIn(dialog, u"environment"_s)->setEditText(u"prod"_s);
-        test::boundIn(dialog, u"environment_type"_s)->setEditText(u"Production"_s);
+        test::setCondition(dialog, u"environment"_s, u"prod"_s);
+        test::setCondition(dialog, u"environment_type"_s, u"Production"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
         clickOn(dialog, u"send"_s);
@@ -278,8 +256,7 @@ private Q_SLOTS:
         chooseRow(page, u"production"_s);
         clickOn(page, u"editPolicy"_s);
         dialog = fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        auto *priority = ConsoleFixture::child<QSpinBox>(dialog, u"priority"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return priority->isEnabled(); }));
+        test::settle(fixture.session());
         nameRule(dialog, u"all of production"_s);
         policy.insert(u"priority"_s, 70);
         QCOMPARE(
@@ -295,6 +272,9 @@ private Q_SLOTS:
                  qPrintable(dialog->conflict()));
         QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->text(),
                  u"all of production"_s);
+        // With their priority, it is another rule for the lint.
+        clickOn(dialog, u"send"_s);
+        QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         QCOMPARE(objectAt(fixture, path).value("name"_L1).toString(), u"all of production"_s);
@@ -308,16 +288,14 @@ private Q_SLOTS:
             policyOf(fixture.broker, name, shared, R"({"secret_ref_prefix":")" + name + R"(/"})",
                      100);
         fixture.signIn(u"admin"_s);
-        const auto change = [&](const QString &row, int approvals, const QString &question,
-                                int answer) {
+        const auto change = [&](const QString &row, int approvals, const QString &offer,
+                                bool isForAll) {
             const auto form = formOf(fixture, row);
-            auto *which = ConsoleFixture::child<QComboBox>(form, u"shared"_s);
-            QVERIFY(!which->isVisible());
+            auto *all = ConsoleFixture::child<QRadioButton>(form, u"changeAll"_s);
+            QVERIFY(all->isVisible() && !all->isChecked());
+            QCOMPARE(all->text(), offer);
             ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(approvals);
-            clickOn(form, u"send"_s);
-            QVERIFY(ConsoleFixture::child<QLabel>(form, u"fault-shared"_s)->isVisible());
-            QCOMPARE(which->placeholderText(), question);
-            which->setCurrentIndex(answer);
+            all->setChecked(isForAll);
             clickOn(form, u"send"_s);
             waitUntilClosed(form.data());
         };
@@ -327,9 +305,9 @@ private Q_SLOTS:
                                         "policy_rules p JOIN workflow_definitions w ON w.id = "
                                         "p.workflow_id WHERE NOT p.is_system");
         };
-        change(u"Folder one/"_s, 2, u"Change all 3 rules, or only this one?"_s, 1);
+        change(u"Folder one/"_s, 2, u"Change all 3"_s, false);
         QCOMPARE(needs(), u"one:one 2:2,three:one:1,two:one:1"_s);
-        change(u"Folder two/"_s, 0, u"Change all 2 rules, or only this one?"_s, 0);
+        change(u"Folder two/"_s, 0, u"Change both"_s, true);
         QCOMPARE(needs(), u"one:one 2:2,three:one:0,two:one:0"_s);
     }
 
@@ -348,112 +326,10 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         const auto form = formOf(fixture, u"Folder crm/"_s);
         nameRule(form, u"customers"_s);
-        QVERIFY(!ConsoleFixture::child<QComboBox>(form, u"shared"_s)->isVisible());
         clickOn(form, u"send"_s);
         waitUntilClosed(form.data());
         QVERIFY(fixture.proxy.requests("PUT /api/v1/workflows").empty());
-    }
-
-    void placeAndApprovalsChangeTogetherOrNotAtAll()
-    {
-        ConsoleFixture fixture;
-        crmRuleIn(fixture);
-        fixture.signIn(u"admin"_s);
-        const auto form = formOf(fixture, u"Folder crm/"_s);
-        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/dev/"_s);
-        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(0);
-        moveCrmElsewhere(fixture);
-        clickOn(form, u"send"_s);
-        QTRY_VERIFY(!form->conflict().isEmpty());
-        QCOMPARE(approvalsOfCrm(fixture), u"2"_s);
-        QVERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
-                    ->text()
-                    .contains(u"applies nowhere"_s));
-        test::settle(fixture.session());
-        clickOn(form, u"send"_s);
-        waitUntilClosed(form.data());
-        QCOMPARE(approvalsOfCrm(fixture), u"0"_s);
-    }
-
-    void theSavedHalfIsNotCalledTheChangeOfAnother()
-    {
-        ConsoleFixture fixture;
-        crmRuleIn(fixture);
-        fixture.signIn(u"admin"_s);
-        const auto form = formOf(fixture, u"Folder crm/"_s);
-        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(3);
-        moveCrmElsewhere(fixture);
-        clickOn(form, u"send"_s);
-        QTRY_VERIFY(form->conflict().contains(u"Priority: 100 → 70"_s));
-        QVERIFY2(!form->conflict().contains(u"approve"_s), qPrintable(form->conflict()));
-        QVERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
-                    ->text()
-                    .contains(u"already applies to “Folder crm/”"_s));
-    }
-
-    void theSavedHalfCanBeChangedAgain()
-    {
-        test::ProxiedFixture fixture;
-        crmRuleIn(fixture);
-        fixture.signIn(u"admin"_s);
-        const auto form = formOf(fixture, u"Folder crm/"_s);
-        fixture.proxy.spoil("PUT /api/v1/policies", {.status = 500});
-        for (const int approvals : {3, 4}) {
-            ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(approvals);
-            clickOn(form, u"send"_s);
-            QTRY_COMPARE(approvalsOfCrm(fixture), QString::number(approvals));
-            test::settle(fixture.session());
-        }
-    }
-
-    void aRuleThatSharesTheWorkflowMeanwhileIsAskedAbout()
-    {
-        ConsoleFixture fixture;
-        const QString workflow = crmRuleIn(fixture);
-        fixture.signIn(u"admin"_s);
-        const auto form = formOf(fixture, u"Folder crm/"_s);
-        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(1);
-        policyOf(fixture.broker, "shop", workflow, R"({"secret_ref_prefix":"shop/"})", 100);
-        clickOn(form, u"send"_s);
-        auto *which = ConsoleFixture::child<QComboBox>(form, u"shared"_s);
-        QTRY_VERIFY(which->isVisible());
-        QCOMPARE(which->placeholderText(), u"Change all 2 rules, or only this one?"_s);
-
-        // All rules and another place cannot be saved in one step.
-        which->setCurrentIndex(0);
-        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/dev/"_s);
-        clickOn(form, u"send"_s);
-        QVERIFY(ConsoleFixture::child<QLabel>(form, u"fault-shared"_s)
-                    ->text()
-                    .contains(u"separately"_s));
-        QCOMPARE(approvalsOfCrm(fixture), u"2"_s);
-    }
-
-    void aRuleThatIsHalfSavedSaysSoAndGoesOn()
-    {
-        test::ProxiedFixture fixture;
-        fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
-        const QPointer<console::FormDialog> form = fixture.dialog<console::FormDialog>();
-        // The dry run finds a mistake before anything is saved.
-        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"shop/"_s);
-        nameRule(form, u"match-all (system default)"_s);
-        clickOn(form, u"send"_s);
-        QTRY_VERIFY(ConsoleFixture::child<QLabel>(form, u"fault-name"_s)->isVisible());
-        QCOMPARE(fixture.broker.count("workflow_definitions"), 1);
-
-        nameRule(form, {});
-        fixture.proxy.spoil("POST /api/v1/policies", {.status = 500});
-        clickOn(form, u"send"_s);
-        const auto *note = ConsoleFixture::child<console::Banner>(form, u"note"_s);
-        QTRY_VERIFY(note->text().startsWith(u"The workflow “Folder shop/” is saved"_s));
-        fixture.proxy.spoilNothing();
-        clickOn(form, u"send"_s);
-        waitUntilClosed(form.data());
-        QCOMPARE(fixture.broker.count("workflow_definitions"), 2);
-        QCOMPARE(fixture.broker.count("policy_rules p JOIN workflow_definitions w ON w.id = "
-                                      "p.workflow_id AND w.name = p.name"),
-                 1);
+        QVERIFY(fixture.proxy.requests("POST /api/v1/apply").empty());
     }
 
     void aPolicyThatWouldNeverApplyIsOfferedAHigherPriority()
@@ -469,14 +345,13 @@ private Q_SLOTS:
         const QString careful = u"careful (2 approvers)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
-        test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
+        test::setCondition(dialog, u"secret_ref_prefix"_s, u"billing/"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"“broad”"_s));
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 0);
         ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
             ->findChild<QPushButton *>()
             ->click();
-        QCOMPARE(ConsoleFixture::child<QSpinBox>(dialog, u"priority"_s)->value(), 151);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing' AND priority = 151"), 1);
@@ -499,7 +374,7 @@ private Q_SLOTS:
         const QString lax = u"lax (1 approver)"_s;
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(lax) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(lax));
-        test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
+        test::setCondition(dialog, u"secret_ref_prefix"_s, u"billing/"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"takes requests from the rule “strict”"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
@@ -549,7 +424,8 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         const QString workflow = workflowOf(fixture.broker, "w", 1);
-        const QString first = policyOf(fixture.broker, "first", workflow, "{}", 101);
+        const QString first =
+            policyOf(fixture.broker, "first", workflow, R"({"type":"read"})", 101);
         const QString second = policyOf(fixture.broker, "second", workflow, "{}", 100);
         const QString third = policyOf(fixture.broker, "third", workflow, "{}", 50);
         fixture.signIn(u"admin"_s);
@@ -585,13 +461,13 @@ private Q_SLOTS:
         chooseRow(page, u"files"_s);
         console::PolicySimulator &simulator = simulatorOf(fixture);
         clickOn(&simulator, u"send"_s);
-        QCOMPARE(simulator.problem(), u"Enter the path of a secret."_s);
+        QVERIFY(simulator.findChild<QLabel *>(u"fault-target_secret_ref"_s)->isVisible());
         simulator.secret().setText(u"shop/database"_s);
-        simulator.provider().setCurrentIndex(simulator.provider().findData(u"vault"_s));
         clickOn(&simulator, u"send"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"vault shop"_s); }));
-        QVERIFY2(simulator.verdict().contains(u"2 approvals"_s), qPrintable(simulator.verdict()));
+        QVERIFY2(simulator.verdict().contains(u"needs 2 approvers"_s),
+                 qPrintable(simulator.verdict()));
         const QString tried = test::cardIn(&simulator);
         QVERIFY2(tried.contains(u"vault shop, Decides\nfiles, Provider: vault, not file"_s),
                  qPrintable(tried));
@@ -614,10 +490,29 @@ private Q_SLOTS:
         console::PolicySimulator &simulator = simulatorOf(fixture);
         simulator.secret().setFocus();
         QTest::keyClicks(&simulator.secret(), u"shop/database"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !simulator.place().value().empty(); }));
-        QCOMPARE(simulator.provider().currentData().toString(), u"vault"_s);
-        QCOMPARE(simulator.place().value(),
-                 (api::Scope{{u"cluster_name"_s, u"eu-1"_s}, {u"kv_mount"_s, u"kv"_s}}));
+        QTRY_COMPARE(simulator.findChild<QLineEdit *>(u"cluster"_s)->text(), u"eu-1"_s);
+        clickOn(&simulator, u"send"_s);
+        QTRY_COMPARE(test::factIn(&simulator, u"Tested in"_s), u"vault · eu-1 · kv"_s);
+    }
+
+    void theSimulatorFindsTheStoreOfANewPath()
+    {
+        ConsoleFixture fixture;
+        policyOf(fixture.broker, "files", workflowOf(fixture.broker, "careful", 2),
+                 R"({"provider_type":"file","secret_ref_prefix":"shop/prod/"})", 200);
+        const auto reported = fixture.broker.asAgent(
+            fixture.broker.mintAgent(), "POST", u"/secrets/bulk"_s,
+            R"({"cluster_name":"eu","provider_type":"file","items":[{"secret_ref":"shop/prod/db"}]})");
+        QVERIFY2(reported.status / 100 == 2, reported.body.constData());
+        fixture.signIn(u"admin"_s);
+        console::PolicySimulator &simulator = simulatorOf(fixture);
+        for (const QString &name : {u"shop/prod/cache"_s, u"eu:shop/prod/cache"_s}) {
+            simulator.secret().setText(name);
+            clickOn(&simulator, u"send"_s);
+            test::settle(fixture.session());
+            QVERIFY2(simulator.verdict().contains(u"needs 2 approvers"_s),
+                     qPrintable(simulator.verdict() + simulator.problem()));
+        }
     }
 };
 

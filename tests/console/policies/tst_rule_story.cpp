@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
         QCOMPARE(lacking(test::rowsIn(page).join(u'\n'),
                          {u"Folder crm/prod/"_s, u"weaker than rule 2"_s,
-                          u"Every production environment"_s, u"1 of team-leads + 1 of security"_s,
+                          u"Every production environment"_s, u"1 of team-leads and 1 of security"_s,
                           u"Everything else"_s, u"default"_s}),
                  QString());
         QCOMPARE(

@@ -141,7 +141,7 @@ public:
         clickOn(workflows, u"editPolicy"_s);
         auto *form = m_fixture.dialog<console::FormDialog>();
         m_photographer.shoot(*form, u"edit-workflow-groups"_s);
-        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"advanced"_s);
+        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"timeFold"_s);
         advanced->setFocus();
         ConsoleFixture::click(advanced);
         shootAndClose(form->objectName(), u"edit-workflow-absence"_s);

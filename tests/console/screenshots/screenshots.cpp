@@ -459,7 +459,7 @@ private:
         ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(3);
         test::clickOn(form, u"addChannel"_s);
         shoot(*form, u"new-workflow"_s);
-        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"advanced"_s);
+        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"reasonFold"_s);
         advanced->setFocus();
         ConsoleFixture::click(advanced);
         shootAndClose<console::EditDialogBase>(u"new-workflow-advanced"_s);

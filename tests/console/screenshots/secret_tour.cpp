@@ -6,6 +6,7 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
+#include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
@@ -162,7 +163,7 @@ private:
         clickOn(policies, u"editPolicy"_s);
         auto *policy = m_fixture.dialog<QDialog>(u"editPolicyDialog"_s);
         settle(m_fixture.session());
-        boundIn(policy, u"secret_ref_prefix"_s)->setEditText(u"shpo/"_s);
+        setCondition(policy, u"secret_ref_prefix"_s, u"shpo/"_s);
         ConsoleFixture::awaitPreview(policy);
         shootAndClose(u"editPolicyDialog"_s, u"policy-effect"_s);
         console::Session &session = m_fixture.session();

@@ -16,6 +16,8 @@
 #include "console/login/second_factor_dialog.h"
 #include "console/login/trust_certificate_dialog.h"
 #include "console/pages/records.h"
+#include "console/policies/policy_simulator.h"
+#include "console/policies/rule_list.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
@@ -124,6 +126,12 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
         {}));
     add<console::DiscoverDialog>(dialogs, session);
     dialogs.emplace_back(console::editStage(session, project, environment));
+    const console::Rule rule{
+        {.id = QUuid(fixture.broker.value("SELECT id FROM policy_rules WHERE is_system")),
+         .name = u"default"_s}};
+    dialogs.emplace_back(console::editPolicy(session, names, rule));
+    dialogs.emplace_back(console::moveRule(session, names, {{}, rule}, 1, -1, nullptr));
+    add<console::PolicySimulator>(dialogs, session, names, nullptr);
     dialogs.emplace_back(console::editWatch(session, project, environment));
     dialogs.emplace_back(console::editSecretWatch(session, {.id = QUuid(data.secret)}));
     add<console::SetPasswordDialog>(dialogs, session, robot);

@@ -1,5 +1,6 @@
 // Sentences that tell what a policy, a workflow or an environment's secrets cause.
 #include "console/texts/rule_effect.h"
+#include "console/texts/rule_sentence.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -137,11 +138,9 @@ private Q_SLOTS:
 
     void aWorkflowSaysWhenRequestsExpire()
     {
-        QCOMPARE(
-            workflowEffect(workflow(1), nameOf).text,
-            u"A request with this workflow needs 1 approver. Nobody approves their own request. "
-            "Undecided requests expire after 14 days, or "
-            "after 7 days if they change values."_s);
+        QCOMPARE(allTermsOf(workflow(1), {}, nameOf), u"Nobody approves their own request. "
+                                                      "Undecided requests expire after 14 days, or "
+                                                      "after 7 days if they change values."_s);
     }
 
     void aWorkflowSaysThatItNeedsARecentSignIn()
@@ -150,13 +149,13 @@ private Q_SLOTS:
         careful.freshLoginSeconds = 900;
         const QString needed =
             u"Deciding and revealing need a sign-in that is at most 15 minutes old."_s;
-        QVERIFY(workflowEffect(careful, nameOf).text.contains(needed));
+        QVERIFY(allTermsOf(careful, {}, nameOf).contains(needed));
         QVERIFY(policyEffect({}, careful, nameOf).text.endsWith(needed));
         // Written values are not revealed, and without approvals nobody decides.
         const api::Policy writes{.selector = {{u"type"_s, u"patch"_s}}};
         QVERIFY(policyEffect(writes, careful, nameOf).text.contains(u" Deciding needs a "_s));
         careful.minApprovers = 0;
-        QVERIFY(workflowEffect(careful, nameOf).text.contains(u" Revealing needs a "_s));
+        QVERIFY(allTermsOf(careful, {}, nameOf).contains(u" Revealing needs a "_s));
         QVERIFY(!policyEffect(writes, careful, nameOf).text.contains(u"sign-in"_s));
     }
 

@@ -1,0 +1,169 @@
+#include "console/policies/rule_outcome.h"
+
+#include "console/texts/permission_text.h"
+#include "console/texts/rule_words.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+CardLine lineOfDifference(const Difference &change)
+{
+    constexpr qsizetype shortText = 20;
+    const QString before = change.before + u" →"_s;
+    if (change.name.size() <= shortText && change.before.size() + change.after.size() <= shortText)
+        return {.lead = change.name,
+                .leadRole = TextRole::Body,
+                .title =
+                    Sentence().add(before + u' ', Stress::Muted).add(change.after, Stress::Bold)};
+    return {.title = Sentence(change.name + u'\n')
+                         .add(before + u'\n', Stress::Muted)
+                         .add(change.after, Stress::Bold)};
+}
+
+bool keepsItsRule(const api::EffectRow &row)
+{
+    return row.before.change.policy == row.after.change.policy &&
+           row.before.read.policy == row.after.read.policy;
+}
+
+/// Returns `needs no reason.` from `2 secrets get WEAKER: shop/ needs no reason.`
+QString shiftOf(const api::EffectRow &row)
+{
+    const QString subject = u": "_s + row.folder;
+    return inRuleWords(row.text.contains(subject) ? row.text.section(subject, 1) : row.text)
+        .trimmed();
+}
+
+/// Under one workflow, reads lose all that changes lose. So a part only for changes is no loss.
+QString lossOf(const api::EffectRow &row)
+{
+    const auto isOne = [](const api::FolderRules &rules) {
+        return rules.change == rules.read && rules.read.namedEnvironment.isEmpty();
+    };
+    const QStringList parts = shiftOf(row).split(u" for changes, and "_s);
+    return parts.size() == 2 && isOne(row.before) && isOne(row.after) ? parts.back() : shiftOf(row);
+}
+
+CardLine lineOfFolder(const api::EffectRow &row)
+{
+    const bool isStricter = row.text.section(u':', 0, 0).endsWith("stricter"_L1);
+    const QString secrets = row.secrets == 0 ? tr("no known secret")
+                                             : counted(row.secrets, tr("secret"), tr("secrets"));
+    return {.badge = {.icon = u"project"_s},
+            .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Stress::Muted),
+            // Otherwise the changes of the rule say it.
+            .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(shiftOf(row))),
+            .status = row.isWeaker ? Chip{tr("weaker"), Tone::Bad}
+                      : isStricter ? Chip{tr("stricter"), Tone::Good}
+                                   : Chip()};
+}
+
+Sentence warningsOf(const api::Effect &effect)
+{
+    constexpr qsizetype mostLosses = 3;
+    Sentence note;
+    const auto line = [&note]() -> Sentence & {
+        return note.add(note.text.isEmpty() ? QString() : u"\n"_s);
+    };
+    for (const api::PathCheck &path : effect.paths) {
+        if (path.state != api::PathState::Covers)
+            line().add(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
+    }
+    QStringList others = effect.lines;
+    others.removeOne(effect.keptRules);
+    QStringList losses;
+    for (const api::EffectRow &row : effect.rows) {
+        others.removeOne(row.text);
+        if (row.isWeaker)
+            losses.append(
+                oneLine(u"%1 %2"_s.arg(keepsItsRule(row) ? tr("it") : row.folder, lossOf(row))));
+    }
+    losses.removeDuplicates();
+    if (effect.isWeaker && losses.isEmpty())
+        losses.append(tr("some requests need less than today."));
+    if (losses.size() > mostLosses)
+        others.prepend(tr("More folders get weaker. The list marks them."));
+    for (const QString &loss : losses.mid(0, mostLosses))
+        line().add(tr("Weaker: "), Stress::Bold).add(loss);
+    for (const QString &other : std::as_const(others))
+        line().add(oneLine(inRuleWords(other)));
+    return note;
+}
+
+} // namespace
+
+RuleOutcome::RuleOutcome(QWidget *parent)
+    : FormArea(parent), m_rule(new TextBlock(tr("After saving"), this)),
+      m_changes(new SectionView(this)), m_folders(new SectionView(this)),
+      m_kept(new SectionView(this))
+{
+    // It takes what the notes below it leave, so that a long list hides no warning.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    setMinimumHeight(scaled(96));
+    QFont large = fontOf(TextRole::Heading);
+    large.setWeight(QFont::Normal);
+    m_rule->setFont(large);
+    m_rule->setIsName(true);
+    column().addWidget(makeLabel(TextRole::Small, m_rule->accessibleName(), this));
+    for (QWidget *part : std::initializer_list<QWidget *>{m_rule, m_changes, m_folders, m_kept})
+        column().addWidget(part);
+}
+
+void RuleOutcome::showRule(const Sentence &rule, const QString &terms,
+                           const std::vector<Difference> &changes)
+{
+    m_rule->show(rule);
+    if (changes.empty())
+        return m_changes->show({.name = u"terms"_s, .text = terms});
+    Section section{.name = u"changes"_s, .title = tr("What changes")};
+    std::ranges::transform(changes, std::back_inserter(section.lines), lineOfDifference);
+    m_changes->show(section);
+}
+
+Sentence RuleOutcome::showOutlook(const Outlook &outlook)
+{
+    const api::Effect effect = outlook.effect.value_or(api::Effect());
+    showFolders(effect);
+    showKept(effect.keptRules);
+    return outlook.effect ? warningsOf(effect) : Sentence(outlook.lines.join(u'\n'));
+}
+
+void RuleOutcome::showFolders(const api::Effect &effect)
+{
+    Section section{.name = u"folders"_s};
+    std::ranges::transform(effect.rows, std::back_inserter(section.lines), lineOfFolder);
+    if (!effect.rows.empty())
+        section.title =
+            effect.changedSecrets == 0
+                ? tr("For future secrets")
+                : tr("For %1").arg(counted(effect.changedSecrets, tr("secret"), tr("secrets")));
+    QStringList remarks;
+    for (const api::PathCheck &path : effect.paths) {
+        if (path.state == api::PathState::Covers)
+            remarks.append(oneLine(tr("The rule %1").arg(coveredText(path, false))));
+    }
+    if (effect.isPartial)
+        remarks.append(tr("Secrets that you may not list are left out."));
+    section.text = remarks.join(u' ');
+    m_folders->show(section);
+}
+
+/// The server's sentence ends with the IDs of the requests. They appear on a click.
+void RuleOutcome::showKept(const QString &kept)
+{
+    const auto showText = [this](const Sentence &text) {
+        m_kept->show({.name = u"kept"_s, .text = text});
+    };
+    const QString start = kept.section(u':', 0, 0);
+    const qsizetype verb = start.indexOf(" keep"_L1);
+    if (start == kept || verb < 0)
+        return showText(kept);
+    showText(Sentence()
+                 .addLink(start.first(verb), [=] { showText(kept); })
+                 .add(start.sliced(verb) + u'.'));
+}
+
+} // namespace sb::console

@@ -1,0 +1,32 @@
+// The column beside the form of a rule: what it says after saving, what changes, and for which
+// secrets.
+#pragma once
+
+#include "console/forms/change_preview.h"
+#include "console/forms/edit_dialog.h"
+#include "console/parts/section_view.h"
+
+namespace sb::console {
+
+class RuleOutcome final : public FormArea
+{
+public:
+    explicit RuleOutcome(QWidget *parent);
+
+    /// `terms` stand in place of the changes while there are none.
+    void showRule(const Sentence &rule, const QString &terms,
+                  const std::vector<Difference> &changes);
+    /// Shows the folders of a dry run. Returns its warnings, which need a note.
+    [[nodiscard]] Sentence showOutlook(const Outlook &outlook);
+
+private:
+    void showFolders(const api::Effect &effect);
+    void showKept(const QString &kept);
+
+    TextBlock *m_rule;
+    SectionView *m_changes;
+    SectionView *m_folders;
+    SectionView *m_kept;
+};
+
+} // namespace sb::console

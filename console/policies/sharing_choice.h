@@ -1,0 +1,34 @@
+// Asks whether an edit is also for the other rules that have the same workflow.
+#pragma once
+
+#include "console/policies/rule_list.h"
+
+#include <QRadioButton>
+
+namespace sb::console {
+
+class SharingChoice final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit SharingChoice(QWidget *parent);
+
+    /// Returns true if one of them is new. The choice then returns to “only this rule”.
+    bool setOthers(const Rules &others, const NameOf &nameOf);
+
+    [[nodiscard]] bool hasOthers() const { return !m_others.isEmpty(); }
+
+    [[nodiscard]] bool needsCopy() const { return hasOthers() && m_one->isChecked(); }
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    QLabel *m_question;
+    QRadioButton *m_one;
+    QRadioButton *m_all;
+    QSet<QUuid> m_others;
+};
+
+} // namespace sb::console

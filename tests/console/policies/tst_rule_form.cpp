@@ -1,0 +1,164 @@
+// What the form of a rule shows, and the words of the pages around it.
+#include "console/pages/table_page.h"
+#include "console/texts/rule_words.h"
+#include "tests/console/support/cut_texts.h"
+#include "tests/console/support/rule_clicks.h"
+#include "tests/console/support/sample_company.h"
+#include "tests/console/support/screen.h"
+#include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
+
+#include <QApplication>
+#include <QSpinBox>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::clickOn;
+using test::ConsoleFixture;
+
+class TestRuleForm : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<ConsoleFixture>();
+        m_company = std::make_unique<test::SampleCompany>(m_fixture->broker);
+        m_fixture->broker.sql(R"(UPDATE workflow_definitions SET notification_channels =
+            '["slack:https://hooks.example.org/T1/token"]' WHERE is_default;
+            INSERT INTO policy_rules (name, priority, selector, workflow_id)
+            SELECT 'hr', 50, '{"secret_ref_prefix": "hr/"}', id FROM workflow_definitions WHERE name = 'production')");
+        m_fixture->window().resize(1366, 768);
+        m_fixture->signIn(u"admin"_s);
+    }
+
+    void cleanup() { delete m_form; }
+
+    void cleanupTestCase()
+    {
+        m_company.reset();
+        m_fixture.reset();
+    }
+
+    void theEffectHasItsOwnColumn()
+    {
+        open(u"editPolicy"_s);
+        const QSize size = m_form->size();
+        QCOMPARE(m_form->findChildren<QComboBox *>(u"conditionKey"_s).size(), 1);
+        QCOMPARE(test::sectionIn(m_form, u"changes"_s), QString());
+        QTest::keyClick(m_form->focusWidget(), Qt::Key_Up);
+        part<QComboBox>(u"max_access_seconds"_s)->setCurrentText(u"1 day"_s);
+        const QString warning = ConsoleFixture::awaitPreview(m_form);
+        QCOMPARE(warning, u"Weaker: it allows a longer access for reads."_s);
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
+        QCOMPARE(
+            test::ruleIn(m_form),
+            u"A request in every production environment needs 2 of team-leads and 1 of security."_s);
+        const QString cards = test::cardIn(m_form);
+        QVERIFY2(cards.contains(u"Longest access, 8 hours → 1 day"_s) &&
+                     cards.contains(u"shop/prod/  2 secrets, weaker"_s),
+                 qPrintable(cards));
+        const QString kept = test::sectionIn(m_form, u"kept"_s);
+        QVERIFY2(kept.endsWith(u"former rules."_s), qPrintable(kept));
+        test::followLink(m_form, kept.section(u" keep"_s, 0, 0));
+        QVERIFY(test::sectionIn(m_form, u"kept"_s).contains(m_company->openChange.first(8)));
+        test::settle(m_fixture->session());
+        QCOMPARE(m_form->size(), size);
+        for (auto *fold : m_form->findChildren<console::Fold *>())
+            fold->button().setChecked(true);
+        test::settle(m_fixture->session());
+        QCOMPARE(test::cutTextsIn(*m_form).join(u'\n'), QString());
+    }
+
+    void removingAGroupLeavesTheOthers()
+    {
+        open(u"editPolicy"_s);
+        clickOn(m_form, u"addGroup"_s);
+        clickOn(m_form, u"send"_s);
+        QVERIFY(part<QLabel>(u"fault-further_groups"_s)->isVisible());
+        part<QComboBox>(u"groupRole1"_s)->setCurrentText(u"on-call"_s);
+        ConsoleFixture::click(part<QToolButton>(u"removeGroup1"_s));
+        QVERIFY(test::ruleIn(m_form).endsWith(u"needs 1 of team-leads and 1 of on-call."_s));
+        ConsoleFixture::click(part<QToolButton>(u"removeGroup0"_s));
+        QVERIFY(test::ruleIn(m_form).endsWith(u"needs 1 of on-call."_s));
+        ConsoleFixture::click(part<QToolButton>(u"removeEmergency"_s));
+        QVERIFY(test::cardIn(m_form).contains(u"In an emergency, on-call → nobody"_s));
+    }
+
+    void aNewRuleIsForEverythingOnlyOnPurpose()
+    {
+        open(u"newPolicy"_s);
+        QCOMPARE(m_form->focusWidget()->objectName(), u"secret_ref_prefix"_s);
+        clickOn(m_form, u"send"_s);
+        QVERIFY(part<QLabel>(u"fault-selector"_s)->isVisible());
+        ConsoleFixture::click(part<QToolButton>(u"removeCondition"_s));
+        QCOMPARE(test::ruleIn(m_form), u"Every other request needs 1 approver."_s);
+        test::setCondition(m_form, u"secret_ref_prefix"_s, u"analytics/"_s);
+        test::setCondition(m_form, u"type"_s, u"Read"_s);
+        part<QSpinBox>(u"min_approvers"_s)->setValue(2);
+        QCOMPARE(test::ruleIn(m_form), u"Reads in folder analytics/ need 2 approvers."_s);
+        QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
+        QVERIFY(test::cardIn(m_form).endsWith(
+            u"Needs 2 approvers instead of 1 approver for reads., stricter"_s));
+    }
+
+    void thePageShowsOnlyTheHostOfAWebhook()
+    {
+        auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
+        test::chooseRow(page, u"Everything else"_s);
+        QTRY_VERIFY(test::sectionIn(page, u"channels"_s).endsWith(u"hooks.example.org"_s));
+        const QString json = test::detailIn(page, u"JSON of the workflow"_s);
+        QVERIFY2(json.contains(u"hooks.example.org"_s) && !json.contains(u"T1/"_s),
+                 qPrintable(json));
+    }
+
+    void theListOfFoldersCutsNoRequirement()
+    {
+        auto *page = m_fixture->page<console::TablePage>(u"coverage"_s);
+        test::chooseRow(page, u"1 of team-leads and 1 of security"_s);
+        test::settle(m_fixture->session());
+        const console::TableView &table = page->panel().view();
+        QCOMPARE(table.shownColumns().size(), 5U);
+        for (const int column : table.shownColumns())
+            QVERIFY(table.widthOfTexts(column) <= table.columnWidth(column));
+    }
+
+    void namesKeepTheirWords()
+    {
+        QCOMPARE(console::inRuleWords(
+                     u"In policy/, the policy “the policy + 1 of us” needs 1 of a + b + 2 of c."_s),
+                 u"In policy/, the rule “the policy + 1 of us” needs 1 of a + b and 2 of c."_s);
+    }
+
+private:
+    void open(const QString &button)
+    {
+        auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
+        test::chooseRow(page, u"Every production"_s);
+        test::press(page, button);
+        m_form = m_fixture->dialog<console::FormDialog>();
+        test::settle(m_fixture->session());
+    }
+
+    template <typename Widget> Widget *part(const QString &name)
+    {
+        return ConsoleFixture::child<Widget>(m_form, name);
+    }
+
+    std::unique_ptr<ConsoleFixture> m_fixture;
+    std::unique_ptr<test::SampleCompany> m_company;
+    QPointer<console::FormDialog> m_form;
+};
+
+int main(int argc, char *argv[])
+{
+    const test::OffscreenDisplay display({1366, 768});
+    const QApplication application(argc, argv);
+    TestRuleForm test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_rule_form.moc"
