@@ -210,9 +210,15 @@ void RuleDialog::addMore()
         addWorkflowChoice();
     }
     addWorkflowState();
-    // As high as the other fields, so that each stands on the line of its label.
-    for (QCheckBox *box : card->findChildren<QCheckBox *>())
-        box->setMinimumHeight(scaled(32));
+    // In the card, each label stands on the line of its field.
+    for (QLabel *label : card->findChildren<QLabel *>()) {
+        if (!label->buddy())
+            continue;
+        applyRole(*label, TextRole::Muted);
+        label->setContentsMargins({});
+        label->setMinimumHeight(scaled(32));
+        label->buddy()->setMinimumHeight(scaled(32));
+    }
     continueIn(outer);
     m_sharing = add(u"shared"_s, {}, new SharingChoice(this), &SharingChoice::edited, {}, {});
     onlyIf([this](const RuleDraft &each) {
