@@ -1,13 +1,10 @@
 #include "console/forms/bound_fields.h"
 
-#include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/workflow_text.h"
 #include "shared/model/permission.h"
-
-#include <QPushButton>
 
 namespace sb::console {
 
@@ -193,29 +190,6 @@ QComboBox *BoundFields::reference(const QString &key, const QString &label,
     });
     names.refresh(kind);
     return list;
-}
-
-void BoundFields::offerCreation(
-    const QString &text, const QString &tip, NameDirectory &names, NameDirectory::Kind kind,
-    const std::function<FormDialog *(const std::any &, QWidget *)> &dialogFor)
-{
-    auto *list = static_cast<QComboBox *>(m_fields.back().widget);
-    auto *button = new QPushButton(icon(u"add"_s), text, &m_dialog);
-    button->setObjectName(u"create-"_s + list->objectName());
-    button->setToolTip(tip);
-    m_dialog.addBeside(*list, *button);
-    const auto choose = [=, &names](const QUuid &id) {
-        list->addItem(names.nameOf(id), id);
-        list->setCurrentIndex(list->count() - 1);
-        list->setFocus();
-        names.reload(kind);
-    };
-    QObject::connect(button, &QPushButton::clicked, &m_dialog, [=, this] {
-        FormDialog *dialog = dialogFor(typed(), &m_dialog);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        QObject::connect(dialog, &FormDialog::made, list, choose);
-        dialog->open();
-    });
 }
 
 ScopeEditor *BoundFields::bounds(const QString &key, const QString &label,

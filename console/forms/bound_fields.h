@@ -91,9 +91,6 @@ public:
     QComboBox *reference(const QString &key, const QString &label, const AnyPart<QUuid> &part,
                          NameDirectory &names, NameDirectory::Kind kind, const FieldText &text,
                          const QString &none, const EntryText &textOf);
-    void offerCreation(const QString &text, const QString &tip, NameDirectory &names,
-                       NameDirectory::Kind kind,
-                       const std::function<FormDialog *(const std::any &, QWidget *)> &dialogFor);
     ScopeEditor *bounds(const QString &key, const QString &label, const AnyPart<api::Scope> &part,
                         const QStringList &keys, NameDirectory &names, const FieldText &text);
     PermissionPicker *permissions(const QString &key, const QString &label,

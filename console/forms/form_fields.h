@@ -154,15 +154,6 @@ public:
         return m_fields.reference(key, label, part, names, kind, text, none, textOf);
     }
 
-    /// Adds a button to the `reference` that was added last. Its dialog creates an object, which is
-    /// then chosen. The form keeps its input meanwhile.
-    void offerCreation(const QString &text, const QString &tip, NameDirectory &names,
-                       NameDirectory::Kind kind,
-                       const std::function<FormDialog *(const T &, QWidget *parent)> &dialogFor)
-    {
-        m_fields.offerCreation(text, tip, names, kind, forAny(dialogFor));
-    }
-
     /// The scope of a grant, or the selector of a policy.
     ScopeEditor *bounds(const QString &key, const QString &label, const Part<T, api::Scope> &part,
                         const QStringList &keys, NameDirectory &names, const FieldText &text = {})
