@@ -58,8 +58,7 @@ QStringList clustersOf(const NewAgent &agent)
 
 QString configurationOf(const NewAgent &agent, const QString &server, bool hasOwnAuthority)
 {
-    QStringList lines{u"# /etc/secret-broker/agent.env"_s,
-                      settingLine(u"SB_CP_ENDPOINT"_s, server)};
+    QStringList lines{settingLine(u"SB_CP_ENDPOINT"_s, server)};
     const bool hasPlainVault =
         agent.providers.contains(u"vault"_s) && agent.stores.at(u"vault"_s).startsWith("http:"_L1);
     if (server.startsWith("http:"_L1) || hasPlainVault)
@@ -68,27 +67,34 @@ QString configurationOf(const NewAgent &agent, const QString &server, bool hasOw
         lines.append(settingLine(u"SB_CP_CA_FILE"_s, authorityFile));
     // The service of the package can write only to this directory.
     lines.append(u"SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key"_s);
-    lines.append(agent.hasToken ? QString::fromLatin1(enrollmentSetting.sliced(1)) +
-                                      QString::fromLatin1(enrollmentPlace)
+    lines.append(agent.hasToken ? QString::fromLatin1(enrollmentSetting.sliced(1))
                                 : u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
     lines.append(settingLine(u"SB_CLUSTER_NAME"_s, clustersOf(agent).first()));
     return (lines + storeLines(agent)).join(u'\n');
+}
+
+QString dropInFor(QString directory)
+{
+    static const QRegularExpression unusual(uR"([\s"'\\])"_s);
+    static const QRegularExpression special(uR"((["\\]))"_s);
+    if (directory.contains(unusual))
+        directory = u'"' + directory.replace(special, uR"(\\1)"_s) + u'"';
+    return u"[Service]\nReadWritePaths="_s + directory.replace(u'%', u"%%"_s);
 }
 
 QString preparationsFor(const NewAgent &agent, bool hasOwnAuthority)
 {
     QStringList steps;
     if (agent.providers.isEmpty())
-        steps.append(tr("The agent may serve any provider. You must add its store to the "
-                        "configuration."));
+        steps.append(tr("You must first add its store to agent.env."));
     if (hasOwnAuthority)
         steps.append(tr("The agent needs the server's CA certificate in %1.").arg(authorityFile));
     if (agent.providers.contains(u"vault"_s))
         steps.append(tr("The agent needs a Vault token in %1.").arg(oneLine(agent.vaultTokenFile)));
     if (agent.providers.contains(u"azure-kv"_s) || agent.providers.contains(u"gcp-sm"_s))
         steps.append(tr("The agent signs in to the cloud with the identity of its machine."));
-    if (agent.providers.contains(u"file"_s))
-        steps.append(tr("Under systemd, allow writing to the directory with ReadWritePaths=."));
+    if (!agent.hasToken)
+        steps.append(tr("The user secret-broker-agent must own identity.json."));
     return steps.join(u' ');
 }
 

@@ -23,9 +23,8 @@ struct NewAgent
     std::int64_t validSeconds = 3'600;
 };
 
-/// The beginning of the line with the token, and what stands for the token there.
+/// The configuration leaves the value of this setting empty.
 inline constexpr QByteArrayView enrollmentSetting = "\nSB_ENROLLMENT_TOKEN=";
-inline constexpr QByteArrayView enrollmentPlace = "<token>";
 
 /// Returns the clusters to which the agent is limited. The first one is the name of its stores.
 /// Without any, that follows from the agent's name, because another agent may have another store.
@@ -33,6 +32,8 @@ inline constexpr QByteArrayView enrollmentPlace = "<token>";
 /// `server` is its address. With `hasOwnAuthority`, no public authority has issued its certificate.
 [[nodiscard]] QString configurationOf(const NewAgent &agent, const QString &server,
                                       bool hasOwnAuthority);
+/// Returns the drop-in with which systemd lets the agent write to a directory.
+[[nodiscard]] QString dropInFor(QString directory);
 /// Returns what must be on the agent's machine besides the configuration, in sentences.
 [[nodiscard]] QString preparationsFor(const NewAgent &agent, bool hasOwnAuthority);
 

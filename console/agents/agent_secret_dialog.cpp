@@ -1,11 +1,8 @@
 #include "console/agents/agent_secret_dialog.h"
 
-#include "console/style/icon.h"
 #include "console/style/text_style.h"
-#include "shared/core/private_file.h"
 
 #include <QComboBox>
-#include <QFileDialog>
 
 namespace sb::console {
 
@@ -32,7 +29,6 @@ public:
         effect->show(Tone::Info, tr("When the old secret ends, the agent gets no jobs until you "
                                     "install the new secret on its machine."));
         addBelowForm(*effect);
-        addTool(&identityButton());
     }
 
 protected:
@@ -43,11 +39,19 @@ protected:
             [this](auto answer) {
                 if (!answer)
                     return fail(answer.error());
-                setHeading(tr("Secret replaced"));
-                showAgentSecret(
-                    m_agent.id, m_agent.name,
-                    tr("Install the identity file on the agent's machine, and restart the agent."),
-                    std::move(*answer));
+                showResult(
+                    {.heading = tr("Install the new secret of “%1”").arg(oneLine(m_agent.name)),
+                     .subheading =
+                         tr("Do this on the agent's machine. You cannot see the secret again."),
+                     .afterLock =
+                         tr("The secret was wiped. If you have not stored it, replace it again.")});
+                addIdentity(m_agent.id, m_agent.name, *answer);
+                addStep(Sentence(tr("Check that agent.env has this line")),
+                        u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
+                addStep(Sentence(tr("Restart the agent"))
+                            .addItem(tr("The user secret-broker-agent must own identity.json."),
+                                     Stress::Muted),
+                        u"systemctl restart sb-agent"_s);
             });
     }
 
@@ -58,46 +62,32 @@ private:
 
 } // namespace
 
-AgentSecretDialog::AgentSecretDialog(Session &session, const QString &title,
-                                     const QString &sendText, QWidget *parent)
-    : OnceDialog(session, title, sendText, parent),
-      m_save(new QPushButton(icon(u"save"_s), tr("Save &identity file…"), this))
+SecretReveal &AgentSecretDialog::addFile(const QString &name, const QString &cover,
+                                         core::SecretBytes content,
+                                         std::chrono::milliseconds copyTime)
 {
-    m_save->setObjectName(u"saveIdentity"_s);
-    m_save->setAutoDefault(false);
-    m_save->setToolTip(tr("File with ID and secret for the agent. Only you can read it"));
-    connect(m_save, &QPushButton::clicked, this, &AgentSecretDialog::saveIdentity);
+    const auto kind = content.isEmpty() ? OnceItem::Kind::Plain : OnceItem::Kind::File;
+    return addItem(
+        {.kind = kind,
+         .name = name,
+         .title = Sentence(tr("Save as ")).add(u"/etc/secret-broker/"_s + name, Stress::Mono),
+         .cover = cover,
+         .copyTime = copyTime},
+        std::move(content));
 }
 
-void AgentSecretDialog::showAgentSecret(const QUuid &id, const QString &name, const QString &what,
-                                        core::SecretBytes secret)
+SecretReveal &AgentSecretDialog::addIdentity(const QUuid &id, const QString &name,
+                                             const core::SecretBytes &secret)
 {
-    m_id = id;
-    m_name = name;
-    showSecret(tr("Secret of “%1”").arg(oneLine(name)), what, std::move(secret));
+    QByteArray dots = secretDots.toByteArray();
+    return addFile(u"identity.json"_s,
+                   core::toText(client::agentIdentity(id, name, core::SecretBytes::takeFrom(dots))),
+                   client::agentIdentity(id, name, secret));
 }
 
-void AgentSecretDialog::saveIdentity()
+void AgentSecretDialog::addStep(const Sentence &title, const QString &text)
 {
-    // The secret view owns the file dialog, which closes when the secret is cleared.
-    auto *dialog = new QFileDialog(&secret(), tr("Save identity file"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->selectFile(u"identity.json"_s);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        if (secret().lines().value().isEmpty())
-            return;
-        const core::SecretBytes json =
-            client::agentIdentity(m_id, m_name, secret().lines().value());
-        const std::string_view bytes = json.view();
-        const auto written = core::writePrivateFile(
-            path, QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
-        if (!written)
-            return showProblem(tr("The file was not saved: %1").arg(written.error().message));
-        clearProblem();
-        setStored();
-    });
-    dialog->open();
+    addItem({.kind = OnceItem::Kind::Plain, .name = title.text, .title = title, .cover = text});
 }
 
 QDialog *replaceAgentSecret(Session &session, const api::Agent &agent, QWidget *parent)

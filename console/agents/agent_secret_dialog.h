@@ -1,4 +1,4 @@
-// Dialogs that show the secret of an agent once, and can save it as the agent's identity file.
+// Dialogs that end with the steps for an agent's machine.
 #pragma once
 
 #include "console/forms/once_dialog.h"
@@ -9,22 +9,15 @@ namespace sb::console {
 class AgentSecretDialog : public OnceDialog
 {
 protected:
-    AgentSecretDialog(Session &session, const QString &title, const QString &sendText,
-                      QWidget *parent);
+    using OnceDialog::OnceDialog;
 
-    /// Belongs into a layout.
-    [[nodiscard]] QPushButton &identityButton() { return *m_save; }
-
-    /// `what` describes the use of the secret.
-    void showAgentSecret(const QUuid &id, const QString &name, const QString &what,
-                         core::SecretBytes secret);
-
-private:
-    void saveIdentity();
-
-    QPushButton *m_save;
-    QUuid m_id;
-    QString m_name;
+    /// Adds the step that saves a file in the agent's folder. `cover` is its text without secrets.
+    /// Only a file with a secret has `content`.
+    SecretReveal &addFile(const QString &name, const QString &cover, core::SecretBytes content = {},
+                          std::chrono::milliseconds copyTime = {});
+    SecretReveal &addIdentity(const QUuid &id, const QString &name,
+                              const core::SecretBytes &secret);
+    void addStep(const Sentence &title, const QString &text);
 };
 
 [[nodiscard]] QDialog *replaceAgentSecret(Session &session, const api::Agent &agent,

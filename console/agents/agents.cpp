@@ -4,6 +4,7 @@
 #include "console/agents/revoke_agent_dialog.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/store_type.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -53,7 +54,8 @@ QString agentScopeText(const Agent &agent)
             continue;
         // The server accepts several names for both.
         if (member.key().startsWith("provider"_L1))
-            providers.append(value);
+            std::ranges::transform(value.split(u", "_s), std::back_inserter(providers),
+                                   storeTypeName);
         else if (member.key().startsWith("cluster"_L1))
             clusters.append(value);
         else
@@ -69,9 +71,10 @@ QString storesText(const Agent &agent)
 {
     QStringList lines;
     for (const api::AgentStore &store : agent.stores) {
-        const QString name = store.clusterName.isEmpty()
-                                 ? store.providerType
-                                 : u"%1 · %2"_s.arg(store.providerType, store.clusterName);
+        const QString name =
+            store.clusterName.isEmpty()
+                ? storeTypeName(store.providerType)
+                : u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.clusterName);
         lines.append(store.trouble.isEmpty() ? name
                                              : tr("%1 is in trouble: %2").arg(name, store.trouble));
     }
@@ -122,7 +125,7 @@ QString lastSeenText(const Agent &agent)
         .text;
 }
 
-std::vector<RecordAction<Agent>> agentActions(Session &session)
+std::vector<RecordAction<Agent>> agentActions(Session &session, const QStringList &soleStores)
 {
     std::vector<RecordAction<Agent>> actions;
     if (session.may(model::permissions::agentMint))
@@ -136,8 +139,8 @@ std::vector<RecordAction<Agent>> agentActions(Session &session)
              .text = tr("Revoke…"),
              .what = tr("The agent can never connect again"),
              .dialog =
-                 [&session](const Agent &agent, QWidget *parent) {
-                     return new RevokeAgentDialog(session, agent, parent);
+                 [&session, soleStores](const Agent &agent, QWidget *parent) {
+                     return new RevokeAgentDialog(session, agent, soleStores, parent);
                  },
              .notice = [](const Agent &agent) { return tr("%1 was revoked.").arg(agent.name); }});
     return actions;

@@ -7,10 +7,10 @@
 
 namespace sb::console {
 
-/// Returns e.g. `vault, file in eu-1`, or `all providers` without a scope.
+/// Returns e.g. `Vault, Files in eu-1`, or `all providers` without a scope.
 [[nodiscard]] QString agentScopeText(const api::Agent &agent);
 /// Returns a line for each store that the agent serves, with its trouble, e.g.
-/// `vault · eu-1 is in trouble: Vault is sealed.`
+/// `Vault · eu-1 is in trouble: Vault is sealed.`
 [[nodiscard]] QString storesText(const api::Agent &agent);
 /// Returns `online`, `never connected`, `revoked` or e.g. `offline for 3 h`. Tells whether stores
 /// of an online agent are in trouble.
@@ -19,8 +19,10 @@ namespace sb::console {
 /// Returns e.g. `Last seen 4 min ago · version 0.6.0`.
 [[nodiscard]] QString lastSeenText(const api::Agent &agent);
 [[nodiscard]] std::vector<Fact> agentFacts(const api::Agent &agent);
-/// Returns what the user may do with an agent that is not revoked.
-[[nodiscard]] std::vector<RecordAction<api::Agent>> agentActions(Session &session);
+/// Returns what the user may do with an agent that is not revoked. `soleStores` names the stores
+/// that have no other agent.
+[[nodiscard]] std::vector<RecordAction<api::Agent>> agentActions(Session &session,
+                                                                 const QStringList &soleStores);
 
 /// `open` shows the job.
 [[nodiscard]] CardLine lineOfJob(const api::Job &job, const Callback &open);

@@ -1,17 +1,14 @@
 #include "console/agents/create_agent_dialog.h"
 
-#include "console/style/icon.h"
 #include "console/style/text_style.h"
-#include "console/style/time_text.h"
 #include "console/tables/table_model.h"
+#include "console/texts/store_type.h"
+#include "console/texts/workflow_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/client/base_url.h"
 #include "shared/client/http_client.h"
 #include "shared/model/permission.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QUrl>
 
 namespace sb::console {
@@ -67,64 +64,85 @@ QString storeFieldProblem(const QString &provider, const QString &value, const Q
                : tr("Enter a value such as %1.").arg(example);
 }
 
+QByteArray withEnrollmentToken(const QString &configuration, QByteArrayView token)
+{
+    QByteArray text = configuration.toUtf8();
+    text.insert(text.indexOf(enrollmentSetting) + enrollmentSetting.size(), token);
+    return text;
+}
+
 } // namespace
 
-CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, Purpose purpose,
-                                     const NewAgent &preset)
-    : FormFields(session, tr("Create agent"), tr("&Create agent"), parent),
-      m_snippet(new QPlainTextEdit(this)), m_state(new Banner(this))
+CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, const NewAgent &preset)
+    : FormFields(session, tr("Connect a store"), tr("&Connect store"), parent)
 {
-    const bool isForStore = purpose == Purpose::OneStore;
-    setObjectName(isForStore ? u"connectStoreDialog"_s : u"mintAgentDialog"_s);
-    if (isForStore)
+    const bool isNewStore = preset.clusters.isEmpty();
+    setObjectName(isNewStore ? u"connectStoreDialog"_s : u"addAgentDialog"_s);
+    if (isNewStore) {
         askForStore();
-    else
-        askForAgent(preset);
-    tellEffect([this](const NewAgent &agent) { return RuleEffect{preparations(agent)}; });
-    fillFields(isForStore ? NewAgent{.providers = {u"vault"_s}} : preset);
-    makeTools();
+    } else {
+        setHeading(tr("Add an agent to the store “%1”").arg(oneLine(preset.clusters.front())));
+        sendButton().setText(tr("Add ag&ent"));
+        line(u"name"_s, tr("&Name"), &NewAgent::name,
+             {.tip = tr("Shown in lists and in the audit trail"),
+              .placeholder = tr("For example %1-2").arg(oneLine(preset.clusters.front())),
+              .whenEmpty = tr("Enter a name.")});
+    }
+    addStores();
+    fold(tr("Shows further settings of the agent"));
+    if (isNewStore)
+        addFurtherStores();
+    addLogin();
+    tellEffect(always(RuleEffect{
+        isNewStore
+            ? tr("You get the steps to start an agent, which reads and writes the secrets of this "
+                 "store.")
+            : tr("You get the steps to start an agent, which takes jobs for this store only.")}));
+    fillFields(isNewStore ? NewAgent{.providers = {u"vault"_s}} : preset);
 }
 
 void CreateAgentDialog::askForStore()
 {
-    setHeading(tr("Connect a store"));
-    sendButton().setText(tr("&Connect store"));
     Choices types;
-    for (const api::ProviderType &type : api::providerTypes)
-        types.emplace_back(type.label.toString(), type.name.toString());
+    for (const QString &type : api::providerTypeNames())
+        types.emplace_back(storeTypeName(type), QStringList{type});
+    types.emplace_back(tr("Any type, set on the agent's machine"), QStringList());
     choice(u"scope/providers"_s, tr("Ty&pe"),
-           {[](const NewAgent &agent) { return QVariant(agent.providers.value(0)); },
-            [](NewAgent &agent, const QVariant &type) {
-                agent.providers = QStringList{type.toString()};
-            }},
+           {[](const NewAgent &agent) { return QVariant(agent.providers); },
+            [](NewAgent &agent, const QVariant &type) { agent.providers = type.toStringList(); }},
            always(types), {.tip = tr("The kind of secret store")});
     line(u"name"_s, tr("&Name"), &NewAgent::name,
          {.tip = tr("Names the store and its agent"),
           .placeholder = tr("For example eu"),
           .whenEmpty = tr("Enter a name.")});
-    addStores(Purpose::OneStore);
 }
 
-void CreateAgentDialog::askForAgent(const NewAgent &preset)
+void CreateAgentDialog::addFurtherStores()
 {
-    line(u"name"_s, tr("&Name"), &NewAgent::name,
-         {.tip = tr("Shown in lists and in the audit trail"), .whenEmpty = tr("Enter a name.")});
-    if (preset.clusters.isEmpty()) {
-        words(u"scope/clusters"_s, tr("Store na&me"), &NewAgent::clusters,
-              {.hint = tr("Name of its store, such as prod-eu. The agents of one store share it."),
-               .placeholder = tr("Same as the name")});
-        std::vector<TickList::Choice> providers;
-        providers.reserve(api::providerTypes.size());
-        for (const api::ProviderType &type : api::providerTypes)
-            providers.emplace_back(type.label.toString(), type.name.toString());
-        ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
-              {.tip = tr("The agent gets only jobs for the providers with a tick")});
-    } else {
-        setHeading(tr("Add an agent to the store “%1”").arg(oneLine(preset.clusters.front())));
-        sendButton().setText(tr("Add a&gent"));
-    }
-    addStores(Purpose::AnyAgent);
-    fold(tr("Shows how the agent signs in"));
+    words(u"scope/clusters"_s, tr("Store na&mes"), &NewAgent::clusters,
+          {.tip = tr("The agent may serve all of them. Its configuration has the first"),
+           .placeholder = tr("Same as the name")});
+    std::vector<TickList::Choice> types;
+    types.reserve(api::providerTypes.size());
+    for (const QString &type : api::providerTypeNames())
+        types.emplace_back(storeTypeName(type), type);
+    ticks(u"further_types"_s, tr("Fur&ther types"),
+          {[](const NewAgent &agent) { return agent.providers.mid(1); },
+           [](NewAgent &agent, const QStringList &further) {
+               if (!agent.providers.isEmpty())
+                   agent.providers += further;
+               agent.providers.removeDuplicates();
+           }},
+          types, {.tip = tr("The same agent also serves a store of this type")});
+    onlyIf([](const NewAgent &agent) { return !agent.providers.isEmpty(); });
+}
+
+void CreateAgentDialog::addLogin()
+{
+    line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
+         {.tip = tr("Has the token with which the agent signs in at Vault"),
+          .whenEmpty = tr("Enter the path of a file on the agent's machine.")});
+    onlyIf([](const NewAgent &agent) { return agent.providers.contains(u"vault"_s); });
     const Choices logins{{tr("Token that works once (recommended)"), true}, {tr("Secret"), false}};
     choice(u"login"_s, tr("&Signs in with"),
            {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
@@ -138,7 +156,7 @@ void CreateAgentDialog::askForAgent(const NewAgent &preset)
     onlyIf(&NewAgent::hasToken);
 }
 
-void CreateAgentDialog::addStores(Purpose purpose)
+void CreateAgentDialog::addStores()
 {
     for (const api::ProviderType &type : api::providerTypes) {
         const QString provider = type.name.toString();
@@ -163,48 +181,12 @@ void CreateAgentDialog::addStores(Purpose purpose)
               .placeholder = tr("For example secret"),
               .whenEmpty = tr("Enter the mount that has the secrets, such as secret or kv.")});
         onlyIf(isChosen);
-        if (purpose == Purpose::OneStore)
-            continue;
-        line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
-             {.tip = tr("Has the token with which the agent signs in at Vault"),
-              .whenEmpty = tr("Enter the path of a file on the agent's machine.")});
-        onlyIf(isChosen);
     }
 }
 
-QString CreateAgentDialog::preparations(const NewAgent &agent)
+bool CreateAgentDialog::hasOwnAuthority()
 {
-    return preparationsFor(agent, !session().profile().caFile.isEmpty());
-}
-
-void CreateAgentDialog::makeTools()
-{
-    m_snippet->setObjectName(u"snippet"_s);
-    m_snippet->setReadOnly(true);
-    m_snippet->setFont(fontOf(TextRole::Mono));
-    m_snippet->setAccessibleName(tr("Configuration of the agent"));
-    m_snippet->setTabChangesFocus(true);
-    m_snippet->setLineWrapMode(QPlainTextEdit::NoWrap);
-    auto *copy = new QPushButton(icon(u"copy"_s), tr("Copy con&figuration"), this);
-    copy->setObjectName(u"copyConfiguration"_s);
-    copy->setAutoDefault(false);
-    copy->setToolTip(tr("Ready to paste into the file that its first line names"));
-    connect(copy, &QPushButton::clicked, this, &CreateAgentDialog::copyConfiguration);
-    // In the line of the title, so that the whole dialog fits on a laptop at 150 %.
-    auto *head = new QWidget(this);
-    auto *row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(spacing::one);
-    row->addWidget(makeLabel(TextRole::Heading, tr("Configuration"), head), 1);
-    QLabel *hint = makeLabel(TextRole::Muted, tr("Copying fills in <token>."), head);
-    hint->setObjectName(u"tokenHint"_s);
-    row->addWidget(hint);
-    row->addWidget(&identityButton());
-    row->addWidget(copy);
-    addTool(head);
-    addTool(m_snippet);
-    m_state->setObjectName(u"connection"_s);
-    addTool(m_state);
+    return !session().profile().caFile.isEmpty();
 }
 
 void CreateAgentDialog::send()
@@ -212,88 +194,72 @@ void CreateAgentDialog::send()
     if (!isValid())
         return;
     const NewAgent agent = typed();
-    const ConnectionProfile &profile = session().profile();
-    m_snippet->setPlainText(
-        configurationOf(agent, client::baseOf(profile.server), !profile.caFile.isEmpty()));
     QObject *context = call().start();
     if (!agent.hasToken)
         return session().agents().mint(
             agent.name, agent.providers, clustersOf(agent), key().text(), context,
-            call().ending<client::MintedAgent>([this](ApiResult<client::MintedAgent> answer) {
-                if (!answer)
-                    return fail(answer.error());
-                showIdentity(std::move(*answer));
-            }));
-    session().agents().invite(
-        agent.name, agent.providers, clustersOf(agent), std::chrono::seconds(agent.validSeconds),
-        key().text(), context,
-        call().ending<client::InvitedAgent>([this](ApiResult<client::InvitedAgent> answer) {
-            if (!answer)
-                return fail(answer.error());
-            showToken(std::move(*answer));
-        }));
+            call().ending<client::MintedAgent>(
+                [this, agent](const ApiResult<client::MintedAgent> &answer) {
+                    if (!answer)
+                        return fail(answer.error());
+                    showSteps(agent, answer->id, answer->secret);
+                }));
+    session().agents().invite(agent.name, agent.providers, clustersOf(agent),
+                              std::chrono::seconds(agent.validSeconds), key().text(), context,
+                              call().ending<client::InvitedAgent>(
+                                  [this, agent](const ApiResult<client::InvitedAgent> &answer) {
+                                      if (!answer)
+                                          return fail(answer.error());
+                                      showSteps(agent, answer->id, answer->token);
+                                  }));
 }
 
-void CreateAgentDialog::showToken(client::InvitedAgent agent)
+void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
+                                  const core::SecretBytes &secret)
 {
-    Q_EMIT made(agent.id);
-    awaitAgent(agent.id, agent.name);
-    showConfiguration(true);
-    setWarning(tr("This token is shown only once. Store it before you close this window."),
-               tr("I have s&tored the token"));
-    showSecret(tr("Token of “%1”").arg(oneLine(agent.name)),
-               tr("Add the configuration on the agent's machine, and run “systemctl enable --now "
-                  "sb-agent”. The token works once, until %1. %2")
-                   .arg(exactText(agent.expiresAt), preparations(typed())),
-               std::move(agent.token));
+    Q_EMIT made(id);
+    showResult({.heading = tr("Start the agent “%1”").arg(oneLine(agent.name)),
+                .subheading = agent.hasToken
+                                  ? tr("Its token works once, for %1. You cannot see it again.")
+                                        .arg(durationText(agent.validSeconds))
+                                  : tr("You cannot see its secret again."),
+                .afterLock = tr("The agent's file was wiped. If you have not stored it, revoke the "
+                                "agent and create a new one.")});
+    const QString settings =
+        configurationOf(agent, client::baseOf(session().profile().server), hasOwnAuthority());
+    if (agent.hasToken) {
+        QByteArray text = withEnrollmentToken(settings + u'\n', core::viewOf(secret));
+        awaitAgent(id, agent.name,
+                   addFile(u"agent.env"_s,
+                           QString::fromUtf8(withEnrollmentToken(settings, secretDots)),
+                           core::SecretBytes::takeFrom(text), configurationOnClipboard));
+    } else {
+        awaitAgent(id, agent.name, addIdentity(id, agent.name, secret));
+        addFile(u"agent.env"_s, settings);
+    }
+    if (agent.providers.contains(u"file"_s))
+        addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Stress::Mono),
+                dropInFor(agent.stores.at(u"file"_s)));
+    addStep(
+        Sentence(tr("Start it")).addItem(preparationsFor(agent, hasOwnAuthority()), Stress::Muted),
+        u"systemctl enable --now sb-agent"_s);
 }
 
-void CreateAgentDialog::showIdentity(client::MintedAgent agent)
+void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretReveal &secret)
 {
-    Q_EMIT made(agent.id);
-    awaitAgent(agent.id, agent.name);
-    showConfiguration(false);
-    showAgentSecret(
-        agent.id, agent.name,
-        tr("On the agent's machine, install the identity file and add the configuration. %1")
-            .arg(preparations(typed())),
-        std::move(agent.secret));
-}
-
-void CreateAgentDialog::showConfiguration(bool hasToken)
-{
-    setHeading(tr("Agent created"));
-    identityButton().setVisible(!hasToken);
-    findChild<QLabel *>(u"tokenHint"_s)->setVisible(hasToken);
-    // With room for the frame and a scroll bar.
-    m_snippet->setFixedHeight(
-        QFontMetrics(m_snippet->font()).lineSpacing() * m_snippet->blockCount() + spacing::four);
-}
-
-void CreateAgentDialog::copyConfiguration()
-{
-    QByteArray text = m_snippet->toPlainText().toUtf8() + '\n';
-    const qsizetype line = text.indexOf(enrollmentSetting);
-    if (line < 0)
-        return QGuiApplication::clipboard()->setText(QString::fromUtf8(text));
-    text.replace(line + enrollmentSetting.size(), enrollmentPlace.size(),
-                 core::viewOf(secret().lines().value()));
-    secret().copyText(core::SecretBytes::takeFrom(text), configurationOnClipboard);
-}
-
-void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
-{
-    m_state->show(Tone::Info, tr("Waiting for %1…").arg(oneLine(name)));
+    auto *state = new Banner(this);
+    state->setObjectName(u"connection"_s);
+    addBelowForm(*state);
+    state->show(Tone::Info, Sentence().add(tr("Waiting for %1…").arg(oneLine(name)), Stress::Bold));
     auto *pause = new QTimer(this);
     auto *look = new client::CallSlot(this);
-    const auto judge = [this, pause](const ApiResult<api::Agent> &answer) {
+    const auto judge = [state, pause, &secret](const ApiResult<api::Agent> &answer) {
         // The window tells of a server that is away, and the next call tries again.
         if (!answer || !answer->lastSeenAt)
             return;
         pause->stop();
-        // The agent has what it needs, so closing loses nothing.
-        setStored();
-        m_state->show(Tone::Good, tr("%1 has connected.").arg(oneLine(answer->name)));
+        secret.markAsKept(tr("used"));
+        state->show(Tone::Good, tr("%1 has connected.").arg(oneLine(answer->name)));
     };
     pause->callOnTimeout(this, [this, id, look, judge] {
         if (look->isRunning() || !session().isSignedIn())
@@ -305,7 +271,7 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name)
     if (session().may(model::permissions::agentList))
         pause->start(std::chrono::seconds(2));
     else
-        m_state->hide();
+        state->hide();
 }
 
 } // namespace sb::console

@@ -1,5 +1,6 @@
 #include "console/agents/discover_dialog.h"
 
+#include "console/texts/store_type.h"
 #include "shared/api/provider_types.h"
 #include "shared/model/permission.h"
 
@@ -17,12 +18,13 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
     m_provider->setObjectName(u"provider"_s);
     m_cluster->setObjectName(u"cluster"_s);
     for (const api::ProviderType &type : api::providerTypes)
-        m_provider->addItem(type.label.toString(), type.name.toString());
+        m_provider->addItem(storeTypeName(type.name), type.name.toString());
     m_cluster->setPlaceholderText(tr("Any store"));
-    addField(u"/payload/target_provider_type"_s, tr("&Provider"), m_provider,
-             tr("An agent that serves this provider lists its secrets."));
-    addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster,
-             tr("Optional. Only an agent of this store searches, for example eu-1."));
+    m_provider->setToolTip(tr("The kind of secret store"));
+    m_cluster->setToolTip(tr("Only an agent of this store searches, for example eu-1"));
+    addField(u"/payload/target_provider_type"_s, tr("Ty&pe"), m_provider);
+    addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster);
+    addEffect(Tone::Info, tr("One agent lists the names of the secrets in its store."));
     m_provider->setFocus();
     connect(m_provider, &QComboBox::activated, &m_agents, &client::CallSlot::cancel);
     if (m_session.may(model::permissions::agentList))

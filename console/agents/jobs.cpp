@@ -4,6 +4,7 @@
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "console/texts/secret_text.h"
+#include "console/texts/store_type.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ QString wordOfJobStatus(const api::Word<JobStatus> &status)
     return status == JobStatus::Expired ? tr("expired") : status.text();
 }
 
-/// Returns which agents may claim the job, e.g. `vault, store eu-1`, or `any agent`.
+/// Returns which agents may claim the job, e.g. `Vault, store eu-1`, or `any agent`.
 QString jobScopeText(const Job &job)
 {
     const std::pair<QLatin1StringView, QString> names[] = {{"provider"_L1, u"%1"_s},
@@ -69,7 +70,7 @@ QString jobScopeText(const Job &job)
     for (const auto &[member, text] : names) {
         const QString value = job.agentScope.value(member).toString();
         if (!value.isEmpty())
-            parts.append(text.arg(value));
+            parts.append(text.arg(member == "provider"_L1 ? storeTypeName(value) : value));
     }
     return parts.isEmpty() ? tr("any agent") : parts.join(u", "_s);
 }

@@ -1,30 +1,33 @@
 #include "console/agents/revoke_agent_dialog.h"
 
 #include "console/style/text_style.h"
+#include "shared/core/wording.h"
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent, QWidget *parent)
+RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent,
+                                     const QStringList &soleStores, QWidget *parent)
     : FormDialog(tr("Revoke agent “%1”?").arg(oneLine(agent.name)), tr("&Revoke agent"),
                  Enter::DoesNothing, parent),
       m_session(session), m_agent(agent), m_name(new QLineEdit(this)), m_reason(new QLineEdit(this))
 {
     setObjectName(u"revokeAgentDialog"_s);
-    QLabel *what =
-        makeLabel(TextRole::Body,
-                  agent.claimedJobs == 0
-                      ? tr("The agent can never connect again.")
-                      : tr("The agent can never connect again. %1 to the queue.")
-                            .arg(counted(agent.claimedJobs, tr("job returns"), tr("jobs return"))),
-                  this);
-    what->setWordWrap(true);
-    column().insertWidget(1, what);
     m_name->setObjectName(u"name"_s);
     m_reason->setObjectName(u"reason"_s);
     addRow(tr("&Name"), m_name, tr("Enter the name of the agent to confirm."));
     addRow(tr("Re&ason"), m_reason, tr("Optional. Recorded in the audit trail."));
+    QStringList effect;
+    if (!soleStores.isEmpty())
+        effect.append(
+            tr("This is the only agent of %1. No request there is executed until you add another.")
+                .arg(core::enumeration(soleStores)));
+    effect.append(tr("The agent can never connect again."));
+    if (agent.claimedJobs > 0)
+        effect.append(tr("%1 to the queue.")
+                          .arg(counted(agent.claimedJobs, tr("job returns"), tr("jobs return"))));
+    addEffect(Tone::Warning, effect.join(u' '));
     setTone(sendButton(), u"danger"_s);
     sendButton().setEnabled(false);
     connect(m_name, &QLineEdit::textChanged, this,

@@ -14,8 +14,9 @@ class RevokeAgentDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this.
-    RevokeAgentDialog(Session &session, const api::Agent &agent, QWidget *parent = nullptr);
+    /// `session` outlives this. `soleStores` names the stores that have no other agent.
+    RevokeAgentDialog(Session &session, const api::Agent &agent, const QStringList &soleStores,
+                      QWidget *parent = nullptr);
 
 protected:
     void send() override;

@@ -1,6 +1,12 @@
 #include "console/forms/once_dialog.h"
 
 #include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/widgets/secret_clipboard.h"
+
+#include <algorithm>
+
+#include <QKeyEvent>
 
 namespace sb::console {
 
@@ -9,36 +15,25 @@ using namespace Qt::StringLiterals;
 OnceDialog::OnceDialog(Session &session, const QString &title, const QString &sendText,
                        QWidget *parent)
     : FormDialog(title, sendText, Enter::Sends, parent), m_session(session),
-      m_result(new QWidget(this)), m_warning(new Banner(m_result)), m_tools(new QVBoxLayout),
-      m_what(makeLabel(TextRole::Body, {}, m_result)), m_secret(new SecretReveal(m_result)),
-      m_stored(new QCheckBox(tr("I have s&tored the secret"), m_result))
+      m_result(new QWidget(this)), m_card(new QFrame(m_result)), m_steps(new QVBoxLayout),
+      m_tools(new QVBoxLayout(m_result)), m_status(new LineLabel(this))
 {
-    auto *inside = new QVBoxLayout(m_result);
-    inside->setContentsMargins(0, 0, 0, 0);
-    inside->setSpacing(spacing::one);
-    m_warning->show(Tone::Warning,
-                    tr("This secret is shown only once. Store it before you close this window."));
-    m_what->setWordWrap(true);
-    m_stored->setObjectName(u"stored"_s);
-    m_stored->setToolTip(tr("Required before you can close this window"));
-    inside->addWidget(m_warning);
-    inside->addWidget(m_what);
-    inside->addWidget(m_secret);
+    m_card->setProperty("role", u"card"_s);
+    m_card->hide();
+    auto *lines = new QVBoxLayout(m_card);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(0);
+    m_steps->setSpacing(0);
+    m_tools->setContentsMargins(0, spacing::half, 0, 0);
     m_tools->setSpacing(spacing::one);
-    inside->addLayout(m_tools);
-    inside->addWidget(m_stored);
+    m_tools->addWidget(m_card);
+    m_tools->addLayout(m_steps);
     m_result->hide();
-    column().addWidget(m_result, 1);
-    connect(m_stored, &QCheckBox::toggled, this, [this](bool isStored) {
-        buttons().button(QDialogButtonBox::Cancel)->setEnabled(isStored);
-    });
-    connect(m_secret, &SecretReveal::saved, this, &OnceDialog::setStored);
-    connect(m_secret, &SecretReveal::forgotten, this, [this] {
-        m_stored->setChecked(true);
-        m_result->hide();
-        showProblem(tr("The console was locked and has deleted the secret. If you have not stored "
-                       "it, revoke it and create a new one."));
-    });
+    column().addWidget(m_result);
+    applyRole(*m_status, TextRole::Muted);
+    m_status->setObjectName(u"status"_s);
+    m_status->hide();
+    addToFooter(*m_status);
 }
 
 void OnceDialog::addTool(QWidget *tool)
@@ -47,45 +42,138 @@ void OnceDialog::addTool(QWidget *tool)
                        qobject_cast<QPushButton *>(tool) ? Qt::AlignLeft : Qt::Alignment());
 }
 
-void OnceDialog::setWarning(const QString &warning, const QString &stored)
-{
-    m_warning->show(Tone::Warning, warning);
-    m_stored->setText(stored);
-}
-
-void OnceDialog::showSecret(const QString &name, const QString &what, core::SecretBytes secret)
+void OnceDialog::showResult(const Texts &texts)
 {
     m_isShowing = true;
+    m_afterLock = texts.afterLock;
     clearProblem();
+    setFocus();
     hideForm();
-    m_what->setText(what);
-    m_secret->show(name, std::move(secret));
+    setHeading(texts.heading);
+    setSubheading(texts.subheading);
     m_result->show();
+    m_status->show();
     sendButton().hide();
-    QPushButton *close = buttons().button(QDialogButtonBox::Cancel);
-    close->setText(tr("Close"));
-    close->setToolTip(tr("The secret cannot be shown again"));
-    close->setEnabled(false);
-    focusFirstField();
-    fit();
+    buttons().setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    QPushButton *finish = buttons().button(QDialogButtonBox::Cancel);
+    finish->setObjectName(u"done"_s);
+    finish->setText(tr("Done"));
+    finish->setToolTip(tr("Closes this window, and wipes what it shows"));
+    setTone(*finish, u"primary"_s);
+    connect(&problemNote(), &Banner::actionTriggered, this, [this] { done(Rejected); });
+    auto *clock = new QTimer(this);
+    clock->callOnTimeout(this, &OnceDialog::showStatus);
+    clock->start(std::chrono::seconds(1));
+    // A dialog that opens with its result gets its size then.
+    if (window()->windowHandle())
+        fit();
+}
+
+SecretReveal &OnceDialog::addItem(OnceItem item, core::SecretBytes secret)
+{
+    if (item.isStep())
+        item.badge.number = QString::number(m_rows.size() + 1);
+    auto *row = new SecretReveal(std::move(item), this);
+    if (!secret.isEmpty())
+        row->setValue(std::move(secret));
+    addItem(*row);
+    if (m_rows.size() == 1)
+        row->findChild<QPushButton *>(u"copy"_s)->setFocus();
+    connect(row, &SecretReveal::forgotten, m_result, &QWidget::hide);
     if (m_session.state() == Session::State::Locked)
-        m_secret->forget();
+        row->forget();
+    showStatus();
+    return *row;
+}
+
+void OnceDialog::addItem(SecretReveal &row)
+{
+    if (row.item().isStep()) {
+        m_steps->addWidget(&row);
+    } else {
+        row.setProperty("role", u"line"_s);
+        setTone(row, m_rows.empty() ? u"first"_s : u"next"_s);
+        m_card->layout()->addWidget(&row);
+        m_card->show();
+    }
+    // The layout would show it later, and a hidden widget loses the focus.
+    row.show();
+    m_rows.push_back(&row);
+    connect(&row, &SecretReveal::roomWanted, this, &OnceDialog::makeRoom);
+    connect(&row, &SecretReveal::copyWanted, this, [this] {
+        // A value that arrives late must not replace this one on the clipboard.
+        for (SecretReveal *each : m_rows)
+            each->cancel(SecretReveal::Use::Copy);
+    });
+    connect(&row, &SecretReveal::kept, this, [this] {
+        // The question before closing is out of date. An error stays.
+        if (problemNote().property("tone") == toneName(Tone::Warning))
+            problemNote().hide();
+        showStatus();
+    });
+    connect(&row, &SecretReveal::forgotten, this,
+            [this] { showProblem(tr("The console was locked. %1").arg(m_afterLock)); });
+}
+
+void OnceDialog::showStatus()
+{
+    const std::chrono::seconds left = SecretClipboard::ofProgram().timeLeft();
+    const QString clipboard = left.count() > 0
+                                  ? tr("The clipboard is cleared in %1.").arg(remainingText(left))
+                                  : QString();
+    m_status->setText(u"%1 %2"_s.arg(clipboard, status()).trimmed());
+}
+
+QStringList OnceDialog::untouched() const
+{
+    QStringList names;
+    for (const SecretReveal *row : m_rows) {
+        if (row->isUntouched())
+            names.append(row->item().name);
+    }
+    return names;
+}
+
+void OnceDialog::askBeforeClosing(const QString &reason)
+{
+    problemNote().show(Tone::Warning, reason,
+                       isWindow() ? tr("Close an&yway") : tr("Continue an&yway"));
+    makeRoom();
+}
+
+void OnceDialog::keyPressEvent(QKeyEvent *event)
+{
+    if (!m_isShowing || !event->matches(QKeySequence::Cancel))
+        return FormDialog::keyPressEvent(event);
+    if (event->isAutoRepeat())
+        return;
+    const bool wasShown =
+        std::ranges::any_of(m_rows, [](SecretReveal *row) { return row->lines().isShown(); });
+    for (SecretReveal *row : m_rows) {
+        row->cancel(SecretReveal::Use::Show);
+        row->conceal();
+    }
+    if (!wasShown)
+        reject();
 }
 
 void OnceDialog::reject()
 {
     // The secret is shown only once. Closing now would lose it.
     if (call().isRunning())
-        return showProblem(tr("The secret is on its way. Wait for it."));
-    if (m_isShowing && !m_stored->isChecked())
-        return showProblem(
-            tr("Store it first, then select “%1”.").arg(m_stored->text().remove(u'&')));
-    FormDialog::reject();
+        return showProblem(tr("The answer is on its way. Wait for it."));
+    const QStringList lost = untouched();
+    if (lost.isEmpty())
+        return FormDialog::reject();
+    const QString more = lost.size() > 1 ? tr(" and %1 more").arg(lost.size() - 1) : QString();
+    askBeforeClosing(tr("You have not copied or saved “%1”%2. You cannot come back to this.")
+                         .arg(lost.front(), more));
 }
 
 void OnceDialog::done(int result)
 {
-    m_secret->wipe();
+    for (SecretReveal *row : m_rows)
+        row->wipe();
     FormDialog::done(result);
 }
 

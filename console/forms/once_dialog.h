@@ -1,12 +1,10 @@
-// Base of dialogs that create a secret which the server returns only once. The dialog closes only
-// after the user has confirmed that the secret is stored.
+// Base of dialogs that show what the server returns only once. “Done” asks first if something was
+// neither copied nor saved.
 #pragma once
 
 #include "console/forms/form_dialog.h"
+#include "console/parts/secret_reveal.h"
 #include "console/session/session.h"
-#include "console/widgets/secret_reveal.h"
-
-#include <QCheckBox>
 
 namespace sb::console {
 
@@ -15,40 +13,55 @@ class OnceDialog : public FormDialog
     Q_OBJECT
 
 public:
-    [[nodiscard]] SecretReveal &secret() { return *m_secret; }
-
     void reject() override;
 
 protected:
+    struct Texts
+    {
+        QString heading = {};
+        QString subheading = {};
+        /// Follows “The console was locked.” Says what is gone, and what to do.
+        QString afterLock = {};
+    };
+
     /// `session` outlives this.
     OnceDialog(Session &session, const QString &title, const QString &sendText, QWidget *parent);
 
     [[nodiscard]] Session &session() { return m_session; }
 
-    /// Replaces the form with the secret. `what` describes its use. If the window was locked since
-    /// the call, the secret is cleared immediately.
-    void showSecret(const QString &name, const QString &what, core::SecretBytes secret);
-    void done(int result) override;
-
-    /// Replaces the texts that speak of “this secret”. `stored` is the text of the check box.
-    void setWarning(const QString &warning, const QString &stored);
-
-    /// Adds a widget below the secret, with which the user can store or use it.
+    /// Replaces the form with the rows that are added next.
+    void showResult(const Texts &texts);
+    /// If the console was locked since the call, the secret is wiped at once. Steps get numbers.
+    SecretReveal &addItem(OnceItem item, core::SecretBytes secret = {});
+    void addItem(SecretReveal &row);
+    /// Adds a widget below the rows.
     void addTool(QWidget *tool);
 
-    /// Allows closing, because the secret has been stored in a file.
-    void setStored() { m_stored->setChecked(true); }
-
     [[nodiscard]] bool isShowing() const { return m_isShowing; }
+
+    /// Returns the names of all that closing would lose.
+    [[nodiscard]] QStringList untouched() const;
+    /// Shows the reason to stay, with a button that closes the dialog.
+    void askBeforeClosing(const QString &reason);
+
+    /// Returns a sentence for the footer.
+    [[nodiscard]] virtual QString status() const { return {}; }
+
+    void showStatus();
+
+    void done(int result) override;
+    /// Esc hides the secrets first, and closes the dialog only if none is shown.
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     Session &m_session;
     QWidget *m_result;
-    Banner *m_warning;
+    QFrame *m_card;
+    QVBoxLayout *m_steps;
     QVBoxLayout *m_tools;
-    QLabel *m_what;
-    SecretReveal *m_secret;
-    QCheckBox *m_stored;
+    LineLabel *m_status;
+    std::vector<SecretReveal *> m_rows;
+    QString m_afterLock;
     bool m_isShowing = false;
 };
 

@@ -2,7 +2,7 @@
 
 #include "console/style/text_style.h"
 
-#include <QHBoxLayout>
+#include <QGridLayout>
 #include <QLineEdit>
 
 namespace sb::console {
@@ -10,19 +10,20 @@ namespace sb::console {
 TickList::TickList(const std::vector<Choice> &choices, const QString &tip, QWidget *parent)
     : QWidget(parent)
 {
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(spacing::two);
+    constexpr int columns = 3;
+    auto *grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(spacing::two);
     for (const auto &[text, word] : choices) {
         auto *box = new QCheckBox(text, this);
         box->setObjectName(word);
         box->setAccessibleName(text);
         box->setToolTip(tip);
         connect(box, &QCheckBox::toggled, this, &TickList::edited);
-        row->addWidget(box);
+        grid->addWidget(box, grid->count() / columns, grid->count() % columns);
         m_boxes.push_back(box);
     }
-    row->addStretch(1);
+    grid->setColumnStretch(columns, 1);
     setFocusProxy(m_boxes.front());
     // The label of the row stands in the middle of a line of text.
     QLineEdit line(this);

@@ -1,11 +1,14 @@
 // Invites colleagues. Without a mail server, it shows their links once.
 #include "console/forms/form_fields.h"
 #include "console/forms/once_dialog.h"
+#include "console/identity/address_list.h"
 #include "console/identity/people.h"
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
+
+#include <QPlainTextEdit>
 
 namespace sb::console {
 
@@ -15,8 +18,7 @@ namespace {
 
 struct InviteInput
 {
-    QStringList addresses = {};
-    std::optional<QUuid> roleId = {};
+    std::optional<api::Role> role = {};
 };
 
 bool mayGrantEverywhere(const Session &session, const api::Role &role)
@@ -30,122 +32,165 @@ class InviteDialog final : public FormFields<InviteInput, OnceDialog>
 {
 public:
     InviteDialog(Session &ofUser, QWidget *parent)
-        : FormFields(ofUser, tr("Invite people"), tr("&Invite"), parent)
+        : FormFields(ofUser, tr("Invite people"), tr("&Invite people"), parent)
     {
         setObjectName(u"inviteDialog"_s);
-        m_addresses = words(u"email"_s, tr("&Addresses"), &InviteInput::addresses,
-                            {.tip = tr("With spaces or commas between them"),
-                             .placeholder = u"ben@example.org, dora@example.org"_s,
-                             .whenEmpty = tr("Enter an e-mail address.")});
-        auto *role = new QComboBox(this);
-        role->addItem(tr("No role"));
-        add(u"role_id"_s, tr("&Role"), role, &QComboBox::currentIndexChanged,
-            {.hint = tr("The role holds for all secrets. To request changes, people need a role "
-                        "such as “developer”. With an identity provider, choose no role, "
-                        "because roles come from its groups.")},
-            {.read = [role](InviteInput &input) {
-                if (role->currentData().isValid())
-                    input.roleId = role->currentData().toUuid();
+        sendButton().setToolTip(tr("Press Ctrl+Enter in a field to do the same"));
+        m_addresses->setObjectName(u"email"_s);
+        m_addresses->setTabChangesFocus(true);
+        m_addresses->setFixedHeight(fontMetrics().height() * 4 + spacing::three);
+        m_addresses->setPlaceholderText(u"Ben Okafor <ben@example.org>, dora@example.org"_s);
+        m_addresses->setToolTip(tr("Type addresses, or paste them from a mail program"));
+        addField(u"/email"_s, tr("&People"), m_addresses);
+        m_role->addItem(tr("No role"));
+        add(u"role_id"_s, tr("&Role"), m_role, &QComboBox::currentIndexChanged,
+            {.tip = tr("For a role in one folder, grant it after the invitation")},
+            {.read = [this](InviteInput &input) {
+                input.role = m_roles.at(static_cast<std::size_t>(m_role->currentIndex()));
             }});
+        tellEffect([this](const InviteInput &input) { return effectOf(input); });
         using Roles = client::Page<api::Role>;
-        session().apis().roles.list(
-            {.limit = 1000}, this, [this, role](const client::ApiResult<Roles> &answer) {
-                if (!answer)
-                    return showProblem(problemText(answer.error()));
-                // Other roles may be meant for one folder, and this grant has no scope.
-                for (const api::Role &each : answer->items) {
-                    if (!each.isSystem)
-                        continue;
-                    role->addItem(each.name, each.id);
-                    if (each.name == "developer"_L1 && mayGrantEverywhere(session(), each))
-                        presetRole(*role, role->count() - 1);
-                }
-            });
+        session().apis().roles.list({.limit = 1000}, this,
+                                    [this](const client::ApiResult<Roles> &answer) {
+                                        if (!answer)
+                                            return showProblem(problemText(answer.error()));
+                                        offerRoles(answer->items);
+                                    });
     }
 
 protected:
     void send() override
     {
-        if (!isValid())
-            return;
+        auto people = readAddressList(m_addresses->toPlainText());
+        if (!people)
+            return showFault(u"/email"_s, people.error().message);
         m_hasSent = true;
-        m_left = typed();
-        m_left.addresses.removeDuplicates();
+        m_left = std::move(*people);
+        if (const auto role = typed().role) {
+            for (api::Invitee &person : m_left)
+                person.roleId = role->id;
+        }
         m_failed.clear();
         m_causes.clear();
         inviteNext();
     }
 
-private:
-    /// With an identity provider, the server refuses an invitation with a role.
-    void presetRole(QComboBox &role, int index)
+    [[nodiscard]] QString status() const override
     {
+        const auto left = static_cast<int>(untouched().size());
+        return left == 0
+                   ? QString()
+                   : tr("%1 not copied yet.").arg(counted(left, tr("link is"), tr("links are")));
+    }
+
+private:
+    [[nodiscard]] RuleEffect effectOf(const InviteInput &input) const
+    {
+        if (input.role)
+            return grantEffect(tr("Each person"), input.role, {}, {});
+        return {m_hasProvider
+                    ? tr("Each person gets roles from the groups of your identity provider.")
+                    : tr("Without a role, a person can sign in, but do nothing else.")};
+    }
+
+    void offerRoles(const std::vector<api::Role> &roles)
+    {
+        int usual = 0;
+        // Other roles may be meant for one folder, and this grant has no scope.
+        for (const api::Role &each : roles) {
+            if (!each.isSystem)
+                continue;
+            if (each.name == "developer"_L1 && mayGrantEverywhere(session(), each))
+                usual = m_role->count();
+            m_roles.emplace_back(each);
+            m_role->addItem(each.name);
+        }
         session().people().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
-            [this, &role, index](const client::ApiResult<client::JsonResponse> &methods) {
+            [this, usual](const client::ApiResult<client::JsonResponse> &methods) {
                 // The field must not change once the invitations are on their way.
-                if (methods && methods->value[u"identity_provider"].isUndefined() &&
-                    role.currentIndex() == 0 && !m_hasSent)
-                    role.setCurrentIndex(index);
+                if (!methods || m_hasSent)
+                    return;
+                // With an identity provider, the server refuses an invitation with a role.
+                m_hasProvider = !methods->value[u"identity_provider"].isUndefined();
+                if (!m_hasProvider && m_role->currentIndex() == 0)
+                    m_role->setCurrentIndex(usual);
+                fillFields(typed());
             });
     }
 
     void inviteNext()
     {
-        if (m_left.addresses.isEmpty())
+        if (m_left.empty())
             return finishInviting();
-        const QString address = m_left.addresses.takeFirst();
-        const auto take = [this, address](client::ApiResult<client::NewInvitation> answer) {
+        const api::Invitee person = m_left.front();
+        m_left.erase(m_left.begin());
+        const auto take = [this, person](client::ApiResult<client::NewInvitation> answer) {
             if (!answer) {
-                m_failed.append(address);
-                m_causes.append(
-                    tr("%1 is not invited: %2").arg(oneLine(address), problemText(answer.error())));
+                m_failed.append(addressLine(person));
+                m_causes.append(tr("%1 is not invited: %2")
+                                    .arg(oneLine(person.email), problemText(answer.error())));
             } else if (!answer->url.isEmpty()) {
-                m_links.push_back(std::move(*answer));
+                m_links.emplace_back(person, std::move(answer->url));
             }
             inviteNext();
         };
         // A second attempt needs a new link, so it has a new key and renews the invitation.
-        session().apis().users.invite({.email = address, .roleId = m_left.roleId},
-                                      core::toText(QUuid::createUuid()), call(), take);
+        session().apis().users.invite(person, core::toText(QUuid::createUuid()), call(), take);
     }
 
     void finishInviting()
     {
-        if (m_links.empty() && m_failed.isEmpty())
+        if (!m_links.empty())
+            return showLinks();
+        if (m_failed.isEmpty())
             return accept();
-        if (m_links.empty())
-            m_addresses->setText(m_failed.join(u' '));
-        else
-            showLinks();
-        if (!m_causes.isEmpty())
-            showProblem(m_causes.join(u'\n'));
+        m_addresses->setPlainText(m_failed.join(u'\n'));
+        showProblem(m_causes.join(u'\n'));
     }
 
     void showLinks()
     {
-        QByteArray text;
-        for (const client::NewInvitation &link : m_links) {
-            if (m_links.size() > 1)
-                text.append(link.invitation.email.toUtf8()).append(' ');
-            text.append(core::viewOf(link.url)).append('\n');
+        showResult(
+            {.heading = tr("%1 invited")
+                            .arg(counted(static_cast<int>(m_links.size()), tr("person is"),
+                                         tr("people are"))),
+             .subheading = tr("This server sends no mail. Give each person their link. It works "
+                              "once, for 3 days."),
+             .afterLock = tr("The links were wiped. Invite those again who have not got theirs.")});
+        for (auto &[person, url] : std::exchange(m_links, {})) {
+            const QString address = oneLine(person.email);
+            const QString name =
+                person.displayName.isEmpty() ? address : oneLine(person.displayName);
+            Sentence title = Sentence().add(name, Stress::Bold);
+            if (name != address)
+                title.add(u"   "_s + address, Stress::Muted);
+            addItem({.kind = OnceItem::Kind::Link,
+                     .name = tr("Link of %1").arg(address),
+                     .title = title,
+                     .badge = {.person = name}},
+                    std::move(url));
         }
-        text.chop(1);
-        m_links.clear();
-        setWarning(tr("The server sends no mail, so it shows each link only this once."),
-                   tr("I have passed the &links on"));
-        showSecret(tr("Invitation links"),
-                   tr("Give each person only their own link. It works once, within 3 days."),
-                   core::SecretBytes::takeFrom(text));
+        if (m_causes.isEmpty())
+            return;
+        // A note of its own, which the question before closing does not replace.
+        auto *refused = new Banner(this);
+        refused->setObjectName(u"refused"_s);
+        addBelowForm(*refused);
+        refused->show(Tone::Bad, m_causes.join(u'\n'));
     }
 
-    QLineEdit *m_addresses = nullptr;
+    QPlainTextEdit *m_addresses = new QPlainTextEdit(this);
+    QComboBox *m_role = new QComboBox(this);
+    /// One for each entry of the list.
+    std::vector<std::optional<api::Role>> m_roles{std::nullopt};
+    bool m_hasProvider = false;
     bool m_hasSent = false;
     /// Those who are not invited yet.
-    InviteInput m_left;
+    std::vector<api::Invitee> m_left;
     QStringList m_failed;
     QStringList m_causes;
-    std::vector<client::NewInvitation> m_links;
+    std::vector<std::pair<api::Invitee, core::SecretBytes>> m_links;
 };
 
 } // namespace

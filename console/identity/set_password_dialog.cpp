@@ -14,12 +14,6 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
       m_again(new PasswordField(this))
 {
     setObjectName(u"setPasswordDialog"_s);
-    QLabel *what = makeLabel(TextRole::Body,
-                             tr("This ends all sessions and API tokens of the user. The user must "
-                                "choose another password at the next sign-in."),
-                             this);
-    what->setWordWrap(true);
-    column().insertWidget(1, what);
     m_password->setObjectName(u"password"_s);
     m_again->setObjectName(u"again"_s);
     addField(
@@ -27,6 +21,8 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
         tr("At least %1 characters. Not the user's e-mail address.").arg(minPasswordCharacters));
     addField(u"/again"_s, tr("&Repeat password"), m_again);
     m_again->setToolTip(tr("Detects typing errors"));
+    addEffect(Tone::Warning, tr("This ends all sessions and API tokens of the user, who must "
+                                "choose another password at the next sign-in."));
     setTone(sendButton(), u"danger"_s);
     m_password->setFocus();
 }

@@ -2,6 +2,7 @@
 #include "console/forms/once_dialog.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
+#include "console/texts/workflow_text.h"
 #include "shared/model/permission.h"
 
 namespace sb::console {
@@ -45,15 +46,13 @@ public:
         setObjectName(u"newTokenDialog"_s);
         m_all->setObjectName(u"all"_s);
         m_all->setChecked(true);
-        QLineEdit *name =
-            line(u"name"_s, tr("&Name"), &NewApiToken::name,
-                 {.hint = tr("Name the program that uses the token, for example ci-deploy."),
-                  .whenEmpty = tr("Enter a name.")});
+        QLineEdit *name = line(u"name"_s, tr("&Name"), &NewApiToken::name,
+                               {.tip = tr("Says which program uses the token"),
+                                .placeholder = tr("For example ci-deploy"),
+                                .whenEmpty = tr("Enter a name.")});
         duration(u"expires_in_seconds"_s, tr("E&xpires after"), &NewApiToken::lifetimeSeconds,
                  {.tip = tr("Programs cannot use the token after that")});
-        addRow(tr("Permissions"), m_all,
-               tr("The token keeps the permissions of today. If the user gets another role later, "
-                  "create a new token."));
+        addRow(tr("Permissions"), m_all, tr("A role that the user gets later needs a new token."));
         PermissionPicker *only =
             permissions(u"permissions"_s, tr("&Only these"), &NewApiToken::permissions,
                         session.user().permissions,
@@ -62,6 +61,12 @@ public:
         connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
             setFieldVisible(*only, !isAll);
             makeRoom();
+        });
+        tellEffect([this, who = oneLine(user.name())](const NewApiToken &token) -> RuleEffect {
+            if (isShowing())
+                return {};
+            return {tr("Whoever has the token can act as %1 with these permissions, for %2.")
+                        .arg(who, durationText(token.lifetimeSeconds))};
         });
         constexpr std::int64_t month = 30 * 86'400;
         fillFields({.lifetimeSeconds = month});
@@ -83,14 +88,12 @@ protected:
                 if (!answer)
                     return fail(answer.error());
                 Q_EMIT made(answer->token.id);
-                setHeading(tr("API token created"));
-                setWarning(
-                    tr("This token is shown only once. Store it before you close this window."),
-                    tr("I have s&tored the token"));
-                showSecret(
-                    tr("Token “%1”").arg(oneLine(answer->token.name)),
-                    tr("Programs send it in the HTTP header “Authorization: Bearer <token>”."),
-                    std::move(answer->secret));
+                showResult({.heading = tr("API token created"),
+                            .subheading = tr("Programs send it in the HTTP header “Authorization: "
+                                             "Bearer <token>”. You cannot see it again."),
+                            .afterLock = tr("The token was wiped. If you have not stored it, "
+                                            "revoke it and create a new one.")});
+                addItem({.name = oneLine(answer->token.name)}, std::move(answer->secret));
             });
     }
 

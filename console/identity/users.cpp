@@ -114,12 +114,16 @@ public:
                         "requests.")});
         QLineEdit *email =
             line(u"email"_s, tr("&E-mail"), &User::email,
-                 {.hint = tr("Identifies the user. A person signs in with this address."),
+                 {.tip = tr("Identifies the user. A person signs in with this address"),
                   .whenEmpty = tr("Enter an e-mail address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
-             {.hint = tr("Optional. Leave empty to show the e-mail address.")});
+             {.tip = tr("Shown in requests and lists"),
+              .placeholder = tr("Same as the e-mail address")});
         if (mayGrant())
             addRole();
+        else
+            tellEffect(always(
+                RuleEffect{tr("The user can do nothing until an administrator grants a role.")}));
         fillFields({});
         email->setFocus();
     }
@@ -153,6 +157,8 @@ private:
         bounds(u"scope"_s, tr("Sc&ope"), &NewAccount::scope, {u"project_id"_s, u"environment"_s},
                m_names);
         onlyIf([](const NewAccount &account) { return !account.roleId.isNull(); });
+        // For the effect, and for the scope that a role brings.
+        reserveRoom(150);
         tellEffect([this](const NewAccount &account) -> RuleEffect {
             if (isShowing())
                 return {};
@@ -168,11 +174,13 @@ private:
     {
         if (password.isEmpty())
             return;
-        setHeading(tr("User created"));
-        showSecret(tr("Password of %1").arg(oneLine(m_user.email)),
-                   tr("Give this password to the user over a safe channel. The user must change it "
-                      "at the first sign-in."),
-                   std::move(password));
+        showResult({.heading = tr("User created"),
+                    .subheading = tr("Give this password to %1 over a safe channel. It must be "
+                                     "changed at the first sign-in. You cannot see it again.")
+                                      .arg(oneLine(m_user.email)),
+                    .afterLock = tr(
+                        "The password was wiped. If you have not passed it on, set a new one.")});
+        addItem({.name = tr("First password")}, std::move(password));
     }
 
     void grant(const NewAccount &wanted)
@@ -210,17 +218,21 @@ class EditUserDialog final : public FormFields<User, FormDialog>
 {
 public:
     EditUserDialog(Session &session, const User &user, QWidget *parent)
-        : FormFields(tr("Edit user %1").arg(oneLine(user.email)), tr("&Save"), Enter::Sends,
+        : FormFields(tr("Edit user %1").arg(oneLine(user.email)), tr("&Save user"), Enter::Sends,
                      parent),
           m_session(session), m_user(user)
     {
         setObjectName(u"editUserDialog"_s);
         line(u"email"_s, tr("&E-mail"), &User::email,
-             {.hint = user.isService() ? tr("Identifies the service account.")
-                                       : tr("The user signs in with this address from then on."),
-              .whenEmpty = tr("Enter an e-mail address.")});
+             {.tip = tr("Identifies the user"), .whenEmpty = tr("Enter an e-mail address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
-             {.hint = tr("Optional. Leave empty to show the e-mail address.")});
+             {.tip = tr("Shown in requests and lists"),
+              .placeholder = tr("Same as the e-mail address")});
+        addEffect(
+            Tone::Info,
+            user.isService()
+                ? tr("The service account keeps its roles and requests.")
+                : tr("The user signs in with this address, and keeps all roles and requests."));
         fillFields(user);
     }
 

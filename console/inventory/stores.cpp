@@ -7,9 +7,9 @@
 #include "console/forms/form_dialog.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
+#include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "console/widgets/banner.h"
-#include "shared/api/provider_types.h"
 #include "shared/client/server_features.h"
 #include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
@@ -26,19 +26,16 @@ using api::Store;
 
 namespace {
 
-/// Returns e.g. `vault · eu-1`.
+/// Returns e.g. `Vault · eu-1`.
 QString storeTitle(const Store &store)
 {
-    return store.name.isEmpty() ? tr("%1 without a name").arg(store.providerType)
-                                : u"%1 · %2"_s.arg(store.providerType, store.name);
+    return store.name.isEmpty() ? tr("%1 without a name").arg(storeTypeName(store.providerType))
+                                : u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.name);
 }
 
 QString nameOfType(const Store &store)
 {
-    const auto type = std::ranges::find_if(api::providerTypes, [&](const api::ProviderType &each) {
-        return each.name == store.providerType;
-    });
-    return type == api::providerTypes.end() ? oneLine(store.providerType) : type->label.toString();
+    return oneLine(storeTypeName(store.providerType));
 }
 
 QString titleOfRow(const StoreRow &row)
@@ -261,7 +258,7 @@ RecordAction<StoreRow> discoverySwitch(Session &session, bool isOn)
             return {.title =
                         tr("%1 automatic discovery of “%2”?").arg(verb, oneLine(storeTitle(store))),
                     .what = effect,
-                    .action = u'&' + verb,
+                    .action = tr("&%1 discovery").arg(verb),
                     .isDanger = false};
         },
         .call =
@@ -305,9 +302,10 @@ public:
     {
         setObjectName(u"renameStoreDialog"_s);
         m_name->setObjectName(u"name"_s);
-        addField(u"/name"_s, tr("&Name"), m_name,
-                 tr("The store keeps its secrets and history. Its agents, rules and scripts may go "
-                    "on using the former name."));
+        addField(u"/name"_s, tr("&Name"), m_name);
+        m_name->setToolTip(tr("Stands before the paths of its secrets"));
+        addEffect(Tone::Info, tr("The store keeps its secrets and history, and its agents, rules "
+                                 "and scripts may go on using the former name."));
         ChangePreview *preview = &addPreview(session);
         connect(m_name, &QLineEdit::textChanged, preview,
                 [preview, id = store.id](const QString &name) {
@@ -332,20 +330,20 @@ private:
 
 RecordAction<StoreRow> agentAdding(Session &session)
 {
-    return {
-        .name = u"addAgent"_s,
-        .text = tr("&Add agent…"),
-        .what = tr("Creates another agent for the selected store only, and shows how to start it"),
-        .dialog =
-            [&session](const Store &store, QWidget *parent) {
-                return new CreateAgentDialog(session, parent, CreateAgentDialog::Purpose::AnyAgent,
-                                             {.providers = {store.providerType},
-                                              .vaultMount = store.defaultMount,
-                                              .clusters = {store.name}});
-            },
-        // The new agent would get a store with a name.
-        .isShown = [](const Store &store) { return !store.name.isEmpty(); },
-        .place = ActionPlace::Main};
+    return {.name = u"addAgent"_s,
+            .text = tr("&Add agent…"),
+            .what =
+                tr("Creates another agent for the selected store only, and shows how to start it"),
+            .dialog =
+                [&session](const Store &store, QWidget *parent) {
+                    return new CreateAgentDialog(session, parent,
+                                                 {.providers = {store.providerType},
+                                                  .vaultMount = store.defaultMount,
+                                                  .clusters = {store.name}});
+                },
+            // The new agent would get a store with a name.
+            .isShown = [](const Store &store) { return !store.name.isEmpty(); },
+            .place = ActionPlace::Main};
 }
 
 RecordAction<StoreRow> agentRevoking(Session &session)
@@ -355,7 +353,7 @@ RecordAction<StoreRow> agentRevoking(Session &session)
             .what = tr("The agent can never connect again"),
             .dialog =
                 [&session](const StoreRow &row, QWidget *parent) {
-                    return new RevokeAgentDialog(session, row.servedBy.front(), parent);
+                    return new RevokeAgentDialog(session, row.servedBy.front(), {}, parent);
                 },
             .notice = [](const StoreRow &row) { return tr("%1 was revoked.").arg(row.name); },
             .isShown =
@@ -399,10 +397,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
             {.name = u"renameStore"_s,
              .text = tr("Re&name…"),
              .what = tr("Gives the store another name, and keeps the former one valid"),
-             .dialog =
-                 [&session](const Store &store, QWidget *parent) {
-                     return new RenameStoreDialog(session, store, parent);
-                 },
+             .dialog = std::bind_front(renameStore, std::ref(session)),
              .notice = always(tr("Store renamed."))});
     if (session.may(model::permissions::agentRevoke))
         actions.push_back(
@@ -433,7 +428,7 @@ RecordAction<StoreRow> storeConnecting(Session &session)
             .text = tr("Connect s&tore…"),
             .what = tr("Creates an agent for a secret store, and shows how to start it"),
             .dialog = [&session](const Store &, QWidget *parent) {
-                return new CreateAgentDialog(session, parent, CreateAgentDialog::Purpose::OneStore);
+                return new CreateAgentDialog(session, parent);
             }};
 }
 
@@ -443,17 +438,6 @@ public:
     StoresPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : RecordPage(info, context, parent)
     {
-        std::vector<RecordAction<StoreRow>> actions = storeActions(session(), *this);
-        if (session().may(model::permissions::agentMint))
-            actions.push_back({.name = u"newAgent"_s,
-                               .text = tr("Create a&gent…"),
-                               .what = tr("Creates an agent for stores that you name, with all "
-                                          "options. “Add agent…” is for the selected store"),
-                               .dialog =
-                                   [this](const Store &, QWidget *window) {
-                                       return new CreateAgentDialog(session(), window);
-                                   },
-                               .place = ActionPlace::HeaderLink});
         start({.one = tr("store"),
                .many = tr("stores"),
                .empty = {.title = tr("No stores"),
@@ -466,7 +450,7 @@ public:
                .list = [this](const client::PageRequest &, QObject *caller,
                               const Done &done) { fetchRows(caller, done); },
                .creation = storeConnecting(session()),
-               .actions = actions});
+               .actions = storeActions(session(), *this)});
         m_tooOld->setObjectName(u"tooOld"_s);
         m_tooOld->setProperty("across", true);
         panel().addAboveRows(*m_tooOld);
@@ -517,6 +501,17 @@ private:
             });
     }
 
+    QStringList soleStoresOf(const Agent &agent)
+    {
+        QStringList names;
+        for (const StoreRow &row : model().rows()) {
+            if (row.agentCount == 1 && serves(agent, row))
+                names.append(tr("“%1”").arg(titleOfRow(row)));
+        }
+        names.removeDuplicates();
+        return names;
+    }
+
     Section agentsOf(const StoreRow &row)
     {
         Section section{.name = u"agents"_s, .title = row.isAgent ? tr("Agent") : tr("Agents")};
@@ -531,7 +526,7 @@ private:
             CardLine line{.title = Sentence().add(oneLine(agent.name), Stress::Bold),
                           .note = note.addItem(oneLine(agent.storeNote), Stress::Alarm),
                           .status = chipOfAgent(agent)};
-            for (const RecordAction<Agent> &action : agentActions(session())) {
+            for (const RecordAction<Agent> &action : agentActions(session(), soleStoresOf(agent))) {
                 if (agent.status != api::AgentStatus::Revoked)
                     line.actions.push_back(actionFor(agent, action));
             }
@@ -608,6 +603,11 @@ private:
 };
 
 } // namespace
+
+QDialog *renameStore(Session &session, const Store &store, QWidget *parent)
+{
+    return new RenameStoreDialog(session, store, parent);
+}
 
 PageEntry storesPage()
 {

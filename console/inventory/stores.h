@@ -4,7 +4,11 @@
 #include "console/tables/table_model.h"
 #include "shared/api/store.h"
 
+class QDialog;
+
 namespace sb::console {
+
+class Session;
 
 /// A store, or an agent that serves none. Such a row has the ID and the name of the agent.
 struct StoreRow : api::Store
@@ -16,5 +20,8 @@ struct StoreRow : api::Store
 };
 
 [[nodiscard]] std::vector<Column<StoreRow>> storeColumns();
+
+[[nodiscard]] QDialog *renameStore(Session &session, const api::Store &store,
+                                   QWidget *parent = nullptr);
 
 } // namespace sb::console

@@ -2,10 +2,13 @@
 // copy.
 #pragma once
 
-#include "console/widgets/secret_reveal.h"
+#include "console/widgets/secret_holder.h"
+#include "console/widgets/secret_lines.h"
 #include "shared/qr/qr_code.h"
 
 #include <optional>
+
+#include <QLabel>
 
 namespace sb::console {
 

@@ -44,10 +44,6 @@ SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
     connect(&session, &Session::stateChanged, this, &SecondFactorDialog::follow);
     connect(m_key, &AppKeyView::forgotten, this,
             [this] { offerSetUp(tr("The console was locked and has deleted the key.")); });
-    connect(&secret(), &SecretReveal::forgotten, this, [this] {
-        showProblem(tr("The console was locked and has deleted the recovery codes. If you have not "
-                       "stored them, disable the second factor and enable it again."));
-    });
     const core::SecretBytes typed = m_isRequired ? session.takePassword() : core::SecretBytes();
     if (m_isRequired)
         offerSetUp(tr("This server requires a second factor."));
@@ -197,13 +193,14 @@ void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
     m_key->wipe();
     m_key->hide();
     m_text->hide();
-    setHeading(tr("Your second factor is enabled"));
-    setWarning(tr("These codes are shown only once. Store them before you close this window."),
-               tr("I have s&tored the codes"));
-    showSecret(tr("Recovery codes"),
-               tr("If you lose your phone, sign in with one of these codes. Each works once."),
-               linesOf(codes));
-    secret().uncover();
+    showResult({.heading = tr("Your second factor is enabled"),
+                .subheading = tr("If you lose your phone, sign in with one of these codes. Each "
+                                 "works once. You cannot see them again."),
+                .afterLock = tr("The recovery codes were wiped. If you have not stored them, "
+                                "disable the second factor and enable it again.")});
+    SecretReveal &row = addItem({.name = tr("Recovery codes")}, linesOf(codes));
+    if (isActiveWindow())
+        row.use(SecretReveal::Use::Show);
     if (session().state() == Session::State::SecondFactorDue)
         buttons().button(QDialogButtonBox::Cancel)->setText(tr("Continue"));
 }

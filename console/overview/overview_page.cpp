@@ -163,8 +163,7 @@ private:
             Q_EMIT pageWanted(line.page, line.argument);
             return;
         case Attention::Deed::ConnectStore:
-            dialog =
-                new CreateAgentDialog(m_session, window(), CreateAgentDialog::Purpose::OneStore);
+            dialog = new CreateAgentDialog(m_session, window());
             break;
         case Attention::Deed::InvitePeople:
             dialog = invitePeople(m_session, window());

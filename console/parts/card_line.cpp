@@ -1,5 +1,6 @@
 #include "console/parts/card_line.h"
 
+#include "console/parts/badge_label.h"
 #include "console/style/tr.h"
 #include "console/widgets/icon_label.h"
 #include "console/widgets/text_block.h"
@@ -22,25 +23,6 @@ int paddingOf(const QWidget &line)
 {
     return scaled(qobject_cast<const QDialog *>(line.window()) ? 5 : 10);
 }
-
-class BadgeLabel final : public QWidget
-{
-public:
-    BadgeLabel(const Badge &badge, int side, QWidget *parent) : QWidget(parent), m_badge(badge)
-    {
-        setFixedSize(side, side);
-    }
-
-protected:
-    void paintEvent(QPaintEvent *) override
-    {
-        QPainter painter(this);
-        drawBadge(painter, rect(), m_badge);
-    }
-
-private:
-    Badge m_badge;
-};
 
 QString spokenCell(const Cell &cell)
 {

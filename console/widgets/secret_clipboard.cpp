@@ -62,8 +62,7 @@ SecretClipboard &SecretClipboard::ofProgram()
     return *only;
 }
 
-std::chrono::milliseconds SecretClipboard::copy(const core::SecretBytes &text,
-                                                std::chrono::milliseconds atLeast)
+void SecretClipboard::copy(const core::SecretBytes &text, std::chrono::milliseconds atLeast)
 {
     const std::string_view bytes = text.view();
     const QByteArrayView utf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
@@ -76,7 +75,13 @@ std::chrono::milliseconds SecretClipboard::copy(const core::SecretBytes &text,
     QGuiApplication::clipboard()->setMimeData(data);
     m_fingerprint = fingerprintOf(utf8);
     m_timer.start(std::max(m_keepFor, atLeast));
-    return m_timer.intervalAsDuration();
+}
+
+std::chrono::seconds SecretClipboard::timeLeft() const
+{
+    // A coarse timer may run a little longer than its interval.
+    return std::chrono::ceil<std::chrono::seconds>(
+        std::min(m_timer.remainingTimeAsDuration(), m_timer.intervalAsDuration()));
 }
 
 void SecretClipboard::clearNow()

@@ -26,14 +26,16 @@ public:
     /// time even after its dialog has closed, and is cleared when the program ends.
     [[nodiscard]] static SecretClipboard &ofProgram();
 
-    /// The text stays for `keepFor`, or for `atLeast` if that is longer. Returns this time.
-    std::chrono::milliseconds copy(const core::SecretBytes &text,
-                                   std::chrono::milliseconds atLeast = {});
+    /// The text stays for `keepFor`, or for `atLeast` if that is longer.
+    void copy(const core::SecretBytes &text, std::chrono::milliseconds atLeast = {});
 
     [[nodiscard]] std::chrono::milliseconds keepFor() const { return m_keepFor; }
 
     /// Applies to later copies only.
     void setKeepFor(std::chrono::milliseconds time) { m_keepFor = time; }
+
+    /// Is zero while no secret is on the clipboard.
+    [[nodiscard]] std::chrono::seconds timeLeft() const;
 
     void clearNow();
 

@@ -146,10 +146,10 @@ class ConsoleKeys(programs.ProgramTest):
         self.screen.find("Reveal values", desktop.BUTTONS)
         with keys.task("See a value", "Return Return"):
             keys.press("Return")
-            keys.wait_at("Reveal PASSWORD")
+            keys.wait_at("Show")
             self.screen.check_place("Reveal values")
             keys.press("Return")
-            keys.wait_at("Value of PASSWORD, shown")
+            keys.wait_at("PASSWORD, shown")
         # The value itself is only drawn. A copy shows it to the test.
         # The first Esc hides it.
         keys.press("ctrl+c", "Escape", "Escape")
@@ -177,7 +177,7 @@ class ConsoleKeys(programs.ProgramTest):
     def add_an_agent(self):
         keys = self.keys
         secrets = f"{self.folder}/secrets"
-        with keys.task("Add an agent", "ctrl+6 alt+a Tab Return ctrl+c alt+t Escape"):
+        with keys.task("Add an agent", "ctrl+6 alt+a Tab Return ctrl+c Escape"):
             keys.press("ctrl+6")
             keys.wait_at("Stores")
             self.screen.find("Add agent", desktop.BUTTONS)
@@ -189,15 +189,16 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("Directory")
             keys.type(secrets)
             keys.press("Return")
-            keys.wait_at("Value of Token of “second”, hidden")
-            self.screen.check_place("Agent created")
-            keys.press("ctrl+c", "alt+t")
-            self.screen.find("Close", desktop.BUTTONS, "Agent created")
+            keys.wait_at("Copy")
+            self.screen.check_place("Start the agent “second”")
+            keys.press("ctrl+c")
+            self.screen.find("Done", desktop.BUTTONS, "Start the agent “second”")
             keys.press("Escape")
             keys.wait_at("Stores")
         # The token is only drawn. A paste shows it to the test.
         keys.press("ctrl+f", "ctrl+v")
-        token = desktop.wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied token")
+        copied = desktop.wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied file")
+        token = copied.split("SB_ENROLLMENT_TOKEN=")[1].split()[0]
         self.start("sb-agent", env=self.home_of(
             "second", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_ENROLLMENT_TOKEN=token, SB_CLUSTER_NAME="eu-1",
             SB_IDENTITY_FILE=f"{self.folder}/second/identity.json", SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/second/agent.key",

@@ -1,84 +1,63 @@
 #include "console/requests/decide/revealed_value.h"
 
 #include "console/session/error_text.h"
-#include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
-
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+QString keyOfWrap(const api::WrapInfo &wrap)
+{
+    return wrap.keyName.isEmpty() ? RevealedValue::tr("Value") : wrap.keyName;
+}
+
+OnceItem itemOfWrap(const api::WrapInfo &wrap)
+{
+    const QString name = oneLine(keyOfWrap(wrap).left(80));
+    return {.name = name, .title = Sentence().add(name, Stress::Mono)};
+}
+
+} // namespace
+
 RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api::WrapInfo &wrap,
                              OrderOfValues order, QWidget *parent)
-    : QWidget(parent), m_session(session), m_requestId(requestId), m_wrap(wrap),
-      m_order(std::move(order)), m_name(wrap.keyName.isEmpty() ? tr("Value") : wrap.keyName),
-      m_state(makeLabel(TextRole::Muted, {}, this)),
-      m_left(new CountdownLabel(tr("Wiped in %1"), tr("Wiped"), this)),
-      m_reveal(new QPushButton(icon(u"reveal"_s), tr("Reveal"), this)),
-      m_secret(new SecretReveal(this))
+    : SecretReveal(itemOfWrap(wrap), parent), m_session(session), m_requestId(requestId),
+      m_wrap(wrap), m_order(std::move(order))
 {
-    m_reveal->setObjectName(u"reveal-"_s + m_name);
-    m_reveal->setAccessibleName(tr("Reveal %1").arg(oneLine(m_name)));
-    m_reveal->setToolTip(tr("Shows the value and deletes it from the server"));
-    m_reveal->setAutoDefault(false);
-    setFocusProxy(m_reveal);
-    m_secret->setObjectName(u"secret-"_s + m_name);
-    m_secret->setCompact();
-    m_secret->hide();
-    auto *head = new QHBoxLayout;
-    head->setSpacing(spacing::two);
-    head->addWidget(makeLabel(TextRole::Mono, oneLine(m_name.left(80)), this), 1);
-    head->addWidget(m_state);
-    head->addWidget(m_left);
-    head->addWidget(m_reveal);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing::half);
-    column->addLayout(head);
-    column->addWidget(m_secret);
-    connect(m_reveal, &QPushButton::clicked, this, &RevealedValue::reveal);
-    connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::followCall);
-    connect(m_left, &CountdownLabel::ended, this, &RevealedValue::wipe);
-    connect(m_secret, &SecretReveal::forgotten, this, [this] {
+    setObjectName(u"secret-"_s + keyOfWrap(wrap));
+    setFocusProxy(findChild<QPushButton *>(u"toggle"_s));
+    focusProxy()->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
+    connect(this, &SecretReveal::valueWanted, this, &RevealedValue::fetch);
+    connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::showAbsence);
+    // One long timer would not count the time in which the computer sleeps.
+    m_clock.callOnTimeout(this, [this] {
+        if (m_end > currentTime())
+            return;
+        m_clock.stop();
         wipe();
-        Q_EMIT forgotten();
     });
-    connect(m_secret, &SecretReveal::copied, this, &RevealedValue::kept);
-    connect(m_secret, &SecretReveal::saved, this, &RevealedValue::kept);
-    m_left->setWarningTime(std::chrono::minutes(5));
-    m_left->setEnd(std::nullopt);
-    showState();
-    renewEachMinute(this, [this] { showState(); });
+    showAbsence();
+    renewEachMinute(this, [this] { showAbsence(); });
 }
 
 void RevealedValue::update(const api::WrapInfo &wrap)
 {
     // The list may be older than the value. A value that was revealed never comes back.
-    const bool wasConsumed = m_wrap.consumed;
-    m_wrap = wrap;
-    m_wrap.consumed = m_wrap.consumed || wasConsumed;
-    showState();
-}
-
-void RevealedValue::followCall(bool isRunning)
-{
-    // A disabled button passes the focus on to the next value, which another Enter would reveal.
-    if (isRunning && m_reveal->hasFocus())
-        window()->setFocus();
-    m_reveal->setEnabled(!isRunning);
-    if (!isRunning && window()->focusWidget() == window())
-        m_reveal->setFocus();
-}
-
-void RevealedValue::reveal()
-{
-    if (m_isOpen || m_call.isRunning())
+    if (m_wrap.consumed)
         return;
-    Q_EMIT revealStarted();
+    m_wrap = wrap;
+    m_end = wrap.expiresAt;
+    showAbsence();
+}
+
+void RevealedValue::fetch()
+{
+    if (m_call.isRunning())
+        return;
     QObject *context = m_call.start();
     const auto done = m_call.ending<client::RevealedValue>(
         [this](client::ApiResult<client::RevealedValue> answer) {
@@ -87,38 +66,26 @@ void RevealedValue::reveal()
             else
                 Q_EMIT failed(problemText(answer.error()));
         });
-    m_session.people().reveal(m_requestId, m_wrap.id, context, opening(m_order, m_name, done),
-                              m_order != nullptr);
+    m_session.people().reveal(m_requestId, m_wrap.id, context,
+                              opening(m_order, keyOfWrap(m_wrap), done), m_order != nullptr);
 }
 
 void RevealedValue::open(core::SecretBytes value)
 {
-    const bool wasPressed = m_reveal->hasFocus();
-    m_isOpen = true;
+    // The reply may arrive after the console was locked. Then it must not reach the clipboard.
+    const bool isLocked = m_session.state() == Session::State::Locked;
+    if (!isLocked)
+        setValue(std::move(value));
     m_wrap.consumed = true;
-    m_secret->show(m_name, std::move(value));
-    m_secret->setVisible(true);
+    showAbsence();
     // A value must not stay on a screen that nobody looks at any more.
     constexpr std::int64_t maxShown = 3'600;
-    m_left->setEnd(std::min(m_wrap.expiresAt, currentTime().plusSeconds(maxShown)));
-    showState();
-    if (wasPressed)
-        m_secret->lines().setFocus();
-    // The reply may arrive after the console was locked.
-    if (m_session.state() == Session::State::Locked)
-        return m_secret->forget();
-    m_secret->uncover();
-    Q_EMIT revealed();
-}
-
-void RevealedValue::wipe()
-{
-    if (!std::exchange(m_isOpen, false))
-        return;
-    m_secret->wipe();
-    m_secret->hide();
-    m_left->setEnd(std::nullopt);
-    showState();
+    m_end = std::min(m_wrap.expiresAt, currentTime().plusSeconds(maxShown));
+    m_clock.start(std::chrono::seconds(1));
+    if (isLocked)
+        Q_EMIT forgotten();
+    else
+        Q_EMIT revealed();
 }
 
 bool RevealedValue::isAvailable() const
@@ -126,15 +93,13 @@ bool RevealedValue::isAvailable() const
     return !m_wrap.consumed && m_wrap.expiresAt > currentTime();
 }
 
-void RevealedValue::showState()
+void RevealedValue::showAbsence()
 {
-    m_reveal->setVisible(isAvailable());
-    m_state->setVisible(!m_isOpen);
-    const std::chrono::seconds left(m_wrap.expiresAt.seconds() - currentTime().seconds());
-    m_state->setToolTip(exactText(m_wrap.expiresAt));
-    m_state->setText(isAvailable()     ? tr("Expires in %1").arg(spanText(left))
-                     : m_wrap.consumed ? tr("Already revealed")
-                                       : tr("Expired"));
+    setAbsence(isLoading()       ? tr("on its way…")
+               : isAvailable()   ? tr("not revealed yet")
+               : m_wrap.consumed ? tr("revealed before")
+                                 : tr("expired"),
+               isAvailable());
 }
 
 } // namespace sb::console

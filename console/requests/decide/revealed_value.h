@@ -2,14 +2,15 @@
 #pragma once
 
 #include "console/locks/sealed_values.h"
+#include "console/parts/secret_reveal.h"
 #include "console/session/session.h"
-#include "console/widgets/countdown_label.h"
-#include "console/widgets/secret_reveal.h"
 #include "shared/client/call_slot.h"
+
+#include <QTimer>
 
 namespace sb::console {
 
-class RevealedValue final : public QWidget
+class RevealedValue final : public SecretReveal
 {
     Q_OBJECT
 
@@ -22,49 +23,32 @@ public:
 
     /// Follows the server's list. An open value stays.
     void update(const api::WrapInfo &wrap);
-    void wipe();
-    /// Fetches and shows the value. The server deletes it.
-    void reveal();
 
     /// True when the user can reveal it.
     [[nodiscard]] bool isAvailable() const;
 
-    [[nodiscard]] const QString &name() const { return m_name; }
-
-    [[nodiscard]] bool isShown() const { return m_secret->lines().isShown(); }
-
-    void conceal() { m_secret->conceal(); }
+    /// Returns when an open value is wiped, or when another one expires.
+    [[nodiscard]] core::Timestamp end() const { return m_end; }
 
     [[nodiscard]] bool isLoading() const { return m_call.isRunning(); }
 
-    /// True when the value would be lost: it was neither copied nor saved.
-    [[nodiscard]] bool isUntouched() const { return m_secret->isUntouched(); }
-
 Q_SIGNALS:
-    void revealStarted();
     void revealed();
-    /// The user has copied or saved the value.
-    void kept();
     void failed(const QString &problem);
-    /// The console was locked while the value was open.
-    void forgotten();
 
 private:
-    void followCall(bool isRunning);
+    /// The server deletes the value.
+    void fetch();
     void open(core::SecretBytes value);
-    void showState();
+    void showAbsence();
 
     Session &m_session;
     QUuid m_requestId;
     api::WrapInfo m_wrap;
     OrderOfValues m_order;
-    QString m_name;
+    core::Timestamp m_end = m_wrap.expiresAt;
     client::CallSlot m_call{this};
-    QLabel *m_state;
-    CountdownLabel *m_left;
-    QPushButton *m_reveal;
-    SecretReveal *m_secret;
-    bool m_isOpen = false;
+    QTimer m_clock;
 };
 
 } // namespace sb::console

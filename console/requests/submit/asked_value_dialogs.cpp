@@ -34,11 +34,12 @@ ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const
     m_key->setObjectName(u"key"_s);
     for (const QString &key : keys)
         m_key->addItem(oneLine(key), key);
-    addField(u"/key_name"_s, tr("&Key"), m_key,
-             tr("Anybody who has the link can enter this value, once, without an account. An "
-                "earlier link for the key stops working."));
-    setWarning(tr("This link is shown only once. Send it only to the person who has the value."),
-               tr("I have copied &the link"));
+    addField(u"/key_name"_s, tr("&Key"), m_key);
+    m_key->setToolTip(tr("Its value is still missing"));
+    auto *effect = new Banner(this);
+    effect->show(Tone::Info, tr("Anybody who has the link can enter this value, once, without an "
+                                "account. An earlier link for the key stops working."));
+    addBelowForm(*effect);
 }
 
 void ValueLinkDialog::send()
@@ -47,9 +48,13 @@ void ValueLinkDialog::send()
         m_requestId, m_key->currentData().toString(), call(), [this](auto answer) {
             if (!answer)
                 return fail(answer.error());
-            showSecret(tr("Link"),
-                       tr("It works once, until %1.").arg(exactText(answer->link.expiresAt)),
-                       std::move(answer->url));
+            showResult({.heading = tr("Link created"),
+                        .subheading = tr("Send it only to the person who has the value. It works "
+                                         "once, until %1. You cannot see it again.")
+                                          .arg(exactText(answer->link.expiresAt)),
+                        .afterLock =
+                            tr("The link was wiped. If you have not sent it, create a new one.")});
+            addItem({.name = tr("Link")}, std::move(answer->url));
         });
 }
 

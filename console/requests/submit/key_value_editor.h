@@ -4,7 +4,8 @@
 
 #include "console/forms/password_field.h"
 #include "console/widgets/banner.h"
-#include "console/widgets/secret_reveal.h"
+#include "console/widgets/secret_holder.h"
+#include "console/widgets/secret_lines.h"
 #include "shared/client/env_text.h"
 #include "shared/client/people_api.h"
 

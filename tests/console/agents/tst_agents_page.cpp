@@ -2,10 +2,13 @@
 #include "console/agents/create_agent_dialog.h"
 #include "console/agents/revoke_agent_dialog.h"
 #include "console/pages/object_page.h"
+#include "console/texts/store_type.h"
 #include "console/widgets/secret_clipboard.h"
+#include "shared/api/provider_types.h"
 #include "shared/crypto/sha256.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QClipboard>
@@ -20,6 +23,15 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::ConsoleFixture;
 
+namespace {
+
+QByteArray secretOfIdentity(const QByteArray &file)
+{
+    return QJsonDocument::fromJson(file)[u"agent_secret"].toString().toLatin1();
+}
+
+} // namespace
+
 class TestAgentsPage : public QObject
 {
     Q_OBJECT
@@ -30,27 +42,27 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
         ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
-        ConsoleFixture::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        test::chooseStoreType(dialog, {u"file"_s});
         test::typeInto(dialog, u"store-file"_s, u"/srv/secrets"_s);
         ConsoleFixture::child<console::DurationField>(dialog, u"valid_seconds"_s)
             ->setValue(std::chrono::hours(2));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
-        const core::SecretBytes &shown = dialog->secret().lines().value();
-        QVERIFY(ConsoleFixture::waitFor([&] { return !shown.isEmpty(); }));
-        QCOMPARE(dialog->windowTitle(), u"Agent created"_s);
-        QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"saveIdentity"_s)->isVisible());
+        const QByteArray shown = test::shownOnce(dialog);
+        QCOMPARE(dialog->windowTitle(), u"Start the agent “warehouse”"_s);
         QCOMPARE(
             fixture.broker.count("agents WHERE scope_providers = '{file}' AND enrollment_until "
                                  "BETWEEN now() + interval '1 h' AND now() + interval '2 h'"),
             1);
         // The copied configuration is complete. The displayed one does not show the token.
-        const QString token = core::toText(shown);
-        const auto *snippet = ConsoleFixture::child<QPlainTextEdit>(dialog, u"snippet"_s);
-        QVERIFY(!snippet->toPlainText().contains(token));
-        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"copyConfiguration"_s));
+        const QString token = QString::fromUtf8(shown).section(u"TOKEN="_s, 1).section(u'\n', 0, 0);
+        QVERIFY(!test::stepsIn(dialog).contains(token));
+        QVERIFY(test::stepsIn(dialog).contains(u"[Service]\nReadWritePaths=/srv/secrets\n"_s));
+        QCOMPARE(console::dropInFor(u"/a \"b\" 5%"_s),
+                 u"[Service]\nReadWritePaths=\"/a \\\"b\\\" 5%%\""_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"copy"_s));
         const QStringList copied = QGuiApplication::clipboard()->text().split(u'\n');
         QVERIFY(copied.contains(u"SB_ENROLLMENT_TOKEN="_s + token));
         QVERIFY(copied.contains(u"SB_INSECURE_TRANSPORT=true"_s));
@@ -74,9 +86,9 @@ private Q_SLOTS:
                  2);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return state->text() == u"warehouse has connected."_s; }));
-        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"tokenHint"_s)->isVisible());
-        QVERIFY(dialog->secret().mapTo(dialog.data(), dialog->secret().rect().topRight()).x() <
-                dialog->width());
+        const auto *file = dialog->findChild<console::SecretReveal *>();
+        QVERIFY(file->mapTo(dialog.data(), file->rect().topRight()).x() < dialog->width());
+        QCOMPARE(file->findChild<console::ChipLabel *>()->text(), u"used"_s);
         QVERIFY(dialog->close());
     }
 
@@ -89,10 +101,9 @@ private Q_SLOTS:
         auto *dialog = fixture.dialog<console::OnceDialog>();
         ConsoleFixture::child<QComboBox>(dialog, u"grace_seconds"_s)->setCurrentText(u"At once"_s);
         test::clickOn(dialog, u"send"_s);
-        const core::SecretBytes &shown = dialog->secret().lines().value();
-        QVERIFY(ConsoleFixture::waitFor([&] { return !shown.isEmpty(); }));
-        QVERIFY(ConsoleFixture::child<QPushButton>(dialog, u"saveIdentity"_s)->isVisible());
-        const QByteArray secret = core::toText(shown).toLatin1();
+        const QByteArray shown = test::shownOnce(dialog);
+        const QByteArray secret = secretOfIdentity(shown);
+        QVERIFY(!test::stepsIn(dialog).toUtf8().contains(secret));
         QCOMPARE(fixture.broker.asAgent({agent.id, secret}, "POST", u"/heartbeat"_s, "{}").status /
                      100,
                  2);
@@ -107,20 +118,19 @@ private Q_SLOTS:
         QVERIFY(QDir().mkdir(root, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
-        test::clickOn(page, u"newAgent"_s);
+        test::clickOn(page, u"connectStore"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"Files of the shop"_s);
         QVERIFY(!ConsoleFixture::child<QLineEdit>(dialog, u"store-file"_s)->isVisible());
-        ConsoleFixture::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        test::chooseStoreType(dialog, {u"file"_s});
         test::typeInto(dialog, u"store-file"_s, root);
         test::clickOn(dialog, u"send"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         QVERIFY(
             ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
         // It outlasts the time for values.
         console::SecretClipboard::ofProgram().setKeepFor(std::chrono::milliseconds(1));
-        test::clickOn(dialog, u"copyConfiguration"_s);
+        test::clickOn(dialog, u"copy"_s);
         // Timers fire in the order of their ends, so one for values would fire before this one.
         QTimer later;
         later.setSingleShot(true);
@@ -149,7 +159,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
-        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newAgent"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"connectStore"_s));
         QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         ConsoleFixture::click(send);
@@ -179,20 +189,18 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-vault_mount"_s)->isVisible());
         test::typeInto(dialog, u"vault_mount"_s, u"secret"_s);
         ConsoleFixture::click(send);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
-        const QByteArray secret = QByteArray(dialog->secret().lines().value().view().data(), 43);
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
+        const QByteArray secret = secretOfIdentity(test::shownOnce(dialog));
         const QString id = fixture.broker.value("SELECT id FROM agents WHERE name = 'warehouse'");
         QCOMPARE(fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100,
                  2);
         QCOMPARE(fixture.broker.value("SELECT scope->>'providers' FROM agents"),
                  u"[\"vault\", \"file\"]"_s);
-        const QString snippet =
-            ConsoleFixture::child<QPlainTextEdit>(dialog, u"snippet"_s)->toPlainText();
+        const QString snippet = test::stepsIn(dialog);
         QVERIFY(
             snippet.contains(u"SB_CP_ENDPOINT="_s + fixture.session().profile().server.toString()));
         // Without a login at Vault, the agent would not start.
-        QVERIFY(snippet.endsWith(u"SB_VAULT_ADDR=http://127.0.0.1:8200\nSB_FILE_ROOT=/srv/secrets\n"
+        QVERIFY(snippet.contains(u"SB_VAULT_ADDR=http://127.0.0.1:8200\nSB_FILE_ROOT=/srv/secrets\n"
                                  "SB_VAULT_KV_MOUNT=secret\n"
                                  "SB_VAULT_TOKEN_FILE=/etc/secret-broker/vault-token"_s));
         const console::NewAgent plain{.name = u"eu"_s,
@@ -212,7 +220,6 @@ private Q_SLOTS:
         QVERIFY(asking);
         Q_EMIT asking->fileSelected(folder.filePath(u"secret"_s));
         asking->reject();
-        QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->isChecked());
         dialog->close();
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
@@ -224,9 +231,10 @@ private Q_SLOTS:
         fixture.broker.mintAgent();
         const QString taken = fixture.broker.value("SELECT name FROM agents");
         fixture.signIn(u"admin"_s);
-        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(taken);
+        test::chooseStoreType(dialog);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QCOMPARE(fixture.broker.count("agents"), 1);
@@ -263,6 +271,35 @@ private Q_SLOTS:
         QVERIFY(!test::offers(page, u"revoke"_s));
     }
 
+    void revokingTheOnlyAgentOfAStoreSaysSo()
+    {
+        ConsoleFixture fixture;
+        const QByteArray shared = R"({"stores":[{"provider_type":"aws-sm","cluster_name":"eu"})";
+        for (const QByteArray &rest :
+             {R"(,{"provider_type":"aws-sm","cluster_name":"us"}]})"_ba, "]}"_ba})
+            QCOMPARE(
+                fixture.broker
+                        .asAgent(fixture.broker.mintAgent(), "POST", u"/heartbeat"_s, shared + rest)
+                        .status /
+                    100,
+                2);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
+        test::chooseRow(page, u"AWS Secrets Manager · us"_s);
+        test::press(page, u"revoke"_s);
+        const QString effect = ConsoleFixture::child<console::Banner>(
+                                   fixture.dialog<console::RevokeAgentDialog>(), u"consequence"_s)
+                                   ->text();
+        QVERIFY2(effect.startsWith(u"This is the only agent of “us”."_s), qPrintable(effect));
+    }
+
+    void everyTypeOfStoreHasAName()
+    {
+        for (const QString &type : api::providerTypeNames())
+            QVERIFY2(console::storeTypeName(type) != type, qPrintable(type));
+        QCOMPARE(console::storeTypeName(u"newer"), u"newer"_s);
+    }
+
     void storesInTroubleAreShown()
     {
         ConsoleFixture fixture;
@@ -274,12 +311,12 @@ private Q_SLOTS:
         QCOMPARE(told.status / 100, 2);
         fixture.signIn(u"developer"_s);
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
-        test::chooseRow(page, u"vault · us-1"_s);
+        test::chooseRow(page, u"Vault · us-1"_s);
         const QString agents = test::sectionIn(page, u"agents"_s);
         QVERIFY2(agents.contains(u"Vault is sealed., online, 1 store in trouble"_s),
                  qPrintable(agents));
         QVERIFY(test::detailIn(page, u"Agent"_s)
-                    .contains(u"vault · eu-1\nvault · us-1 is in trouble: Vault is sealed."_s));
+                    .contains(u"Vault · eu-1\nVault · us-1 is in trouble: Vault is sealed."_s));
     }
 
     void whoMayOnlyLookIsOfferedNothingElse()
@@ -290,7 +327,7 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
-        QVERIFY(!page->findChild<QPushButton *>(u"newAgent"_s));
+        QVERIFY(!page->findChild<QPushButton *>(u"connectStore"_s));
         QVERIFY(!test::offers(page, u"revoke"_s) && !test::offers(page, u"replaceSecret"_s));
     }
 };

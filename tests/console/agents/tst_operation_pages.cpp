@@ -188,7 +188,7 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"jobs"_s);
         clickOn(page, u"discover"_s);
         auto *dialog = fixture.dialog<console::DiscoverDialog>();
-        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"Vault"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
         chooseRow(page, u"discover secrets"_s);

@@ -3,10 +3,12 @@
 #include "console/agents/create_agent_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/kv2_server.h"
 
 #include <QClipboard>
+#include <QPlainTextEdit>
 #include <QProcess>
 #include <QScopeGuard>
 #include <QTest>
@@ -15,6 +17,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
 using test::ConsoleFixture;
+using test::shownOnce;
 using test::typeInto;
 
 namespace {
@@ -40,19 +43,6 @@ int visibleFieldsIn(const QWidget *dialog)
 bool comesToSay(QWidget *page, const QString &text, const QString &section = u"attention"_s)
 {
     return ConsoleFixture::waitFor([&] { return test::sectionIn(page, section).contains(text); });
-}
-
-QByteArray shownOnce(console::OnceDialog *dialog)
-{
-    if (!ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }))
-        qFatal("nothing is shown: %s", qPrintable(dialog->problem()));
-    return core::viewOf(dialog->secret().lines().value()).toByteArray();
-}
-
-void closeAsStored(console::OnceDialog *dialog)
-{
-    ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
-    dialog->reject();
 }
 
 /// Runs the agent with the copied configuration, but with its files in `machine`.
@@ -107,7 +97,7 @@ private Q_SLOTS:
         keepPicture(store, u"2-connect"_s);
         clickOn(store, u"send"_s);
         shownOnce(store);
-        clickOn(store, u"copyConfiguration"_s);
+        clickOn(store, u"copy"_s);
         const QTemporaryDir machine;
         QProcess agent;
         const auto stop = qScopeGuard([&agent] {
@@ -118,12 +108,13 @@ private Q_SLOTS:
             agent, machine,
             qEnvironmentVariable("SB_TEST_VAULT_TOKEN", QString::fromLatin1(fake.token()))
                 .toLatin1());
-        closeAsStored(store);
+        store->reject();
         QVERIFY2(comesToSay(start, u"2 secrets found"_s), agent.readAll().constData());
 
         test::press(start, u"invitePeople"_s);
         auto *invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
-        typeInto(invite, u"email"_s, u"ben@example.org"_s);
+        ConsoleFixture::child<QPlainTextEdit>(invite, u"email"_s)
+            ->setPlainText(u"ben@example.org"_s);
         auto *role = ConsoleFixture::child<QComboBox>(invite, u"role_id"_s);
         QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
         role->setCurrentIndex(role->findText(u"developer"_s));
@@ -131,7 +122,8 @@ private Q_SLOTS:
         keepPicture(invite, u"3-invite"_s);
         clickOn(invite, u"send"_s);
         const QByteArray link = shownOnce(invite);
-        closeAsStored(invite);
+        test::copyShown(invite);
+        invite->reject();
         QVERIFY(comesToSay(start, u"ben@example.org"_s));
 
         test::press(start, u"protectFolder"_s);
@@ -197,21 +189,6 @@ private Q_SLOTS:
             QVERIFY(fake.content("kv/data/shop/prod/db").contains("new"));
         test::chooseRow(fixture.page<console::TablePage>(u"coverage"_s), u"shop/prod/"_s);
         keepPicture(&fixture.window(), u"7-coverage"_s);
-    }
-
-    void aRefusedAddressDoesNotCostTheOtherLinks()
-    {
-        ConsoleFixture fixture(withLinksAndDiscovery);
-        fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::Page>(u"users"_s), u"invitePeople"_s);
-        auto *invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
-        typeInto(invite, u"email"_s, u"ben@example.org, developer@example.org eva@example.org"_s);
-        clickOn(invite, u"send"_s);
-        const QByteArrayList lines = shownOnce(invite).split('\n');
-        QCOMPARE(lines.size(), 2);
-        QVERIFY(lines[0].startsWith("ben@example.org https://"));
-        QVERIFY(lines[1].startsWith("eva@example.org https://"));
-        QVERIFY(invite->problem().contains(u"developer@example.org"_s));
     }
 };
 

@@ -6,6 +6,7 @@
 #include "console/widgets/secret_clipboard.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 
 #include <QCheckBox>
 #include <QMenu>
@@ -136,13 +137,13 @@ private Q_SLOTS:
         fixture.window().setHasTray(true);
         fixture.store().setClosing(console::ClosingChoice::KeepRunning);
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         const QPointer<console::CreateAgentDialog> dialog =
             fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
+        test::chooseStoreType(dialog);
         clickOn(dialog, u"send"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         // quit() has an effect only while the event loop runs.
         constexpr int goesOn = 7;
         QTimer::singleShot(0, &fixture.window(), [&] {
@@ -151,8 +152,8 @@ private Q_SLOTS:
         });
         QCOMPARE(QApplication::exec(), goesOn);
         QVERIFY(dialog && dialog->isVisible());
-        QVERIFY(dialog->problem().contains(u"I have stored the token"_s));
-        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        QVERIFY(dialog->problem().contains(u"not copied or saved"_s));
+        test::copyShown(dialog);
         dialog->close();
         QVERIFY(fixture.window().isVisible());
         // Hides the window without ending the program.

@@ -11,6 +11,7 @@
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QCompleter>
@@ -312,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return selectedRow(page).contains(u"developer (project: shop)"_s); }));
         QVERIFY(test::storyIn(page).startsWith(u"nina@example.org"_s));
-        QVERIFY(!dialog->secret().lines().value().isEmpty());
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->isVisible());
     }
 
@@ -330,8 +331,8 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY(dialog->problem().startsWith(u"Granting the role “admin” has failed."_s));
-        QVERIFY(!dialog->secret().lines().value().isEmpty());
-        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
+        test::copyShown(dialog);
         dialog->close();
         QVERIFY2(page->notice().contains(u"has failed"_s), qPrintable(page->notice()));
         QTRY_VERIFY(test::sectionIn(page, u"userRoles"_s).contains(u"Without a role"_s));

@@ -10,6 +10,7 @@
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 
 #include <QMessageBox>
 #include <QTest>
@@ -103,15 +104,15 @@ private Q_SLOTS:
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu-1"_s);
+        test::chooseStoreType(dialog);
         fixture.proxy.delay("POST /api/v1/agents", 1500ms);
         clickOn(dialog, u"send"_s);
         dialog->reject();
         QVERIFY(dialog->isVisible());
-        auto *stored = ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return stored->isVisible(); }));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         QCOMPARE(dialog->problem(), QString());
         // A change of the theme must not offer to create the agent again.
         fixture.console().theme().apply(console::LookChoice::Dark);

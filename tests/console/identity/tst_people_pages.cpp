@@ -10,6 +10,7 @@
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
@@ -253,14 +254,12 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         typeInto(dialog, u"email"_s, u"nora@example.org"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
-        const std::string_view shown = dialog->secret().lines().value().view();
-        const QByteArray password(shown.data(), static_cast<qsizetype>(shown.size()));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
+        const QByteArray password = test::shownOnce(dialog);
         dialog->close();
         QVERIFY(dialog && dialog->isVisible());
         QCOMPARE(dialog->windowTitle(), u"User created"_s);
-        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        test::copyShown(dialog);
         dialog->close();
         const QJsonObject login{{u"email"_s, u"nora@example.org"_s},
                                 {u"password"_s, QString::fromUtf8(password)}};
@@ -402,15 +401,13 @@ private Q_SLOTS:
         all->setChecked(true);
         typeInto(dialog, u"name"_s, u"ci-deploy"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         QCOMPARE(dialog->windowTitle(), u"API token created"_s);
-        const std::string_view shown = dialog->secret().lines().value().view();
-        const QByteArray token(shown.data(), static_cast<qsizetype>(shown.size()));
+        const QByteArray token = test::shownOnce(dialog);
         const client::HttpHeaders bearer{{"Authorization"_ba, "Bearer " + token}};
         const QString me = u"/api/v1/users/me"_s;
         QCOMPARE(fixture.broker.call("GET", me, {}, {}, bearer).status, 200);
-        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        test::copyShown(dialog);
         dialog->close();
         test::press(page, u"revokeToken"_s, u"ci-deploy"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();

@@ -4,13 +4,13 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <algorithm>
 
 #include <QJsonDocument>
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -49,8 +49,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("title");
-        QTest::newRow("named") << u"eu-1"_s << u"vault · eu-1"_s;
-        QTest::newRow("without a name") << QString() << u"vault without a name"_s;
+        QTest::newRow("named") << u"eu-1"_s << u"Vault · eu-1"_s;
+        QTest::newRow("without a name") << QString() << u"Vault without a name"_s;
     }
 
     void discoverNowReachesThisStoreAndTellsTheResult()
@@ -170,10 +170,8 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] {
             return test::selectedRowIn(page).startsWith(u"Not connected yet, <b>x</b>, never"_s);
         }));
-        QVERIFY(tells(page, u"May serve vault in eu-1"_s) && !offers(page, u"addAgent"_s));
-        QVERIFY(ConsoleFixture::child<QPlainTextEdit>(form, u"snippet"_s)
-                    ->toPlainText()
-                    .contains(u"SB_VAULT_KV_MOUNT=kv"_s));
+        QVERIFY(tells(page, u"May serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
+        QVERIFY(test::stepsIn(form).contains(u"SB_VAULT_KV_MOUNT=kv"_s));
         // A link to an agent leads to its store.
         fixture.window().showPage(u"agents"_s, vault.agentId());
         QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1"_s));

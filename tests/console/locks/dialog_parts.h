@@ -1,8 +1,8 @@
 // What the dialogs of locked secrets show.
 #pragma once
 
+#include "console/parts/secret_reveal.h"
 #include "console/widgets/banner.h"
-#include "console/widgets/secret_reveal.h"
 #include "console/widgets/text_block.h"
 #include "tests/console/locks/locked_fixture.h"
 #include "tests/console/support/cut_texts.h"

@@ -6,6 +6,7 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/own_factor.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QCheckBox>
@@ -75,19 +76,16 @@ test::AuthenticatorApp appWithKeyOf(SecondFactorDialog *dialog)
     return test::AuthenticatorApp(core::toText(key->key()));
 }
 
-/// Waits for the recovery codes and confirms that they are stored.
+/// Waits for the recovery codes and copies them.
 QStringList storeCodesOf(SecondFactorDialog *dialog)
 {
-    auto *stored = ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s);
-    if (!ConsoleFixture::waitFor([&] { return stored->isVisible(); }))
-        qFatal("no codes are shown: %s", qPrintable(dialog->problem()));
-    const QStringList codes = core::toText(dialog->secret().lines().value()).split(u'\n');
+    const QStringList codes = QString::fromUtf8(test::shownOnce(dialog)).split(u'\n');
     dialog->reject();
     if (!dialog->isVisible())
         qFatal("the codes are lost");
-    if (!dialog->problem().contains(u"I have stored the codes"_s))
+    if (!dialog->problem().contains(u"not copied or saved “Recovery codes”"_s))
         qFatal("the dialog says: %s", qPrintable(dialog->problem()));
-    stored->setChecked(true);
+    test::copyShown(dialog);
     return codes;
 }
 

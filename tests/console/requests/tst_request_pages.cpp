@@ -13,6 +13,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
@@ -524,11 +525,8 @@ private Q_SLOTS:
         QVERIFY2(page->notice().contains(u"waits for a value"_s), qPrintable(page->notice()));
         auto *link = fixture.dialog<ValueLinkDialog>();
         clickOn(link, u"send"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return link->secret().lines().value().view().starts_with(
-                "https://sb.example.org/enter#");
-        }));
-        ConsoleFixture::child<QCheckBox>(link, u"stored"_s)->setChecked(true);
+        QVERIFY(test::shownOnce(link).startsWith("https://sb.example.org/enter#"));
+        test::copyShown(link);
         link->reject();
 
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));

@@ -7,6 +7,7 @@
 #include "console/widgets/secret_clipboard.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <QClipboard>
 #include <QFile>
@@ -102,7 +103,7 @@ private Q_SLOTS:
         ConsoleFixture::click(first);
         QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog) == "value of A"; }));
         QVERIFY(secretIn(dialog).lines().isShown());
-        QVERIFY(!first->isVisible());
+        QCOMPARE(first->text(), u"Hide"_s);
         // The first value stays open.
         ConsoleFixture::click(buttonOf(dialog, u"B"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog, u"B"_s) == "b"; }));
@@ -121,6 +122,61 @@ private Q_SLOTS:
             const auto *again = dialog->findChild<QPushButton *>(u"reveal-A"_s);
             return again && !again->isVisible();
         }));
+    }
+
+    void copyingAndSavingShowNothing()
+    {
+        ConsoleFixture fixture;
+        const QString longKey = u"REPLICA_PASSWORD"_s;
+        RevealDialog *dialog = openDialog(
+            fixture,
+            readableRequest(fixture,
+                            {{u"A"_s, "shop"}, {u"B"_s, "b"}, {longKey, QByteArray(150, 'c')}}));
+        QVERIFY(buttonOf(dialog, u"A"_s));
+        test::settle(fixture.session());
+        const QSize size = dialog->size();
+        test::clickOn(&secretIn(dialog), u"copy"_s);
+        QVERIFY(ConsoleFixture::waitFor(
+            [] { return QGuiApplication::clipboard()->text() == u"shop"_s; }));
+        QVERIFY(!secretIn(dialog).lines().isShown());
+        const QString status = ConsoleFixture::child<QLabel>(dialog, u"status"_s)->text();
+        QVERIFY2(status.contains(u"clipboard is cleared in"_s) && status.contains(u"wiped in"_s),
+                 qPrintable(status));
+        test::settle(fixture.session());
+        QCOMPARE(dialog->size(), size);
+
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        ConsoleFixture::click(buttonOf(dialog, longKey));
+        test::settle(fixture.session());
+        const auto isBelow = [dialog](const QString &key) {
+            return secretIn(dialog, key).lines().y() > buttonOf(dialog, key)->geometry().bottom();
+        };
+        QCOMPARE(console::isDark(secretIn(dialog).lines().palette()),
+                 console::isDark(console::currentPalette()));
+        QVERIFY(isBelow(longKey) && !isBelow(u"A"_s));
+
+        test::clickOn(&secretIn(dialog, u"B"_s), u"save"_s);
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"b"_s));
+        Q_EMIT fixture.dialog<QFileDialog>()->fileSelected(file.fileName());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "b"_ba);
+        QVERIFY(!secretIn(dialog, u"B"_s).lines().isShown());
+    }
+
+    void aValueIsWipedWhenItsTimeIsOver()
+    {
+        ConsoleFixture fixture;
+        RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog) == "a"; }));
+        const core::Timestamp now = console::currentTime();
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            // Each answer of the server sets the clock again.
+            console::setServerTime(now.plusSeconds(3'700));
+            return valueIn(dialog).isEmpty();
+        }));
+        console::setServerTime(now);
     }
 
     void runningAccessRevealsAgainUntilItIsEnded()
@@ -345,9 +401,9 @@ private Q_SLOTS:
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("before") == 6);
         file.close();
-        console::SecretReveal widget;
+        console::SecretReveal widget({.name = u"K"_s});
         widget.setVisible(true);
-        widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view("value")));
+        widget.setValue(core::SecretBytes::copyOf(std::string_view("value")));
         ConsoleFixture::child<QPushButton>(&widget, u"save"_s)->click();
         auto *asking = widget.findChild<QFileDialog *>();
         QVERIFY(asking && asking->isVisible());
@@ -362,13 +418,13 @@ private Q_SLOTS:
 
     void wideCharactersHaveRoom()
     {
-        console::SecretReveal widget;
+        console::SecretReveal widget({.name = u"K"_s});
         widget.resize(400, 200);
         widget.setVisible(true);
         const auto linesOf = [&widget](const QString &text) {
             QByteArray utf8 = text.toUtf8();
-            widget.show(u"K"_s, core::SecretBytes::takeFrom(utf8));
-            widget.lines().setShown(true);
+            widget.setValue(core::SecretBytes::takeFrom(utf8));
+            widget.use(console::SecretReveal::Use::Show);
             const QScrollBar &bar = *widget.lines().verticalScrollBar();
             return bar.maximum() + bar.pageStep();
         };
@@ -400,7 +456,8 @@ private Q_SLOTS:
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
         QTest::keyClick(dialog->focusWidget(), Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"a"_s);
-        QVERIFY(buttonOf(dialog, u"B"_s)->isVisible());
+        const auto *next = ConsoleFixture::child<console::RevealedValue>(dialog, u"secret-B"_s);
+        QVERIFY(next->isAvailable() && !next->isLoading());
         const auto tabTo = [&](const QString &name) {
             for (int step = 0; step < 12; ++step) {
                 QWidget *focus = dialog->focusWidget();
@@ -410,7 +467,7 @@ private Q_SLOTS:
             }
             return false;
         };
-        QVERIFY(tabTo(u"toggle"_s));
+        QVERIFY(tabTo(u"reveal-A"_s));
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Space);
         QVERIFY(!secretIn(dialog).lines().isShown());
         QTest::keyClick(dialog, Qt::Key_Escape);
@@ -452,11 +509,11 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, value);
         QFETCH(bool, canBeShown);
-        console::SecretReveal widget;
+        console::SecretReveal widget({.name = u"K"_s});
         widget.resize(400, 300);
         widget.setVisible(true);
-        widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view(
-                                value.constData(), static_cast<std::size_t>(value.size()))));
+        widget.setValue(core::SecretBytes::copyOf(
+            std::string_view(value.constData(), static_cast<std::size_t>(value.size()))));
         auto *toggle = ConsoleFixture::child<QPushButton>(&widget, u"toggle"_s);
         QCOMPARE(toggle->isEnabled(), canBeShown);
         QCOMPARE(ConsoleFixture::child<QPushButton>(&widget, u"copy"_s)->isEnabled(), canBeShown);

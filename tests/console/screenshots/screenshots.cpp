@@ -32,6 +32,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/every_dialog.h"
 #include "tests/console/support/own_factor.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <cstdio>
@@ -194,18 +195,17 @@ public:
         shoot(u"agents"_s);
         open<console::RevokeAgentDialog>(agents, u"revoke"_s, u"revoke"_s);
         open<console::OnceDialog>(agents, u"replaceSecret"_s, u"replace-secret"_s);
-        test::clickOn(agents, u"newAgent"_s);
+        test::clickOn(agents, u"connectStore"_s);
         auto *mint = m_fixture.dialog<console::CreateAgentDialog>();
         shoot(*mint, u"mint"_s);
         test::typeInto(mint, u"name"_s, u"warehouse"_s);
-        ConsoleFixture::child<QCheckBox>(mint, u"vault"_s)->setChecked(true);
         test::typeInto(mint, u"store-vault"_s, u"https://vault.example.org:8200"_s);
         test::typeInto(mint, u"vault_mount"_s, u"secret"_s);
         ConsoleFixture::click(ConsoleFixture::child<QToolButton>(mint, u"advanced"_s));
         shoot(*mint, u"mint-advanced"_s);
         test::clickOn(mint, u"send"_s);
         shoot(*mint, u"mint-secret"_s);
-        ConsoleFixture::child<QCheckBox>(mint, u"stored"_s)->setChecked(true);
+        test::copyShown(mint);
         mint->close();
         auto *jobs = m_fixture.page<console::ObjectPage>(u"jobs"_s);
         test::chooseRow(jobs, u"refused the token"_s);
@@ -303,10 +303,9 @@ public:
         test::boundIn(user, u"project_id"_s)->setCurrentIndex(0);
         shoot(*user, u"new-user-role"_s);
         test::clickOn(user, u"send"_s);
-        auto *stored = ConsoleFixture::child<QCheckBox>(user, u"stored"_s);
-        ConsoleFixture::waitFor([=] { return stored->isVisible(); });
+        test::shownOnce(user);
         shoot(*user, u"new-user-password"_s);
-        stored->setChecked(true);
+        test::copyShown(user);
         user->close();
         test::Photographer::settle();
         open<console::SetPasswordDialog>(users, u"setPassword"_s, u"set-password"_s);
@@ -321,7 +320,7 @@ public:
         test::typeInto(token, u"name"_s, u"Deployment of the customer portal"_s);
         test::clickOn(token, u"send"_s);
         shoot(*token, u"new-token-secret"_s);
-        ConsoleFixture::child<QCheckBox>(token, u"stored"_s)->setChecked(true);
+        test::copyShown(token);
         token->close();
         shoot(u"service-account"_s);
         trusts(*users);
@@ -479,7 +478,7 @@ private:
         test::typeInto(factor, u"code"_s, QString::fromLatin1(app.code()));
         test::clickOn(factor, u"send"_s);
         shoot(*factor, u"second-factor-codes"_s);
-        ConsoleFixture::child<QCheckBox>(factor, u"stored"_s)->setChecked(true);
+        test::copyShown(factor);
         factor->close();
         test::Photographer::settle();
         m_fixture.broker.sql("INSERT INTO security_keys (id, totp_secret_id, public_key, "

@@ -8,6 +8,7 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 
 #include <QPushButton>
 #include <QTest>
@@ -152,15 +153,15 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
         const QPointer<console::CreateAgentDialog> dialog =
             fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
+        test::chooseStoreType(dialog);
         clickOn(dialog, u"send"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(!test::shownOnce(dialog).isEmpty());
         fixture.session().lock();
-        QVERIFY(dialog->secret().lines().value().isEmpty());
+        QVERIFY(test::shownOnce(dialog).isEmpty());
         fixture.signIn(u"admin"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog->isVisible(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));

@@ -13,8 +13,10 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
+#include <QClipboard>
 #include <QElapsedTimer>
 #include <QTest>
 
@@ -270,9 +272,10 @@ private Q_SLOTS:
     {
         Fixture fixture;
         fixture.signIn(u"admin"_s);
-        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"connectStore"_s);
         auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
+        test::chooseStoreType(dialog);
         fixture.proxy.spoil("POST /api/v1/agents", errorTextOf(504));
         clickOn(dialog, u"send"_s);
         waitForProblem(dialog);
@@ -427,7 +430,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("button");
         QTest::addColumn<QString>("field");
         QTest::addColumn<QByteArray>("path");
-        QTest::newRow("agent") << u"agents"_s << u"newAgent"_s << u"name"_s
+        QTest::newRow("agent") << u"agents"_s << u"connectStore"_s << u"name"_s
                                << "POST /api/v1/agents"_ba;
         QTest::newRow("account") << u"users"_s << u"newUser"_s << u"email"_s
                                  << "POST /api/v1/users"_ba;
@@ -447,13 +450,9 @@ private Q_SLOTS:
         if (button == u"newToken"_s)
             test::chooseRow(list, u"admin@example.org"_s);
         test::press(list, button);
-        console::FormDialog *dialog = nullptr;
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            dialog = nullptr;
-            for (auto *each : fixture.window().findChildren<console::FormDialog *>())
-                dialog = each->findChild<console::SecretReveal *>() ? each : dialog;
-            return dialog && dialog->isVisible();
-        }));
+        auto *dialog = fixture.dialog<console::OnceDialog>();
+        if (button == "connectStore"_L1)
+            test::chooseStoreType(dialog);
         test::typeInto(dialog, field, u"new@example.org"_s);
         fixture.proxy.delay(path, 1s);
         clickOn(dialog, u"send"_s);
@@ -476,6 +475,31 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
         QVERIFY(valueIn(dialog, u"A"_s).isEmpty());
+    }
+
+    void aLateValueStaysOffTheClipboard()
+    {
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        auto *dialog = openReveal(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
+        const auto copy = [dialog](const QString &key) {
+            clickOn(ConsoleFixture::child<QWidget>(dialog, u"secret-"_s + key), u"copy"_s);
+        };
+        revealKey(dialog, u"A"_s);
+        QVERIFY(waitForValue(dialog, u"A"_s, "a"));
+        fixture.proxy.delay(submits, 1s);
+        copy(u"B"_s);
+        copy(u"A"_s);
+        QVERIFY(waitForValue(dialog, u"B"_s, "b"));
+        QVERIFY(QGuiApplication::clipboard()->text() != u"b"_s);
+        const auto before = fixture.proxy.requests(submits).size();
+        copy(u"C"_s);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.proxy.requests(submits).size() > before; }));
+        fixture.session().lock();
+        const auto *last = ConsoleFixture::child<console::RevealedValue>(dialog, u"secret-C"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !last->isLoading(); }));
+        QCOMPARE(QGuiApplication::clipboard()->text(), QString());
     }
 
     void aLateAnswerIsWaitedFor()

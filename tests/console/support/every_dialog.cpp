@@ -10,6 +10,7 @@
 #include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
+#include "console/inventory/stores.h"
 #include "console/locks/locks_dialog.h"
 #include "console/login/change_password_dialog.h"
 #include "console/login/reauthentication_dialog.h"
@@ -136,12 +137,15 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
     dialogs.emplace_back(console::editSecretWatch(session, {.id = QUuid(data.secret)}));
     add<console::SetPasswordDialog>(dialogs, session, robot);
     add<console::CreateAgentDialog>(dialogs, session);
-    add<console::CreateAgentDialog>(dialogs, session, nullptr,
-                                    console::CreateAgentDialog::Purpose::OneStore);
+    add<console::CreateAgentDialog>(
+        dialogs, session, nullptr,
+        console::NewAgent{.providers = {u"gcp-sm"_s}, .clusters = {u"eu"_s}});
     dialogs.emplace_back(console::protectFolder(session, {}));
     dialogs.emplace_back(console::invitePeople(session));
     dialogs.emplace_back(console::replaceAgentSecret(session, {.name = u"eu-1"_s}));
-    add<console::RevokeAgentDialog>(dialogs, session, api::Agent());
+    add<console::RevokeAgentDialog>(dialogs, session, api::Agent{.name = u"eu-1"_s},
+                                    QStringList{u"“eu”"_s});
+    dialogs.emplace_back(console::renameStore(session, {.name = u"eu"_s}));
     return dialogs;
 }
 

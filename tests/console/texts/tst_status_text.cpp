@@ -180,7 +180,7 @@ private Q_SLOTS:
                          .clusterName = u"eu-1"_s,
                          .trouble = u"Vault is sealed."_s}};
         QCOMPARE(agentStatusText(agent), u"online, 1 store in trouble"_s);
-        QCOMPARE(storesText(agent), u"file\nvault · eu-1 is in trouble: Vault is sealed."_s);
+        QCOMPARE(storesText(agent), u"Files\nVault · eu-1 is in trouble: Vault is sealed."_s);
         agent.status = api::AgentStatus::Stale;
         QCOMPARE(agentStatusText(agent), u"offline for 3 h"_s);
         agent.status = api::AgentStatus::Revoked;
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(agentScopeText(agent), u"all providers"_s);
         agent.scope = {{u"providers"_s, QJsonArray{u"vault"_s, u"file"_s}},
                        {u"clusters"_s, QJsonArray{u"eu-1"_s}}};
-        QCOMPARE(agentScopeText(agent), u"vault, file in eu-1"_s);
+        QCOMPARE(agentScopeText(agent), u"Vault, Files in eu-1"_s);
         agent.scope = {{u"cluster_name"_s, u"eu-1"_s}};
         QCOMPARE(agentScopeText(agent), u"all providers in eu-1"_s);
     }
