@@ -4,6 +4,7 @@
 #include "console/forms/only_match.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "console/texts/store_type.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
@@ -90,7 +91,7 @@ ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent)
     std::vector<std::pair<QString, QString>> providers;
     providers.reserve(std::size(api::providerTypes));
     for (const api::ProviderType &type : api::providerTypes)
-        providers.emplace_back(type.label.toString(), type.name.toString());
+        providers.emplace_back(storeTypeName(type.name), type.name.toString());
     setChoices(u"provider_type"_s, providers);
     setChoices(u"environment_type"_s, stages());
     setChoices(u"type"_s, {{tr("Change"), u"patch"_s}, {tr("Read"), u"read"_s}});

@@ -6,6 +6,7 @@
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/secret_text.h"
+#include "console/texts/store_type.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
@@ -191,7 +192,9 @@ Story storyOfSecret(const SecretDetails &secret, const Callback &acknowledge)
     if (secret.environmentType == api::EnvironmentType::Prod)
         story.chips.push_back({tr("Production"), Tone::Production});
     const api::Location &place = secret.location;
-    story.line.addItem(tr("Store %1").arg(oneLine(place.clusterName.value_or(place.providerType))))
+    story.line
+        .addItem(tr("Store %1")
+                     .arg(oneLine(place.clusterName.value_or(storeTypeName(place.providerType)))))
         .addItem(withoutFullStop(api::withLocalTimes(secret.dueText)),
                  secret.dueAt && *secret.dueAt <= currentTime() ? Stress::Alarm : Stress::None)
         .addItem(secret.outsideChanges ? QString() : tr("Changes outside are ignored"))

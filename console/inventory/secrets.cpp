@@ -5,6 +5,7 @@
 #include "console/style/icon.h"
 #include "console/tables/columns.h"
 #include "console/texts/secret_text.h"
+#include "console/texts/store_type.h"
 #include "console/widgets/banner.h"
 
 #include <algorithm>
@@ -429,7 +430,8 @@ private:
                 found == answer->items.end()
                     ? QString()
                     : tr("Secrets of the store “%1” may be missing. %2")
-                          .arg(oneLine(found->name.isEmpty() ? found->providerType : found->name),
+                          .arg(oneLine(found->name.isEmpty() ? storeTypeName(found->providerType)
+                                                             : found->name),
                                oneLine(found->healthText));
             explainEmptyList();
         });

@@ -7,6 +7,7 @@
 #include "console/tables/columns.h"
 #include "console/texts/rule_words.h"
 #include "console/texts/scope_text.h"
+#include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
@@ -28,9 +29,10 @@ constexpr int roomForPreview = 144;
 
 QString targetText(const api::EnvironmentTarget &target)
 {
-    QString text = target.secretRefPrefix.isEmpty()
-                       ? tr("All of %1").arg(target.providerType)
-                       : u"%1: %2"_s.arg(target.providerType, target.secretRefPrefix);
+    QString text =
+        target.secretRefPrefix.isEmpty()
+            ? tr("All of %1").arg(storeTypeName(target.providerType))
+            : u"%1: %2"_s.arg(storeTypeName(target.providerType), target.secretRefPrefix);
     if (target.clusterName)
         text += tr(", store %1").arg(*target.clusterName);
     if (target.kvMount)

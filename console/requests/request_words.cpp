@@ -4,6 +4,7 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/store_type.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
@@ -171,7 +172,7 @@ QString linkTo(const AccessRequest &request)
 
 QString storeText(const AccessRequest &request)
 {
-    QStringList parts{request.targetProviderType};
+    QStringList parts{storeTypeName(request.targetProviderType)};
     for (const auto &part : {request.clusterName, request.kvMount}) {
         if (part && !part->isEmpty())
             parts.append(*part);

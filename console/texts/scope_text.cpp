@@ -1,6 +1,7 @@
 #include "console/texts/scope_text.h"
 
 #include "console/style/tr.h"
+#include "console/texts/store_type.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::console {
@@ -53,6 +54,8 @@ QString valueOfBound(const QString &key, const QString &value, const NameOf &nam
         return tr("change");
     if (key == "environment_type"_L1)
         return wordOfStage(value);
+    if (key == "provider_type"_L1)
+        return storeTypeName(value);
     const auto id = core::uuidFromText(value);
     return nameOf && key == "project_id"_L1 && id ? nameOf(*id) : value;
 }

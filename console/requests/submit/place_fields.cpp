@@ -2,6 +2,7 @@
 
 #include "console/forms/chosen_value.h"
 #include "console/style/text_style.h"
+#include "console/texts/store_type.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -76,7 +77,7 @@ void PlaceFields::describeFields()
     m_provider->setEditable(true);
     m_provider->setToolTip(tr("Type of the secret store"));
     for (const api::ProviderType &type : api::providerTypes)
-        m_provider->addItem(type.label.toString(), type.name.toString());
+        m_provider->addItem(storeTypeName(type.name), type.name.toString());
     for (const auto &[type, option, field] : m_options)
         field->setObjectName(option->name.toString());
     m_cluster->setObjectName(u"cluster"_s);
@@ -123,7 +124,7 @@ void PlaceFields::followProvider()
         const bool isOfType = type->name == provider();
         field->setEnabled(isOfType);
         field->setPlaceholderText(isOfType ? tr("Agent's default")
-                                           : tr("Only for %1").arg(type->label));
+                                           : tr("Only for %1").arg(storeTypeName(type->name)));
     }
     noteChange();
 }

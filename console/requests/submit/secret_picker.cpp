@@ -3,6 +3,7 @@
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/texts/secret_text.h"
+#include "console/texts/store_type.h"
 #include "shared/api/secret_name.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ constexpr int placeRole = Qt::UserRole + 1;
 QString placeText(const api::DiscoveredSecret &secret, const NameOf &projectName)
 {
     QStringList parts{secret.projectId && projectName ? projectName(*secret.projectId) : QString(),
-                      secret.environment.value_or(QString()), secret.providerType,
+                      secret.environment.value_or(QString()), storeTypeName(secret.providerType),
                       secret.clusterName, mountOf(secret)};
     parts.removeAll(QString());
     return oneLine(parts.join(u" · "_s));

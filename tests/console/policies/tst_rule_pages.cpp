@@ -469,7 +469,7 @@ private Q_SLOTS:
         QVERIFY2(simulator.verdict().contains(u"needs 2 approvers"_s),
                  qPrintable(simulator.verdict()));
         const QString tried = test::cardIn(&simulator);
-        QVERIFY2(tried.contains(u"vault shop, Decides\nfiles, Provider: vault, not file"_s),
+        QVERIFY2(tried.contains(u"vault shop, Decides\nfiles, Provider: Vault, not Files"_s),
                  qPrintable(tried));
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
         // The result disappears when the form no longer describes the tested request.

@@ -450,7 +450,7 @@ private Q_SLOTS:
         open(u"https://sb.example.org/secrets/"_s +
              vault.argumentOf(u"shop/prod/service-2"_s).left(36));
         test::press(fixture.window().currentPage(), u"details"_s);
-        QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s), u"vault · eu-1 · kv"_s);
+        QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s), u"Vault · eu-1 · kv"_s);
     }
 
     void theFirstResultStaysSelectedWhileOthersArrive()
@@ -498,7 +498,7 @@ private Q_SLOTS:
         console.app.window().showPage(u"inbox"_s);
         auto *inbox = qobject_cast<InboxPage *>(console.app.window().page(u"inbox"_s));
         QVERIFY2(
-            comesToList(inbox, {u"Bo, change 1 key, a (file)"_s}),
+            comesToList(inbox, {u"Bo, change 1 key, a (Files)"_s}),
             qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
         QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?|An agent writes the values."_s);
         QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);

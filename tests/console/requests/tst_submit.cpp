@@ -319,7 +319,7 @@ private Q_SLOTS:
         QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"kvPrefix"_s), u"prod"_s);
         const auto *provider = ConsoleFixture::child<QComboBox>(&dialog, u"provider"_s);
         QTRY_VERIFY(provider->count() <= 2);
-        QCOMPARE(provider->currentText(), u"vault"_s);
+        QCOMPARE(provider->currentText(), u"Vault"_s);
     }
 
     void whoMayNotListSecretsTypesThePath()
