@@ -2,7 +2,6 @@
 
 #include "console/policies/line_buttons.h"
 #include "console/style/text_style.h"
-#include "console/texts/store_type.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 
@@ -79,7 +78,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     made->provider->setAccessibleName(tr("Provider"));
     made->provider->setToolTip(tr("The kind of secret store"));
     for (const api::ProviderType &type : api::providerTypes)
-        made->provider->addItem(storeTypeName(type.name), type.name.toString());
+        made->provider->addItem(type.label.toString(), type.name.toString());
     // A newer server may have other providers.
     if (!target.providerType.isEmpty() && made->provider->findData(target.providerType) < 0)
         made->provider->addItem(target.providerType, target.providerType);
