@@ -13,7 +13,7 @@ api::KeyCounts stored_keys::countWraps(Transaction &tx, const CurrentKey &key)
         FROM (SELECT w.kms_key_id = k.id AND substring(w.data_key_ciphertext FROM 1 FOR length(k.mark)) = k.mark
                      AS is_current
               FROM secret_wraps w, (VALUES (?::text, ?::bytea)) AS k (id, mark)
-              WHERE w.encrypted_value IS NOT NULL) AS stored)"_s;
+              WHERE w.shredded_at IS NULL) AS stored)"_s;
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
@@ -54,7 +54,7 @@ std::vector<domain::SecretWrap> stored_keys::nextWraps(Transaction &tx, const Cu
     static const QString next = uR"(
         SELECT w.id, w.request_id, w.key_name, w.encrypted_value, w.nonce, w.data_key_ciphertext, w.kms_key_id
         FROM secret_wraps w, (VALUES (?::text, ?::bytea)) AS k (id, mark)
-        WHERE w.encrypted_value IS NOT NULL AND w.id > ?::uuid
+        WHERE w.shredded_at IS NULL AND w.id > ?::uuid
           AND NOT (w.kms_key_id = k.id AND substring(w.data_key_ciphertext FROM 1 FOR length(k.mark)) = k.mark)
         ORDER BY w.id LIMIT ?::integer)"_s;
     std::vector<domain::SecretWrap> wraps;

@@ -26,6 +26,22 @@ std::optional<api::GroupRole> groupRoleFrom(const std::optional<Row> &row)
     return row ? std::optional(objectFrom<api::GroupRole>(*row)) : std::nullopt;
 }
 
+/// %1 in `change` selects the user, or everybody. With one statement for both cases, a login could
+/// get the plan for the whole company.
+std::vector<NamedGrant> changeGrantsOf(Transaction &tx, const QString &change,
+                                       const std::optional<QUuid> &userId)
+{
+    static const QString listChanged =
+        u"WITH changed AS (%1 RETURNING *) SELECT "_s + columnsOf<api::UserRole>() + uR"(,
+               (SELECT name FROM roles WHERE roles.id = changed.role_id) AS role_name
+        FROM changed ORDER BY changed.user_id, changed.id)"_s;
+
+    const QString statement =
+        listChanged.arg(change.arg(userId ? u"user_id = :user_id"_s : u"true"_s));
+    return namedGrantsFrom(userId ? tx.query(statement, {{"user_id", userId}})
+                                  : tx.query(statement));
+}
+
 } // namespace
 
 bool group_roles::insert(Transaction &tx, const api::GroupRole &role)
@@ -139,39 +155,30 @@ void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid 
 std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
                                                   const std::optional<QUuid> &userId)
 {
+    // A grant has lapsed if no row of a group stands beside it. A join would read all memberships
+    // for each grant while the statistics know nothing of a new group (test_plans).
     static const QString removeLapsedGrants = uR"(
-        WITH lapsed AS (
-            DELETE FROM user_roles g
-            WHERE g.from_group AND (:user_id::uuid IS NULL OR g.user_id = :user_id)
-              AND NOT EXISTS (SELECT FROM user_groups i
-                              JOIN group_roles r ON r.group_name = i.group_name
-                              WHERE i.user_id = g.user_id AND r.role_id = g.role_id AND r.scope = g.scope)
-            RETURNING *)
-        SELECT )"_s + columnsOf<api::UserRole>() +
-                                              uR"(,
-               (SELECT name FROM roles WHERE roles.id = lapsed.role_id) AS role_name
-        FROM lapsed ORDER BY lapsed.user_id, lapsed.id)"_s;
+        DELETE FROM user_roles WHERE from_group AND id = ANY (ARRAY(
+            SELECT unnest(array_agg(id)) FROM (
+                SELECT id, user_id, role_id, scope FROM user_roles WHERE from_group AND %1
+                UNION ALL
+                SELECT NULL, user_id, role_id, scope FROM user_groups JOIN group_roles USING (group_name) WHERE %1) AS held_or_given
+            GROUP BY user_id, role_id, scope HAVING every(id IS NOT NULL))))"_s;
 
-    return namedGrantsFrom(tx.query(removeLapsedGrants, {{"user_id", userId}}));
+    return changeGrantsOf(tx, removeLapsedGrants, userId);
 }
 
 std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::optional<QUuid> &userId)
 {
     static const QString addMissingGrants = uR"(
-        WITH missing AS (
-            INSERT INTO user_roles (user_id, role_id, scope, granted_by, from_group)
-            SELECT DISTINCT i.user_id, r.role_id, r.scope, 'system', true
-            FROM user_groups i
-            JOIN group_roles r ON r.group_name = i.group_name
-            WHERE :user_id::uuid IS NULL OR i.user_id = :user_id
-            ON CONFLICT DO NOTHING
-            RETURNING *)
-        SELECT )"_s + columnsOf<api::UserRole>() +
-                                            uR"(,
-               (SELECT name FROM roles WHERE roles.id = missing.role_id) AS role_name
-        FROM missing ORDER BY missing.user_id, missing.id)"_s;
+        INSERT INTO user_roles (user_id, role_id, scope, granted_by, from_group)
+        SELECT user_id, role_id, scope, 'system', true FROM (
+            SELECT user_id, role_id, scope FROM user_groups JOIN group_roles USING (group_name) WHERE %1
+            EXCEPT
+            SELECT user_id, role_id, scope FROM user_roles WHERE ends_at IS NULL AND %1) AS missing
+        ON CONFLICT DO NOTHING)"_s;
 
-    return namedGrantsFrom(tx.query(addMissingGrants, {{"user_id", userId}}));
+    return changeGrantsOf(tx, addMissingGrants, userId);
 }
 
 void group_roles::restore(Transaction &tx, const api::UserRole &grant)

@@ -156,7 +156,8 @@ void user_roles::lockChanges(Transaction &tx)
 user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
                                           const QStringList &all)
 {
-    // Few people hold the first permission, so the other roles of all others are not read.
+    // Few people hold the first permission, so the other roles of all others are not read. The
+    // lookup key has an index, and the scope has none (test_plans).
     static const QString findHolders = uR"(
         SELECT count(*) > 0 AS of_first, coalesce(bool_or(held.permissions @> ?::jsonb), false) AS of_all
         FROM (SELECT jsonb_agg(each.permission) AS permissions
@@ -166,7 +167,8 @@ user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
               CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions) AS each (permission)
               WHERE u.enabled AND u.kind = 'person'
                 AND u.id IN (SELECT h.user_id FROM user_roles h JOIN roles s ON s.id = h.role_id
-                             WHERE h.scope = '{}'::jsonb AND h.ends_at IS NULL AND jsonb_exists(s.permissions, ?))
+                             WHERE sb_lookup_key(h.scope) COLLATE "C" = '' AND h.scope = '{}'::jsonb
+                               AND h.ends_at IS NULL AND jsonb_exists(s.permissions, ?))
               GROUP BY u.id) AS held)"_s;
 
     const Row row = tx.queryRow(findHolders, {jsonText(all), first}).value();
