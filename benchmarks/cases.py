@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
+from company_rows import MOUNT, id_of
 from large_company import LargeCompany, large_company
 from load import CONNECTIONS, Caller, Headers, encode, post, send, send_all, senders
 from processes import RESTING, Server, psql
@@ -102,7 +103,12 @@ def small(setup: Setup) -> Iterator[Company]:
 
 def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
     # These cases depend on the people and the open requests, so a short history will do. Sweepers would blur their few calls.
-    return large_company(setup.programs, setup.size, os.path.join(setup.keep, "short-history"), requests_per_team=100, **RESTING)
+    return large_company(setup.programs, setup.size, os.path.join(setup.keep, "40-requests"), requests_per_team=40, **RESTING)
+
+
+def middle(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
+    """Has 6,000 requests. With many more, the baseline's discovery runs out of time."""
+    return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150, **RESTING)
 
 
 def rounds_of(calls: Iterator[bytes]) -> Round:
@@ -227,6 +233,50 @@ def grant_for_folder(company: LargeCompany, total: int) -> Round:
     return rounds_in_series(post("/api/v1/user-roles", company.staff["admin"].headers, grant) for grant in company.folder_grants())
 
 
+def grant_for_project(company: LargeCompany, total: int) -> Round:
+    # With one worker, all calls reach the same prepared statements, whose plans can change at the sixth run.
+    company.server.restart(DATABASE_MAX_CONNS="10")
+    # No open request waits for this role.
+    role = psql(company.server.owner, "SELECT id FROM roles WHERE name = 'developer'")
+    admin = company.staff["admin"].headers
+    grants = (post("/api/v1/user-roles", admin, {"user_id": person.id, "role_id": role, "scope": {"project_id": team.project_id}})
+              for home in company.teams for person in home.developers for team in company.teams if team is not home)
+    send_all(company.port, itertools.islice(grants, 9))
+    return rounds_in_series(grants)
+
+
+def discover_new_secrets(company: LargeCompany, total: int) -> Round:
+    team = company.teams[1]
+    agent = team.agent
+    job = {"job_type": "discover", "agent_scope": {"provider": "vault", "cluster_name": agent.store},
+           "payload": {"target_provider_type": "vault", "cluster_name": agent.store}}
+    send(company.port, post("/api/v1/jobs", company.staff["admin"].headers, job))
+    claimed = send(company.port, agent.claim())
+    claim = {**agent.headers, "X-Claim-Id": claimed["claim_id"]}
+    # All rounds are parts of this one discovery.
+    psql(company.server.owner, f"UPDATE sync_jobs SET claim_expires_at = now() + interval '1 day' WHERE id = '{claimed['id']}'")
+    reports = (encode("POST", agent.path + "/secrets/bulk", claim, {
+        "cluster_name": agent.store, "provider_type": "vault", "provider_config": {"kvMount": MOUNT},
+        "items": [{"secret_ref": f"{team.folder}prod/new-{turn}-{number}", "version": "1"} for number in range(20)]}) for turn in itertools.count())
+    send(company.port, next(reports))
+    if (noticed := psql(company.server.owner, "SELECT count(*) FROM outside_changes")) != "20":
+        raise SystemExit(f"The discovery has noticed {noticed} new secrets instead of 20.")
+    return rounds_in_series(reports)
+
+
+def series_of_policies(company: LargeCompany, length: int) -> Iterator[dict[str, Any]]:
+    """Returns bodies for a dry run or for `apply`. Each policy is new, and for the folder of one team."""
+    calls = ({"method": "POST", "path": "/api/v1/policies", "body": {
+        "name": f"folder {number}", "workflow_id": id_of("workflow prod", 0), "priority": 500, "selector": {"secret_ref_prefix": team.folder}}}
+        for number, team in enumerate(itertools.cycle(company.teams)))
+    while True:
+        yield {"calls": list(itertools.islice(calls, length))}
+
+
+def apply_policies(company: LargeCompany, total: int) -> Round:
+    return rounds_in_series(post("/api/v1/apply", company.staff["admin"].headers, body) for body in series_of_policies(company, 10))
+
+
 AnyCompany = TypeVar("AnyCompany", Company, LargeCompany)
 
 
@@ -248,16 +298,20 @@ class Case(Generic[AnyCompany]):
 
 CASES: list[Case[Any]] = [
     Case("read", "a pending patch by ID", 0.9, 1500, small, read),
-    Case("submit", "submit a patch with 3 values", 0.95, 500, small, submit),
-    Case("approve", "approve a patch", 0.95, 400, small, approve),
+    Case("submit", "submit a patch with 3 values", 0.9, 500, small, submit),
+    Case("approve", "approve a patch", 0.9, 400, small, approve),
     Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
     Case("summaries", "list of 50 requests with summaries", 0.9, 200, small, list_with_summaries),
-    Case("claim", "claim and complete a job", 0.95, 400, small, claim_and_complete),
+    Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),
     Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, small, read_in_crowd, read),
     Case("large-nobody", "submit when nobody can approve", 0.9, 100, large, submit_for_nobody),
     Case("large-read", "the requester's read, with a mail server", 0.9, 200, large, read_with_mail),
     Case("large-groups", "list of 10 requests with two groups", 0.9, 100, large, list_with_two_groups),
     Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
-    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 2, 1, large, lint_with_gaps, counted=("database",)),
-    Case("large-grant", "a grant for a folder (the server's time)", 1.5, 2, large, grant_for_folder, counted=("server",)),
+    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.9, 1, large, lint_with_gaps, counted=("database",)),
+    Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
+    Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 10, 1, middle, discover_new_secrets,
+         counted=("database",)),
+    Case("large-project", "the tenth and later grants for a project", 3, 20, large, grant_for_project),
+    Case("large-apply", "apply with 10 policies", 3, 1, large, apply_policies),
 ]

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from company_rows import KEYS, REQUESTS_PER_TEAM, TEAMS_PER_STORE, id_of
+from company_rows import KEYS, TEAMS_PER_STORE, id_of
 from large_company import REQUESTS, LargeCompany, Person, Secret, Team, approval
 from load import encode, post
 from processes import psql
@@ -104,8 +104,8 @@ READS = [
 def read_arguments(company: LargeCompany) -> dict[str, str]:
     team = company.teams[TEAM]
     developer, secret = team.developers[0], team.secrets["prod"][3]
-    # In these turns, the first developer has asked for a change in prod.
-    pending, executed = (id_of("request", turn * len(company.teams) + TEAM) for turn in (REQUESTS_PER_TEAM - 4, 960))
+    # In these turns, the first developer has asked for a change in prod. That holds for 370 and for 1,000 requests of a team.
+    pending, executed = (id_of("request", (company.requests_per_team - back) * len(company.teams) + TEAM) for back in (4, 40))
     return {"me": developer.id, "email": developer.email, "project": team.project_id, "folder": team.folder, "secret": secret.id,
             "secret_name": f"{team.agent.store}:{secret.ref}", "store": team.agent.store_id, "agent": team.agent.id,
             "pending": pending, "executed": executed,

@@ -13,7 +13,9 @@ turns, so a busy machine affects both. A round has a fixed number of calls, so b
     bulk                    the time of an agent's report of 50,000 secrets in one call
     herd                    the p99 of `read`, while 1,000 agents ask for work without a pause, against that without the agents
     memory                  resident memory after the start
-    large-…                 calls in the large company with a tenth of its requests. Their floors hold only for size 1
+    large-…                 calls in the large company with 40,000 requests. Their floors hold only for size 1
+    large-discovery         has a company of at most size 0.04, with 6,000 requests
+    large-series            a dry run and an `apply` of 100 policies must be complete
 
 To profile, add `--only submit --alone --rounds 30`. That prints the PIDs of the server and of PostgreSQL for `perf record -p`.
 """
@@ -34,9 +36,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running
+from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running, series_of_policies
 from large_company import add_options
-from load import CONNECTIONS, Caller, drive, encode, senders
+from load import CONNECTIONS, Caller, drive, encode, post, send, senders
 from processes import Server, resident_mib
 
 MAX_MEMORY_MIB = 48
@@ -46,6 +48,7 @@ MAX_SLOWDOWN = 5
 MAX_LARGE_SUBMIT_MS = 50
 BULK_SECRETS = 50_000
 MAX_BULK_SECONDS = 60
+SERIES = 100
 
 
 @dataclass
@@ -174,6 +177,20 @@ def large_submit(options: argparse.Namespace) -> bool:
     return took < MAX_LARGE_SUBMIT_MS
 
 
+def large_series(options: argparse.Namespace) -> bool:
+    """Checks that a long series fits into the time that the server gives it."""
+    with large(setup_of(options)) as company:
+        admin, body = company.staff["admin"].headers, next(series_of_policies(company, SERIES))
+        answers = send(company.port, encode("POST", "/api/v1/dry-run", {**admin, "Prefer": "lint-once"}, body))["answers"]
+        tried = sum(answer["status"] == 201 for answer in answers)
+        print(f"\nA dry run has tried **{tried} of {SERIES}** policies.", flush=True)
+        if tried < SERIES:
+            return False
+        took = drive(company.port, senders([post("/api/v1/apply", admin, body)])[:1])
+    print(f"`apply` has saved them in **{took:.1f} s**.", flush=True)
+    return True
+
+
 def bulk(options: argparse.Namespace) -> bool:
     """Measures an agent's report of a whole store in one call, first with new secrets and then with known ones."""
     items = [{"secret_ref": f"team/{number:06}/db", "labels": {"team": f"t{number % 50}", "tier": "gold"}, "version": "7",
@@ -189,7 +206,7 @@ def bulk(options: argparse.Namespace) -> bool:
     return max(times) < MAX_BULK_SECONDS
 
 
-CHECKS = {"large-submit": large_submit, "bulk": bulk, "herd": herd, "memory": memory}
+CHECKS = {"large-submit": large_submit, "large-series": large_series, "bulk": bulk, "herd": herd, "memory": memory}
 
 
 def read_options() -> argparse.Namespace:

@@ -34,14 +34,16 @@ class Runs(unittest.TestCase):
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
     def test_a_comparison_names_each_case_below_its_floor(self):
-        cases = ["summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant"]
+        cases = ["summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant", "large-discovery",
+                 "large-project", "large-apply"]
         output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", PROGRAMS,
-                             "--only", ",".join([*cases, "large-submit"]), "--rounds", "1", "--seconds", "0.1", *self.keep)
+                             "--only", ",".join([*cases, "large-submit", "large-series"]), "--rounds", "1", "--seconds", "0.1", *self.keep)
         rows = re.findall(r"(?m)^\| ([\w-]+) \|.*\*\*([\d.]+)\*\*.*\| ([\d.]+)(?:, missed)? \|$", output)
         self.assertEqual([name for name, _, _ in rows], cases, output)
         self.assertEqual([name for name in cases if name in output.splitlines()[-1]],
                          [name for name, ratio, floor in rows if float(ratio) < float(floor)], output)
         self.assertIn("p99 of a submission", output)
+        self.assertIn("of 100** policies", output)
 
     def test_a_day_comes_to_its_end(self):
         output = self.run_to(r"\S", "day.py", "--seconds", "3", *self.keep)
