@@ -1,0 +1,11 @@
+# The plans that PostgreSQL runs in a large company. README.md explains the test.
+if(SB_SANITIZE)
+    return()
+endif()
+set(SB_SCRIPTS_NEED sb-server sbctl)
+
+add_test(NAME test_plan_judge COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_plan_judge.py)
+# Debian's Python has the package cryptography. It runs alone, because the server limits the time of a series of calls.
+add_test(NAME test_plans COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_plans.py)
+set_tests_properties(test_plans PROPERTIES LABELS "all-only;serial" TIMEOUT 3600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+sb_apply_labels()

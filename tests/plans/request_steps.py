@@ -1,0 +1,165 @@
+"""Requests, lists and reports."""
+
+import base64
+import hashlib
+import os
+import time
+
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+from company_rows import KEYS, MOUNT, id_of
+from daily_calls import Scene, stories
+from large_company import ABILITIES, approval
+from stage import once, repeated
+
+
+@repeated
+def daily_calls(stage):
+    for story in stories():
+        story.play(stage)
+    stage.finish_jobs(stage.company.agents[0])
+    # As autovacuum would. The table was empty, and no mail is sent yet.
+    stage.sql("ANALYZE notification_outbox")
+
+
+@repeated
+def rare_reads(stage):
+    team = stage.team
+    for path in ("/healthz", "/readyz", "/routez", "/security-key", "permissions", "policies/lint", "policies/lint?notes=true",
+                 "coverage?csv=true", "stores?with_forgotten=true", f"jobs/{id_of('job', 0)}", f"jobs?agent_id={team.agent.id}&status=failed",
+                 "jobs?job_type=read", "jobs?id_prefix=abcd", "requests?environment=uat", "requests?type=read&status=failed",
+                 f"user-roles?role_id={stage.roles['approver']}", f"user-roles?role_id={stage.roles['developer']}",
+                 f"audit-events?resource=request:{id_of('request', 0)}", f"reports/access?project_id={team.project_id}",
+                 "reports/access?only_warnings=true", "reports/requests?environment_type=uat", "reports/requests"):
+        stage.api("GET " + path)
+
+
+@once
+def exports(stage):
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 30 * 86400))
+    for path in ("audit-events?since=" + since, "audit-events?action=role.edit"):
+        stage.api("GET " + path, Accept="application/x-ndjson")
+
+
+@repeated
+def texts_and_corrections(stage):
+    scene = Scene(stage)
+    change = scene.body(key_values={KEYS[0]: "value"})
+    stage.api("POST requests/check", change, scene.developer.headers)
+    scene.submit(None)
+    comment = scene.act(None, scene.developer, "comments", text="A password.")
+    scene.get(None, scene.approver, "/comments")
+    for text in ({"comment_id": comment["id"]}, {"part": "justification"}):
+        stage.api(f"POST requests/{scene.request}/redact", text)
+    scene.request = stage.api("POST requests", change | {"corrects_id": scene.request}, scene.developer.headers)["id"]
+    scene.withdraw()
+
+
+@repeated
+def links_and_declines(stage):
+    scene = Scene(stage)
+    colleague = scene.team.on_call
+    values = {KEYS[0]: {"ask": {"link": True}}, KEYS[1]: {"ask": {"email": colleague.email}}}
+    scene.request = stage.api("POST requests", scene.body(key_values=values), scene.developer.headers)["id"]
+    token = scene.act(None, scene.developer, "links", key_name=KEYS[0])["url"].partition("#")[2]
+    stage.api("POST links/open", {"token": token}, {})
+    stage.api("POST links/enter", {"token": token, "value": "value"}, {})
+    scene.act(None, colleague, "decline", reason="Not mine.")
+
+
+@repeated
+def released_job(stage):
+    scene = Scene(stage)
+    agent = scene.team.agent
+    scene.submit(None, scene.team.read(scene.developer, scene.secret))
+    stage.finish_jobs(agent)
+    scene.approve(None)
+    job = stage.claim(agent)
+    for verb in ("renew", "release"):
+        stage.api(f"POST {agent.path}/jobs/{job['id']}/{verb}", {}, agent.headers | {"X-Claim-Id": job["claim_id"]})
+    stage.finish_jobs(agent)
+    [wrap] = scene.get(None, scene.developer, "/wraps")
+    scene.get(None, scene.developer, "/wraps/" + wrap["id"])
+
+
+@repeated
+def delete_and_restore(stage):
+    team = stage.team
+    agent, secret = team.agent, team.secrets["dev"][0]
+    agent.about["abilities"] = [*ABILITIES, "delete"]
+    stage.call(None, agent.heartbeat())
+    version, gone = str(secret.version), {"exists": False}
+
+    def execute(request, vote, write, **result):
+        stage.finish_jobs(agent)
+        stage.api(f"POST requests/{request['id']}/approve", vote, team.approvers[0].headers)
+        job = stage.claim(agent)
+        for verb, body in (("write", {"version": version, **write}), ("complete", {"status": "succeeded", **result})):
+            stage.api(f"POST {agent.path}/jobs/{job['id']}/{verb}", body, agent.headers | {"X-Claim-Id": job["claim_id"]})
+
+    deleter, restorer = (person.headers for person in team.developers[:2])
+    delete = stage.api("POST requests", {**team.target(secret), "justification": "Unused.", "deletes_secret": True}, deleter)
+    execute(delete, {"deletes_secret": True}, {}, version_before=version, secret_before=secret.state(), secret=gone)
+    stage.api(f"GET secrets/{secret.id}/details", who=restorer)
+    undo = stage.api(f"POST requests/{delete['id']}/undo", {"justification": "Still in use."}, restorer)
+    execute(undo, {}, gone, version_after=version, secret_before=gone, secret=secret.state())
+
+
+@repeated
+def rollout(stage):
+    team = stage.team
+    # The mock speaks no TLS, so each check of the rollout fails.
+    path, endpoint = stage.create("argocd-endpoints", name=stage.name(), base_url=stage.provider.issuer.replace("http", "https"), token_b64="dG9r")
+    mapping, _ = stage.create("gitops-app-mappings", argocd_endpoint_id=endpoint["id"], application_name="shop", project_id=team.project_id)
+    request = stage.call(None, team.change(team.developers[0], team.secrets["dev"][1]))
+    stage.call(None, approval(team.approvers[0], request["id"]))
+    stage.finish_jobs(team.agent)
+    stage.api(f"GET requests/{request['id']}/gitops", who=team.developers[0].headers)
+    stage.api(f"PUT {path}/enabled", {"enabled": False})
+    for route in ("GET argocd-endpoints", "GET gitops-app-mappings", "GET " + path, "DELETE " + mapping, "DELETE " + path):
+        stage.api(route)
+
+
+def in_base64(data):
+    return base64.b64encode(data).decode()
+
+
+def ssh_strings(*parts):
+    return b"".join(len(part).to_bytes(4, "big") + part for part in parts)
+
+
+class Signer:
+    """Signs like `ssh-keygen -Y sign`."""
+
+    def __init__(self):
+        self.key = Ed25519PrivateKey.generate()
+        self.public = ssh_strings(b"ssh-ed25519", self.key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw))
+
+    def sign(self, order, purpose):
+        about = ssh_strings(f"{purpose}@secret-broker".encode(), b"", b"sha512")
+        signature = self.key.sign(b"SSHSIG" + about + ssh_strings(hashlib.sha512(order.encode()).digest()))
+        blob = b"SSHSIG\0\0\0\1" + ssh_strings(self.public) + about + ssh_strings(ssh_strings(b"ssh-ed25519", signature))
+        return f"-----BEGIN SSH SIGNATURE-----\n{base64.encodebytes(blob).decode()}-----END SSH SIGNATURE-----\n"
+
+
+@repeated
+def locked_secret(stage):
+    # The third store is locked from now on.
+    team = stage.company.teams[20]
+    agent, developer, approver = team.agent, team.developers[0], team.approvers[0]
+    signers = {developer.email: Signer(), approver.email: Signer()}
+    agent.about["abilities"] = [*ABILITIES, "orders"]
+    stage.call(None, agent.heartbeat())
+    key = in_base64(hashlib.sha256(b"2").digest())
+    place = {"provider_type": "vault", "cluster_name": agent.store, "kv_mount": MOUNT, "secret_ref_prefix": team.folder,
+             "request": [developer.email], "approve": [approver.email], "approvals": 1}
+    people = {email: ["ssh-ed25519 " + in_base64(signer.public)] for email, signer in signers.items()}
+    stage.api(f"PUT {agent.path}/lock", {"lock": {"agent": key, "people": people, "places": [place]}}, agent.headers)
+    now, later = (time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + seconds)) for seconds in (0, 3600))
+    lines = {"agent": key, "once": in_base64(os.urandom(32)), "why": "A test.", "by": developer.email, "made": now, "from": now, "until": later,
+             "provider": "vault", "store": agent.store, "mount": MOUNT, "secret": team.secrets["dev"][0].ref, "read": KEYS[0]}
+    order = "secret-broker order 1\n" + "".join(f"{name}: {value}\n" for name, value in lines.items())
+    request = stage.api("POST requests/signed", {"order": order, "signature": signers[developer.email].sign(order, "request")}, developer.headers)
+    stage.api(f"POST requests/{request['id']}/approve", {"signature": signers[approver.email].sign(order, "approve")}, approver.headers)
+    stage.api(f"POST requests/{request['id']}/cancel", {}, developer.headers)

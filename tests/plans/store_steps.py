@@ -1,0 +1,102 @@
+"""Agents, stores and discoveries."""
+
+import hashlib
+import os
+import secrets
+
+from company_rows import MOUNT
+from large_company import ABILITIES
+from request_steps import in_base64
+from server import Trouble
+from stage import once, repeated
+
+
+def discover(stage, new_names, **report):
+    """The agent lists its known secrets, and these in a watched environment. Those of an earlier call vanish."""
+    agent = stage.team.agent
+    stage.finish_jobs(agent)
+    stage.create("jobs", job_type="discover", agent_scope={"provider": "vault", "cluster_name": agent.store},
+                 payload={"target_provider_type": "vault", "cluster_name": agent.store})
+    job = stage.claim(agent)
+    claim = agent.headers | {"X-Claim-Id": job["claim_id"]}
+    items = [{"secret_ref": each.ref, "labels": each.labels, "version": str(each.version)} for each in agent.secrets.values()]
+    items += [{"secret_ref": f"{stage.team.folder}prod/{name}", "version": "1"} for name in new_names]
+    stage.api(f"POST {agent.path}/secrets/bulk",
+              {"cluster_name": agent.store, "provider_type": "vault", "provider_config": {"kvMount": MOUNT}, "items": items, **report}, claim)
+    stage.api(f"POST {agent.path}/jobs/{job['id']}/complete", {"status": "succeeded"}, claim)
+    noticed = int(stage.sql(f"SELECT count(*) FROM outside_changes WHERE job_id = '{job['id']}' AND kind = 'appeared'"))
+    if noticed != len(new_names):
+        raise Trouble(f"The discovery has noticed {noticed} of {len(new_names)} new secrets.")
+
+
+@repeated
+def changes_outside(stage):
+    secret = stage.team.secrets["prod"][10]
+    secret.version += 1
+    discover(stage, [stage.name() for _ in range(20)])
+    path = "secrets/" + secret.id
+    stage.api(f"POST {path}/acknowledge", {"changed_outside_at": stage.api("GET " + path)["changed_outside_at"]})
+    stage.api(f"PUT {path}/due", {"due_at": "2099-01-01T00:00:00Z"})
+    for is_watched in (False, True):
+        stage.api(f"PUT {path}/watch", {"outside_changes": is_watched})
+
+
+@once
+def discovery_without_statistics(stage):
+    """As after a dump that somebody has loaded by hand."""
+    stage.sql("DELETE FROM pg_statistic WHERE starelid = 'access_requests'::regclass")
+    stage.server.restart()
+    try:
+        discover(stage, [stage.name() for _ in range(20)])
+    finally:
+        stage.sql("ANALYZE access_requests")
+
+
+@once
+def large_discovery(stage):
+    discover(stage, [stage.name() for _ in range(1100)])
+    discover(stage, [], not_listed=[f"closed-{number}/" for number in range(20)])
+
+
+def report_store(stage, path, headers, name, mount=MOUNT):
+    """Returns the path of the store."""
+    stage.api(f"POST {path}/heartbeat", {"stores": [{"provider_type": "vault", "cluster_name": name, "default_mount": mount}],
+                                         "abilities": ABILITIES}, headers)
+    return "stores/" + next(store["id"] for store in stage.api("GET stores") if store["name"] == name)
+
+
+@repeated
+def life_of_an_agent(stage):
+    name, first, second = stage.name(), secrets.token_urlsafe(), secrets.token_urlsafe()
+    enrollment = stage.api("POST agents/enrollments", {"name": name, "scope": {"provider_type": "vault"}})
+    path, headers = "agents/" + enrollment["id"], {"X-Agent-Secret": first}
+    stage.api("POST agents/enroll", {"token": enrollment["token"], "secret_sha256": hashlib.sha256(first.encode()).hexdigest()}, {})
+    stage.api(f"PUT {path}/public-key", {"public_key": in_base64(os.urandom(32)), "public_key_algorithm": "x25519"}, headers)
+    store = report_store(stage, path, headers, name)
+    stage.api(f"PUT {path}/secret", {"secret_sha256": hashlib.sha256(second.encode()).hexdigest()}, headers)
+    stage.api(f"POST {path}/rotate", {})
+    stage.api(f"POST {path}/revoke", {})
+    stage.api("DELETE " + store)
+
+
+@repeated
+def store_settings(stage):
+    agent, name = stage.company.agents[-2], stage.name()
+    path = "stores/" + agent.store_id
+    stage.api(f"PUT {path}/discovery", {"auto_discover": True, "discover_interval_seconds": 86400 - next(stage.turns)})
+    for new_name in (name, agent.store):
+        stage.api(f"PUT {path}/name", {"name": new_name})
+    stage.api(f"POST {path}/drop-alias", {"alias": name})
+    for mount in ("other", MOUNT):
+        report_store(stage, agent.path, agent.headers, agent.store, mount)
+        stage.api(f"PUT {path}/default-mount", {"default_mount": mount})
+
+
+@once
+def merge(stage):
+    """A new agent reports a store with a history under a second name."""
+    former, name = stage.company.agents.pop(), stage.name()
+    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault"})
+    store = report_store(stage, path, {"X-Agent-Secret": agent["agent_secret"]}, name)
+    stage.api(f"POST {former.path}/revoke", {})
+    stage.api(f"PUT {store}/name", {"name": former.store, "merge": True})
