@@ -26,7 +26,8 @@ def comments_in(dump):
 def with_comments_above(dump):
     """Moves each COMMENT ON above its function or view, and adds the last migration that has changed the definition."""
     comments = comments_in(dump)
-    migrations = {name: path.name for path in sorted(FILE.parent.glob("0*.sql")) for name in CHANGE.findall(path.read_text("utf-8"))}
+    migrations = {name: path.name for path in sorted(FILE.parent.glob("migrations/*.sql"))
+                  for name in CHANGE.findall(path.read_text("utf-8"))}
 
     def commented(definition):
         lines = [*comments[definition[1]].splitlines(), f"Last changed in {migrations[definition[1]]}."]
