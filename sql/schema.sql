@@ -1191,7 +1191,7 @@ END $$;
 -- The users who have the role `wanted` in a scope that covers the request. If `wanted` is NULL, any role with the permission
 -- secret.approve counts. While a request for a locked secret is pending, only users who can sign its order are returned.
 -- These users are only candidates: callers must still ask sb_may_vote or sb_may_use_emergency.
--- Last changed in 0116_fewer_scans.sql.
+-- Last changed in 0126_steady_plans.sql.
 CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TABLE(user_id uuid)
     LANGUAGE plpgsql STABLE ROWS 20
     SET plan_cache_mode TO 'force_generic_plan'
@@ -1224,13 +1224,16 @@ BEGIN
         RETURN;
     END IF;
     -- Steps through the index from one role to the next. So neither thousands of developers nor hundreds of roles are read.
+    -- Only user_roles_by_lookup_key has the order of the pair, so no other index competes (tst_holder_plans).
     RETURN QUERY
     WITH RECURSIVE granted (key, role_id) AS (
         SELECT unnest(keys) COLLATE "C", '00000000-0000-0000-0000-000000000000'::uuid
         UNION ALL
         SELECT granted.key, further.role_id FROM granted CROSS JOIN LATERAL (
-            SELECT u.role_id FROM user_roles u WHERE sb_lookup_key(u.scope) COLLATE "C" = granted.key AND u.role_id > granted.role_id
-            ORDER BY u.role_id LIMIT 1) AS further)
+            SELECT sb_lookup_key(u.scope) COLLATE "C" AS key, u.role_id FROM user_roles u
+            WHERE (sb_lookup_key(u.scope) COLLATE "C", u.role_id) > (granted.key, granted.role_id)
+            ORDER BY 1, 2 LIMIT 1) AS further
+        WHERE further.key = granted.key)
     SELECT DISTINCT g.user_id
     FROM granted CROSS JOIN LATERAL (
         SELECT * FROM held_roles h WHERE sb_lookup_key(h.scope) COLLATE "C" = granted.key AND h.role_id = granted.role_id OFFSET 0) AS g
@@ -2013,7 +2016,7 @@ UNION
 -- Who holds which role, where, until when, and from which source. `from_groups` has the user's groups that give the role in this
 -- scope. `from_group` only says that nobody has granted it directly. A direct grant can have groups, too, and the last administrator
 -- keeps a grant without any. A grant with an end has no groups, because theirs is a row of its own.
--- Last changed in 0125_sources_of_roles.sql.
+-- Last changed in 0126_steady_plans.sql.
 CREATE VIEW grant_sources AS
  SELECT g.id,
     g.user_id,
@@ -2023,11 +2026,12 @@ CREATE VIEW grant_sources AS
     g.granted_at,
     g.from_group,
     g.ends_at,
-    to_jsonb(ARRAY( SELECT given.group_name
-           FROM (group_roles given
-             JOIN user_groups i USING (group_name))
-          WHERE ((g.ends_at IS NULL) AND (i.user_id = g.user_id) AND (given.role_id = g.role_id) AND (given.scope = g.scope))
-          ORDER BY given.group_name)) AS from_groups
+    to_jsonb(ARRAY( SELECT i.group_name
+           FROM user_groups i
+          WHERE ((g.ends_at IS NULL) AND (i.user_id = g.user_id) AND ( SELECT (count(*) > 0)
+                   FROM group_roles given
+                  WHERE ((given.group_name = i.group_name) AND (given.role_id = g.role_id) AND (given.scope = g.scope))))
+          ORDER BY i.group_name)) AS from_groups
    FROM held_roles g;
 
 CREATE TABLE invitations (
@@ -2936,8 +2940,6 @@ CREATE INDEX access_requests_pending_by_ref ON access_requests USING btree (effe
 CREATE INDEX access_requests_pending_by_role ON access_requests USING gin (sb_group_roles(approver_role_id, further_groups)) WITH (fastupdate=off) WHERE (status = 'pending'::text);
 
 CREATE INDEX access_requests_pending_by_store ON access_requests USING btree (store_id) WHERE (status = 'pending'::text);
-
-CREATE INDEX access_requests_to_expire ON access_requests USING btree (expires_at) WHERE (status = ANY (ARRAY['pending'::text, 'approved'::text]));
 
 CREATE INDEX access_requests_with_access ON access_requests USING btree (requester_id, secret_id) WHERE (access_seconds IS NOT NULL);
 
