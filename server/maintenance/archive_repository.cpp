@@ -31,16 +31,14 @@ struct ArchiveSql
 QString isOldRequest(const QString &row)
 {
     return uR"(%1.status NOT IN ('pending', 'approved') AND %1.created_at < %2 AND coalesce(%1.finished_at, %1.updated_at) < %2
+        AND %1.id <> ALL (ARRAY(SELECT undo.undoes_id FROM access_requests undo WHERE undo.status IN ('pending', 'approved') AND undo.undoes_id IS NOT NULL))
         AND coalesce(
             (SELECT false FROM secret_wraps w WHERE w.request_id = %1.id AND w.shredded_at IS NULL LIMIT 1),
             (SELECT false FROM request_accesses a WHERE a.request_id = %1.id AND a.ends_at >= least(%2, now())),
             (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
             (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
-            (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id AND n.finished_at IS NULL LIMIT 1),
+            (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id HAVING bool_or(n.finished_at IS NULL)),
             (SELECT false FROM emergencies m WHERE m.request_id = %1.id AND m.reviewed_at IS NULL),
-            (SELECT false FROM access_requests undo
-             WHERE undo.effective_ref = %1.effective_ref AND undo.type = 'patch' AND undo.status IN ('pending', 'approved')
-               AND undo.undoes_id = %1.id LIMIT 1),
             (SELECT false FROM audit_events later WHERE later.correlation_id = %1.id AND later.occurred_at >= %2 LIMIT 1),
             true))"_s.arg(row, archiveDate);
 }
