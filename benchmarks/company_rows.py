@@ -221,6 +221,8 @@ def seed(database: str, size: float, requests_per_team: int = REQUESTS_PER_TEAM)
         SET session_replication_role = replica;
         SET maintenance_work_mem = '256MB';
         SET jit = off;
+        -- In a deadlock with a sweeper of the running server, the sweeper gives way.
+        SET deadlock_timeout = '1h';
         BEGIN;
         CREATE TEMP TABLE indexes AS
             SELECT indexrelid::regclass::text AS name, pg_get_indexdef(indexrelid) AS definition FROM pg_index
