@@ -42,7 +42,6 @@ std::vector<api::GitopsObservation> observations::listByRequest(Transaction &tx,
 std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollClaim &wanted)
 {
     // Claimed observations count as turns of their endpoint, so its next turn comes later.
-    // `terminal_at` says the same as the state, but leaves `due` only the primary key (test_plans).
     static const QString claimObservations = uR"(
         WITH waiting AS (
             SELECT id, row_number() OVER (PARTITION BY argocd_endpoint_id
@@ -50,7 +49,7 @@ std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollC
             FROM gitops_observations WHERE polling_state IN ('queued', 'active')),
         free AS (
             SELECT due.id FROM gitops_observations due JOIN waiting ON waiting.id = due.id
-            WHERE due.terminal_at IS NULL
+            WHERE due.polling_state IN ('queued', 'active')
               AND (due.claimed_until IS NULL OR due.claimed_until < clock_timestamp())
               AND (due.last_polled_at IS NULL
                    OR due.last_polled_at <= clock_timestamp() - ?::bigint * interval '1 millisecond')

@@ -11,10 +11,10 @@ EXCUSES = [
     Excuse("count(*) AS how_many FROM access_requests WHERE status NOT IN", "access_requests", TOTAL),
     Excuse("count(*) AS how_many FROM sync_jobs WHERE status NOT IN", "sync_jobs", TOTAL),
     Excuse("AS requester, r.type,", "access_requests", "A report for an environment type that no request has."),
-    Excuse("UPDATE access_requests SET store_id = $1 WHERE store_id = $2", "access_requests sync_jobs", MERGE),
-    Excuse('OPERATOR(pg_catalog.=) "store_id" FOR KEY SHARE', "access_requests sync_jobs", MERGE),
+    Excuse("UPDATE access_requests SET store_id = $1 WHERE store_id = $2", "access_requests, sync_jobs", MERGE),
+    Excuse('OPERATOR(pg_catalog.=) "store_id" FOR KEY SHARE', "access_requests, sync_jobs", MERGE),
     Excuse("SELECT e.xid::text AS xid, e.seq FROM audit_events e WHERE e.occurred_at <", "audit_events", "An archive finds its last position once."),
-    Excuse('SELECT fk."', " ".join(HISTORY | ACCESS), "A restore checks each foreign key."),
+    Excuse('SELECT fk."', ", ".join(HISTORY | ACCESS), "A restore checks each foreign key."),
     Excuse("^SELECT count(*) FROM access_requests$", "access_requests", "A restore says how many rows it has loaded."),
     Excuse("^SELECT count(*) FROM audit_events$", "audit_events", "A restore says how many rows it has loaded."),
 
@@ -26,12 +26,14 @@ EXCUSES = [
     Excuse("SELECT 'a grant of the role', r.name, g.scope", "user_roles", "Renaming or forgetting a store looks for its name in all rules."),
     Excuse("SELECT DISTINCT provider_type, name FROM store_rules", "user_roles", "The list of stores looks once for the rules that name a store."),
     Excuse("SELECT e.email, e.display_name AS name, e.kind", "user_roles", "The report of all grants, with a filter."),
-    Excuse("AS with_password,", "user_roles scim_members", "That report warns of accounts in the whole company."),
-    Excuse("SELECT held.*, r.name AS role FROM", " ".join(ACCESS), "A dry run that removes something compares all grants, before and after."),
-    Excuse("JOIN group_roles USING (group_name) WHERE true", "user_roles scim_members", "A change of a group checks the whole company."),
+    Excuse("AS with_password,", "user_roles, scim_members", "That report warns of accounts in the whole company."),
+    Excuse("SELECT held.*, r.name AS role FROM", ", ".join(ACCESS), "A dry run that removes something compares all grants, before and after."),
+    Excuse("JOIN group_roles USING (group_name) WHERE true", "user_roles, scim_members", "A change of a group checks the whole company."),
 
     Excuse("SELECT s.id, winner.environment_id", "environment_targets", SMALL, 300_000),
     Excuse("INSERT INTO outside_changes", "environment_watches", SMALL, 1_000_000),
+    Excuse("FROM gitops_observations due JOIN waiting", "Nested Loop",
+           "After a burst, each open rollout is compared with each other one, until autovacuum has counted them.", 300_000),
 ]
 
 NOT_PLAYED = {

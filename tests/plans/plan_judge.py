@@ -24,14 +24,14 @@ class Finding(NamedTuple):
 class Excuse(NamedTuple):
     # A part of the statement, with single spaces. ^ stands for its beginning, and $ for its end.
     statement: str
-    # Separated by spaces.
+    # Separated by commas.
     tables: str
     reason: str
     # The default is enough to read any table once, but not once for each row of another.
     max_rows: int = 100_000
 
     def covers(self, finding):
-        return self.statement in f"^{finding.statement}$" and finding.table in self.tables.split() and finding.rows <= self.max_rows
+        return self.statement in f"^{finding.statement}$" and finding.table in self.tables.split(", ") and finding.rows <= self.max_rows
 
 
 def plans_in(log):
