@@ -107,8 +107,9 @@ def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
 
 
 def middle(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
-    """Has 6,000 requests. With many more, the baseline's discovery runs out of time."""
-    return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150, **RESTING)
+    """Has 6,000 requests. On a busy machine, the baseline's discovery needs more than the usual time for a statement."""
+    return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150,
+                         PGOPTIONS="-c statement_timeout=60s", **RESTING)
 
 
 def rounds_of(calls: Iterator[bytes]) -> Round:
