@@ -3,9 +3,12 @@
 #include "console/inventory/secret_history_dialog.h"
 #include "console/inventory/secret_story.h"
 #include "console/pages/records.h"
+#include "console/requests/decision_text.h"
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/change_several_dialog.h"
-#include "console/requests/submit/key_choice_dialog.h"
+#include "console/requests/submit/delete_dialog.h"
+#include "console/requests/submit/submit_request_dialog.h"
+#include "console/requests/submit/undo_dialog.h"
 #include "console/style/time_text.h"
 #include "console/texts/key_text.h"
 #include "console/texts/secret_text.h"
@@ -16,6 +19,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QMenu>
+#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -85,11 +89,15 @@ void SecretDetail::makeFooter()
     m_edit = add(Place::Link, u"editWatch"_s, tr("&Edit watch…"),
                  tr("Sets the due date, and whether changes outside are ignored"),
                  [this] { editWatch(); });
+    m_delete =
+        add(Place::Link, u"deleteSecret"_s, tr("Delete…"),
+            tr("Requests to delete this secret with all its keys"), [this] { requestDelete(); });
     m_read = add(Place::Button, u"read"_s, tr("&Read…"),
                  tr("Requests to see the values of the ticked keys, or of all"),
                  [this] { request(preset(RequestType::Read)); });
     m_rotate = add(Place::Button, u"rotate"_s, tr("Ro&tate…"),
-                   tr("Requests random values for the keys that you choose"), [this] { rotate(); });
+                   tr("Requests random values for the ticked keys, or for the passwords"),
+                   [this] { rotate(); });
     m_change =
         add(Place::Main, u"change"_s, tr("&Change…"),
             tr("Requests new values. Shift or Ctrl in the list selects several secrets"), [this] {
@@ -98,6 +106,9 @@ void SecretDetail::makeFooter()
                 else
                     request(preset(RequestType::Patch));
             });
+    m_undoDelete =
+        add(Place::Main, u"undoDelete"_s, tr("&Undo the delete…"),
+            tr("Requests to bring the secret back with its values"), [this] { undoDelete(); });
 }
 
 void SecretDetail::show(std::vector<api::DiscoveredSecret> rows)
@@ -212,8 +223,18 @@ void SecretDetail::offerButtons()
         buttons << m_link;
     if (m_secret.mayEdit)
         buttons << m_edit;
+    const auto deleted = knownDeleteOf(m_secret);
+    // The row of a missing secret does not say whether it was deleted.
+    const bool mayBeDeleted =
+        m_secret.state == api::SecretState::Missing && m_secret.keysText.isEmpty();
+    if (m_secret.mayRequest && m_secret.state == api::SecretState::Present)
+        buttons << m_delete;
+    if (m_secret.mayRequest && !deleted && !mayBeDeleted)
+        buttons << m_read << m_rotate;
     if (m_secret.mayRequest)
-        buttons << m_read << m_rotate << m_change;
+        buttons << m_change;
+    if (deleted && !deleted->requestId.isNull())
+        buttons << m_undoDelete;
     if (isSeveral && m_context.session.may(model::permissions::secretRequest))
         buttons << m_change;
     m_change->setText(isSeveral ? tr("&Change %1…").arg(m_rows.size()) : tr("&Change…"));
@@ -224,7 +245,8 @@ void SecretDetail::fillMenu(QMenu &menu)
 {
     if (!m_id.isNull())
         menu.addAction(tr("Look up keys\tEnter"), this, [this] { lookUpKeys(); });
-    for (const QPushButton *button : {m_read, m_rotate, m_change, m_edit, m_link}) {
+    for (const QPushButton *button :
+         {m_read, m_rotate, m_change, m_delete, m_undoDelete, m_edit, m_link}) {
         if (m_view->offers(button))
             menu.addAction(button->text(), button, &QPushButton::click)
                 ->setEnabled(button->isEnabled());
@@ -333,14 +355,15 @@ api::AccessRequest SecretDetail::preset(RequestType type) const
 {
     api::AccessRequest wanted = requestAbout(m_secret, type);
     wanted.targetKeys = keyNamesOf(m_secret);
-    wanted.targetKeys.removeIf([this](const QString &key) { return !m_ticked.contains(key); });
+    if (type == RequestType::Read || wanted.targetKeys.size() > 1)
+        wanted.targetKeys.removeIf([this](const QString &key) { return !m_ticked.contains(key); });
     return wanted;
 }
 
-void SecretDetail::request(const api::AccessRequest &wanted)
+void SecretDetail::request(const api::AccessRequest &wanted, bool isRotation)
 {
     auto *dialog = new SubmitRequestDialog(m_context.session, m_context.store, m_page.window());
-    dialog->startWith(wanted);
+    dialog->startAt(m_secret, wanted, isRotation);
     inboxBeside(m_page).openSubmit(dialog);
 }
 
@@ -365,25 +388,45 @@ void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
 
 void SecretDetail::rotate()
 {
-    const api::AccessRequest patch = preset(RequestType::Patch);
-    const auto open = [this, patch](const QStringList &chosen) {
-        api::AccessRequest wanted = patch;
-        wanted.targetKeys = chosen;
-        for (const QString &key : chosen)
-            wanted.generatedValues.insert(key, QJsonObject());
-        request(wanted);
-    };
+    api::AccessRequest wanted = preset(RequestType::Patch);
+    // A random host, or a token that another system has issued, would break the application.
+    static const QRegularExpression password(u"passw(or)?d$"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    if (wanted.targetKeys.isEmpty())
+        wanted.targetKeys = keyNamesOf(m_secret).filter(password);
     // The user names the key in the form.
     if (m_secret.keys.empty())
-        return open({QString()});
-    auto *choice = new KeyChoiceDialog(
-        tr("Rotate keys of “%1”").arg(oneLine(m_secret.shownName())),
-        tr("An agent writes random values after approval. That does not change the password in "
-           "the database or service that checks it."),
-        keyNamesOf(m_secret), m_page.window());
-    choice->tick(patch.targetKeys);
-    connect(choice, &KeyChoiceDialog::chosen, this, open);
-    choice->open();
+        wanted.targetKeys = QStringList{QString()};
+    for (const QString &key : wanted.targetKeys)
+        wanted.generatedValues.insert(key, QJsonObject());
+    request(wanted, true);
+}
+
+void SecretDetail::requestDelete()
+{
+    auto *dialog = new DeleteSecretDialog(
+        m_context.session, m_secret, requestAbout(m_secret, RequestType::Patch), m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &DeleteSecretDialog::submitted, this, [this](const api::AccessRequest &sent) {
+        m_page.tell({.text = submissionNotice(sent)});
+        m_page.refresh();
+    });
+    dialog->open();
+}
+
+void SecretDetail::undoDelete()
+{
+    const auto deleted = knownDeleteOf(m_secret);
+    // The page may have changed behind an open menu.
+    if (!deleted)
+        return;
+    // The user may undo a delete without the right to see its request.
+    api::AccessRequest done = requestAbout(m_secret, RequestType::Patch);
+    done.id = deleted->requestId;
+    done.effectiveRef = m_secret.location.effectiveRef;
+    done.deletesSecret = true;
+    inboxBeside(m_page).openUndo(
+        new UndoDialog(m_context.session, done, UndoDialog::Start::FromChange, m_page.window()));
 }
 
 void SecretDetail::undo(const QUuid &requestId)

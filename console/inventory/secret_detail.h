@@ -44,11 +44,13 @@ private:
     [[nodiscard]] Section keys();
     [[nodiscard]] Section history();
     void offerButtons();
-    /// Returns a request for the ticked keys.
+    /// Returns a request for the ticked keys. A change of a secret with one key needs no tick.
     [[nodiscard]] api::AccessRequest preset(api::RequestType type) const;
     /// Opens a form. The inbox shows the request once it is sent.
-    void request(const api::AccessRequest &wanted);
+    void request(const api::AccessRequest &wanted, bool isRotation = false);
     void rotate();
+    void requestDelete();
+    void undoDelete();
     void undo(const QUuid &requestId);
     void acknowledge();
     void editWatch();
@@ -58,6 +60,8 @@ private:
     StoryDetail *m_view;
     QPushButton *m_link = nullptr;
     QPushButton *m_edit = nullptr;
+    QPushButton *m_delete = nullptr;
+    QPushButton *m_undoDelete = nullptr;
     QPushButton *m_read = nullptr;
     QPushButton *m_rotate = nullptr;
     QPushButton *m_change = nullptr;

@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <map>
 
+#include <QRegularExpression>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -87,7 +89,9 @@ Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QSt
                                             : tr("present"))};
     const QString tip = api::withLocalTimes(secret.keysText);
     if (secret.state == api::SecretState::Missing)
-        return {.text = grey(tr("secret is missing")), .tip = tip};
+        return {.text =
+                    grey(knownDeleteOf(secret) ? tr("secret is deleted") : tr("secret is missing")),
+                .tip = tip};
     if (!secret.keysKnownAt)
         return {.text = grey(tr("not known")), .tip = tip};
     // A chip has one line.
@@ -137,6 +141,22 @@ QString deedOfEntry(const SecretHistoryEntry &entry)
 }
 
 } // namespace
+
+std::optional<KnownDelete> knownDeleteOf(const SecretDetails &secret)
+{
+    // Only this sentence of server/inventory/secret_text.cpp tells of a colleague's delete, which
+    // the history may hide. A name cannot forge its end.
+    static const QRegularExpression sentence(
+        uR"(A request(?: by (.*?))?( may have)? deleted it on (\{[^{}]*\})\. [^{}]*?([0-9a-f-]{36})?\z)"_s);
+    const QRegularExpressionMatch found = sentence.match(secret.keysText);
+    if (secret.state != api::SecretState::Missing || !found.hasMatch())
+        return std::nullopt;
+    const QString text =
+        found.hasCaptured(2) ? tr("Possibly deleted by %1 on %2.") : tr("Deleted by %1 on %2.");
+    const QString who = found.hasCaptured(1) ? found.captured(1) : tr("a request");
+    return KnownDelete{.text = oneLine(api::withLocalTimes(text.arg(who, found.captured(3)))),
+                       .requestId = QUuid(found.captured(4))};
+}
 
 SecretDetails detailsOfRow(const api::DiscoveredSecret &row)
 {
@@ -208,9 +228,10 @@ Story storyOfSecret(const SecretDetails &secret, const Callback &acknowledge)
                         .text = secret.mayEdit ? tr("That was in order") : QString(),
                         .run = acknowledge,
                         .what = tr("Ends this warning, and says so in the audit trail")}});
+    const auto deleted = knownDeleteOf(secret);
     story.notes.push_back(
-        {.tone = secret.state == api::SecretState::Missing ? Tone::Bad : Tone::Info,
-         .text = absenceText(secret)});
+        {.tone = secret.state == api::SecretState::Missing && !deleted ? Tone::Bad : Tone::Info,
+         .text = deleted ? deleted->text : absenceText(secret)});
     story.notes.push_back({.text = lockFact(place, secret.isLocked).value});
     return story;
 }
@@ -261,7 +282,7 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
         section.lines.insert(section.lines.begin(), headOfKeys(secrets));
     }
     if (own.keys.empty() || secrets.size() == 1)
-        section.aside = api::withLocalTimes(own.keysText);
+        section.aside = knownDeleteOf(own) ? tr("None") : api::withLocalTimes(own.keysText);
     // The title has the word already.
     if (section.aside == counted(static_cast<int>(own.keys.size()), u"key"_s, u"keys"_s) + u'.')
         section.aside = QString::number(own.keys.size());

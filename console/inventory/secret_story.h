@@ -16,6 +16,17 @@ struct ComparedSecret
     Callback open = {};
 };
 
+/// The request that has deleted a secret.
+struct KnownDelete
+{
+    /// Such as `Deleted by Dora Novak on …`.
+    QString text = {};
+    /// Null for a user who may not ask for the undo.
+    QUuid requestId = {};
+};
+
+/// Returns none for a secret that is present, or that has gone in another way.
+[[nodiscard]] std::optional<KnownDelete> knownDeleteOf(const api::SecretDetails &secret);
 /// Returns what a row of the list tells of the details.
 [[nodiscard]] api::SecretDetails detailsOfRow(const api::DiscoveredSecret &row);
 /// Returns a request for the secret, without keys.

@@ -36,7 +36,7 @@ void addDueFields(RecordForm<SecretDetails> &form)
                      each.dueSource = api::Word<DueSource>::fromText(word.toString());
                  }},
                 always(sources),
-                {.hint = tr("The channels of its environment are told when it comes due.")});
+                {.tip = tr("The channels of its environment are told when it comes due.")});
     auto *day = new DateField(&form);
     form.add(u"due_at"_s, tr("D&ate"), day, &QLineEdit::textChanged,
              {.tip = tr("The secret is due at the start of this day")},
@@ -53,19 +53,33 @@ void addDueFields(RecordForm<SecretDetails> &form)
     form.onlyIf([](const SecretDetails &each) { return each.dueSource == DueSource::OwnDate; });
 }
 
+RuleEffect effectOfSecretWatch(const SecretDetails &secret)
+{
+    QString due = tr("Its store or its environment says when the secret is due.");
+    if (secret.dueSource == DueSource::Never)
+        due = tr("The secret never comes due.");
+    else if (secret.dueSource == DueSource::OwnDate)
+        due =
+            tr("The secret comes due on this date, and the channels of its environment are told.");
+    return {.text =
+                secret.outsideChanges ? due : tr("%1 Nobody is told of changes outside.").arg(due)};
+}
+
 } // namespace
 
 QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget *parent)
 {
     auto *form = new RecordForm<SecretDetails>(
         u"secretWatchDialog"_s, tr("Edit watch of “%1”").arg(oneLine(secret.shownName())),
-        tr("&Save"), secret, parent);
+        tr("&Save watch"), secret, parent);
     addDueFields(*form);
     form->check(
         u"outside_changes"_s, tr("Changes &outside"), tr("Ignore them for this secret"),
         {[](const SecretDetails &each) { return !each.outsideChanges; },
          [](SecretDetails &each, const bool &isIgnored) { each.outsideChanges = !isIgnored; }},
         {.hint = tr("For a secret that AWS or cert-manager rotates.")});
+    form->tellEffect(effectOfSecretWatch);
+    form->reserveRoom(140);
     // Each part has a call and an audit event of its own, so only changed parts are sent.
     const auto loaded = std::make_shared<SecretDetails>(secret);
     const auto get =

@@ -125,14 +125,14 @@ class ConsoleKeys(programs.ProgramTest):
 
     def ask_for_a_known_secret(self):
         keys = self.keys
-        with keys.task("Ask for a known secret", "ctrl+n alt+d Return Tab ctrl+Return"):
+        with keys.task("Ask for a known secret", "ctrl+n alt+d Return alt+a ctrl+Return"):
             keys.press("ctrl+n")
             keys.wait_at("Secret")
             self.screen.check_place("Create request")
             keys.press("alt+d")
             keys.type("payment")
             self.screen.find("Press Enter to choose the selected secret. You can also type a whole path.", ("label",))
-            keys.press("Return", "Tab")
+            keys.press("Return", "alt+a")
             keys.type("customers cannot pay")
             keys.press("ctrl+Return")
             keys.wait_at("Inbox")

@@ -19,7 +19,7 @@ AccessField::AccessField(QWidget *parent) : QComboBox(parent)
     setObjectName(u"accessSeconds"_s);
     setAccessibleName(tr("Access"));
     setToolTip(tr("During this time, you can reveal the values again without a new approval. The "
-                  "workflow sets the limit"));
+                  "rule sets the limit"));
     connect(this, &QComboBox::currentIndexChanged, this,
             [this] { m_wanted = currentData().toLongLong(); });
     fill();

@@ -2,6 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/locks/plain_question.h"
+#include "console/requests/submit/key_card.h"
 #include "console/requests/submit/value_file.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
@@ -9,8 +10,6 @@
 #include "shared/codec/value_hints.h"
 #include "shared/core/person_text.h"
 #include "shared/model/request_warning.h"
-
-#include <QFileDialog>
 
 namespace sb::console {
 
@@ -98,24 +97,26 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
     for (const api::WantedValue &one : m_wanted)
         m_choice->addItem(oneLine(tr("%1 of %2").arg(one.keyName, one.shownName())));
     addRow(tr("&Key"), m_choice);
+    setFieldVisible(*m_choice, m_wanted.size() > 1);
     form().addRow(m_facts);
     m_typed->setObjectName(u"value"_s);
     m_typed->setToolTip(tr("The request does not show what you enter here"));
     addField(u"/value"_s, tr("&Value"), m_typed);
     addEffect(Tone::Info, tr("The request does not show the value. You cannot change it "
                              "afterwards, or vote on the request."));
-    auto *file = new QPushButton(tr("&Load file…"), this);
-    file->setAutoDefault(false);
-    file->setToolTip(tr("Uses the whole content of a file, unchanged"));
-    addBeside(*m_typed, *file);
+    addBesideLabel(*m_typed,
+                   {linkWithMnemonic({.name = u"loadFile"_s,
+                                      .text = tr("&Load file…"),
+                                      .run = [this] { chooseFile(); },
+                                      .what = tr("Uses the whole content of a file, unchanged")},
+                                     this)});
     m_hints->setWordWrap(true);
     form().addRow(QString(), m_hints);
-    QPushButton *declining = buttons().addButton(tr("&Decline…"), QDialogButtonBox::ActionRole);
-    declining->setObjectName(u"decline"_s);
-    declining->setAutoDefault(false);
-    declining->setToolTip(tr("Rejects the request instead of entering the value"));
-    connect(declining, &QPushButton::clicked, this, &EnterValueDialog::decline);
-    connect(file, &QPushButton::clicked, this, &EnterValueDialog::chooseFile);
+    addToFooter(*linkWithMnemonic({.name = u"decline"_s,
+                                   .text = tr("&Decline…"),
+                                   .run = [this] { decline(); },
+                                   .what = tr("Rejects the request instead of entering the value")},
+                                  this));
     connect(m_choice, &QComboBox::currentIndexChanged, this, &EnterValueDialog::showChosen);
     connect(m_typed, &QLineEdit::textEdited, this, &EnterValueDialog::showHints);
     // The field has only the beginning. Queued, because it is still processing the input.
@@ -147,7 +148,8 @@ void EnterValueDialog::showChosen()
     // A value must not go to another secret than it was meant for.
     forget();
     const api::WantedValue &wanted = chosen();
-    m_facts->show({{tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
+    m_facts->show({{tr("Key"), m_wanted.size() > 1 ? QString() : wanted.keyName, true},
+                   {tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
                    {tr("Note"), wanted.note},
                    {tr("Goes to"), api::destinationOf(wanted)},
                    {tr("Warning"), wanted.requesterHasAccess.value_or(false)
@@ -175,11 +177,7 @@ void EnterValueDialog::showHints()
 
 void EnterValueDialog::chooseFile()
 {
-    auto *dialog = new QFileDialog(this, tr("Load value from file"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        auto value = readValueFile(path);
+    askForValueFile(*this, tr("Load value from file"), [this](auto value) {
         if (!value)
             return showFault(u"/value"_s, value.error().message);
         m_typed->forget();
@@ -187,7 +185,6 @@ void EnterValueDialog::chooseFile()
         forgetFault(*m_typed);
         showHints();
     });
-    dialog->open();
 }
 
 void EnterValueDialog::decline()

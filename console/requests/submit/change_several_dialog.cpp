@@ -2,6 +2,7 @@
 
 #include "console/locks/plain_question.h"
 #include "console/requests/batch_text.h"
+#include "console/requests/submit/draft_preview.h"
 #include "console/requests/submit/secret_list.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
@@ -10,7 +11,6 @@
 #include "shared/api/placed_draft.h"
 #include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
-#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
@@ -30,9 +30,7 @@ QStringList keysWithValue(const KeyValueEditor &editor)
 {
     const QStringList empty = editor.keysWithoutValue();
     QStringList keys = editor.keys();
-    for (QString &name : keys)
-        name = name.trimmed();
-    keys.removeIf([&](const QString &name) { return name.isEmpty() || empty.contains(name); });
+    keys.removeIf([&](const QString &name) { return empty.contains(name); });
     keys.removeDuplicates();
     return keys;
 }
@@ -48,8 +46,8 @@ void showEntryResult(QLabel &label, const QString &text, const QString &tone)
 
 ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToChange> secrets,
                                          const QString &reason, QWidget *parent)
-    : FormDialog(tr("Change secrets"), tr("Request &change"), Enter::DoesNothing, parent),
-      m_session(session)
+    : RequestForm(session, tr("Change secrets"), tr("Request &change"), parent), m_session(session),
+      m_effect(addNote(u"effect"_s))
 {
     setObjectName(u"changeSeveralDialog"_s);
     QString hint = tr("Keys without a value stay as they are. A random value breaks a credential "
@@ -60,19 +58,14 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
                     .arg(secrets.size());
         secrets.resize(api::maxAtOnce);
     }
-    m_reason->setObjectName(u"justification"_s);
-    m_reason->setPlainText(reason);
-    m_reason->setTabChangesFocus(true);
-    m_reason->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
-    m_reason->setPlaceholderText(tr("Why you need this. Approvers read it."));
-    addField(u"/justification"_s, tr("&Reason"), m_reason, hint);
-    m_effect->setObjectName(u"effect"_s);
-    addBelowForm(*m_effect);
+    setSubheading(hint);
+    addReason();
+    reasonField().setPlainText(reason);
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
     column().addStretch(1);
     showEffect();
-    m_reason->setFocus();
+    reasonField().setFocus();
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
     // An older server chooses the store, as it always has.
@@ -106,7 +99,6 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     title->setIsName(true);
     title->show(secret.name);
     entry.values->setAccessibleName(tr("New values of %1").arg(name));
-    entry.isBlank = entry.draft.targetKeys.isEmpty();
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->shorten();
     entry.effect->setObjectName(u"ownEffect"_s);
@@ -118,10 +110,11 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     grid->setVerticalSpacing(spacing::half);
     grid->setColumnStretch(1, 1);
     grid->addWidget(entry.tick, 0, 0, Qt::AlignTop);
-    int line = 0;
+    grid->addWidget(title, 0, 1);
+    int line = 1;
     for (QWidget *part : std::initializer_list<QWidget *>{
-             title, entry.lockNote, entry.values, entry.effect, entry.warnings, entry.result})
-        grid->addWidget(part, line++, 1);
+             entry.lockNote, entry.values, entry.effect, entry.warnings, entry.result})
+        grid->addWidget(part, line++, 0, 1, 2);
     for (QLabel *label : {entry.effect, entry.result}) {
         label->setWordWrap(true);
         label->hide();
@@ -133,17 +126,16 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
             [this](const QString &text) { showProblem(text); });
     connect(entry.values, &KeyValueEditor::edited, this, [this, at = m_entries.size()] {
         m_entries[at].needsPreview = true;
-        m_entries[at].isBlank = false;
-        m_isEdited = true;
+        noteEdit();
         m_previewPause.start(std::chrono::milliseconds(300));
     });
-    showLock(entry);
+    showLockIn(*entry.lockNote, entry.draft);
     m_entries.push_back(std::move(entry));
 }
 
 void ChangeSeveralDialog::showEffect()
 {
-    // The note does not scroll.
+    // More would hide the form.
     constexpr qsizetype maxSharedRules = 3;
     std::map<QString, QStringList> namesByRule;
     qsizetype count = 0;
@@ -187,49 +179,32 @@ void ChangeSeveralDialog::previewNext()
         !m_session.may(model::permissions::secretList))
         return;
     next->needsPreview = false;
-    const client::RequestDraft &draft = next->draft;
-    api::PlacedDraft wanted{{.type = api::RequestType::Patch,
-                             .targetProviderType = draft.targetProviderType,
-                             .targetProviderConfig = draft.targetProviderConfig,
-                             .targetSecretRef = draft.targetSecretRef,
-                             .clusterName = draft.clusterName,
-                             .unnamedStore = draft.unnamedStore,
-                             .targetKeys = keysWithValue(*next->values)},
-                            core::uuidFromText(draft.project),
-                            draft.environment};
-    wanted.removedKeys = next->values->removed();
+    const api::PlacedDraft wanted =
+        placedDraftOf(next->draft, api::RequestType::Patch, keysWithValue(*next->values),
+                      next->values->removed());
     QObject *context = m_preview.start();
-    m_sender.preview(wanted, context,
-                     m_preview.ending<api::RequestPreview>(
-                         [this, next](const client::ApiResult<api::RequestPreview> &answer) {
-                             // The form works without it, and sending tells what is wrong with the
-                             // request.
-                             showPreview(*next, answer ? *answer : api::RequestPreview());
-                             previewNext();
-                         }));
+    requestSender().preview(wanted, context,
+                            m_preview.ending<api::RequestPreview>(
+                                [this, next](const client::ApiResult<api::RequestPreview> &answer) {
+                                    // The form works without it, and sending tells what is wrong
+                                    // with the request.
+                                    showPreview(*next, answer ? *answer : api::RequestPreview());
+                                    previewNext();
+                                }));
 }
 
 void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &preview)
 {
-    // A longer list would hide the other secrets. The field for a key suggests them all.
-    constexpr qsizetype maxListed = 6;
-    if (entry.isBlank && !preview.secretKeys.isEmpty() && preview.secretKeys.size() <= maxListed) {
-        entry.isBlank = false;
-        entry.values->setKeys(preview.secretKeys);
-    }
-    entry.values->offerKeys(preview.secretKeys);
-    showLock(entry);
+    if (preview.keyChanges.knownAt)
+        entry.values->offerKeys(knownKeysOf(preview));
+    showLockIn(*entry.lockNote, entry.draft);
     entry.isProduction = preview.isProduction;
     const QStringList rule{preview.isProduction ? tr("Production.") : QString(),
                            api::withLocalTimes(preview.approvalText), preview.justificationHint};
     entry.rule = oneLine(rule.join(u' ').simplified());
     showEffect();
-    const QStringList warnings = previewWarnings(preview);
-    if (warnings.isEmpty())
-        entry.warnings->hide();
-    else
-        entry.warnings->show(toneOfWarnings(preview), warnings.join(u'\n'));
-    entry.tick->setAccessibleDescription(warnings.join(u'\n'));
+    showPreviewWarnings(*entry.warnings, preview);
+    entry.tick->setAccessibleDescription(previewWarnings(preview).join(u'\n'));
     if (preview.keyChanges.isRefreshing)
         QTimer::singleShot(keysPause, this, [this, &entry] {
             entry.needsPreview = true;
@@ -237,20 +212,10 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
         });
 }
 
-void ChangeSeveralDialog::showLock(const Entry &entry)
+void ChangeSeveralDialog::showLocks()
 {
-    const FoundLock found = m_sender.lockOf(entry.draft);
-    if (!found)
-        return entry.lockNote->show(Tone::Bad, found.error().message);
-    if (const std::optional<lock::LockedSecret> &locked = *found)
-        return entry.lockNote->show(
-            Tone::Info,
-            tr("Locked. You sign this request for %1, and the server cannot read its values.")
-                .arg(oneLine(lock::placeText(locked->secret))));
-    const QString notice = plainNotice(lock::typedLocationOf(entry.draft));
-    if (notice.isEmpty())
-        return entry.lockNote->hide();
-    entry.lockNote->show(Tone::Warning, notice);
+    for (const Entry &entry : m_entries)
+        showLockIn(*entry.lockNote, entry.draft);
 }
 
 RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets &unconfirmed)
@@ -267,7 +232,7 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
                   [&](const client::PatchValue &value) { return !keys.contains(value.keyName); });
     if (values->empty())
         return refuse(tr("Enter a new value, or remove the tick of this secret."));
-    const auto open = m_sender.unconfirmedOf({entry.draft});
+    const auto open = requestSender().unconfirmedOf({entry.draft});
     if (!open)
         return refuse(open.error().message);
     if (lock::carriesValue(*values))
@@ -276,34 +241,14 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
     return {.values = std::make_shared<std::vector<client::PatchValue>>(std::move(*values))};
 }
 
-bool ChangeSeveralDialog::waitsForLocks()
+void ChangeSeveralDialog::send()
 {
     std::vector<client::RequestDraft> secrets;
     for (const Entry &entry : m_entries) {
         if (entry.isWanted())
             secrets.push_back(entry.draft);
     }
-    if (!m_sender.mustAskForLocks(secrets))
-        return false;
-    m_isEdited = false;
-    QObject *context = call().start();
-    m_sender.askForLocks(
-        secrets, context, call().ending<void>([this](const client::ApiResult<void> &answer) {
-            for (const Entry &entry : m_entries)
-                showLock(entry);
-            if (!answer)
-                showRefusal(answer.error());
-            else if (m_isEdited)
-                showProblem(tr("Nothing was sent, because you have changed the form. Send again."));
-            else
-                send();
-        }));
-    return true;
-}
-
-void ChangeSeveralDialog::send()
-{
-    if (waitsForLocks())
+    if (waitsForLocks(secrets, [this] { send(); }))
         return;
     Contents contents;
     lock::Secrets unconfirmed;
@@ -320,14 +265,14 @@ void ChangeSeveralDialog::send()
     // The server has listed these secrets, so none of them counts as typed.
     if (!unconfirmed.empty())
         return confirmPlain(unconfirmed, this, [this, unconfirmed] {
-            m_sender.noteMeant(unconfirmed);
+            requestSender().noteMeant(unconfirmed);
             send();
         });
     for (const Entry &entry : m_entries) {
         if (entry.isWanted())
             showEntryResult(*entry.result, tr("Not sent yet."), {});
     }
-    sendFrom(0, contents, m_reason->toPlainText().trimmed());
+    sendFrom(0, contents, reason());
 }
 
 void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, const QString &reason)
@@ -355,8 +300,8 @@ void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, con
         sendFrom(isOver ? contents.size() : at + 1, contents, reason);
     };
     QObject *context = call().start();
-    m_sender.send(draft, contents[at], m_entries[at].key.text(), context,
-                  call().ending<api::AccessRequest>(take));
+    requestSender().send(draft, contents[at], m_entries[at].key.text(), context,
+                         call().ending<api::AccessRequest>(take));
 }
 
 void ChangeSeveralDialog::endAttempt()
@@ -388,7 +333,7 @@ void ChangeSeveralDialog::reject()
 {
     // Otherwise nobody would learn which requests exist, and an order would not be kept.
     if (!asksToWait())
-        FormDialog::reject();
+        RequestForm::reject();
 }
 
 } // namespace sb::console

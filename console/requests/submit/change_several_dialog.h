@@ -2,9 +2,8 @@
 // and gets a request of its own.
 #pragma once
 
-#include "console/forms/form_dialog.h"
-#include "console/locks/request_sender.h"
 #include "console/requests/submit/key_value_editor.h"
+#include "console/requests/submit/request_form.h"
 #include "console/widgets/notice_bar.h"
 #include "shared/api/secret_details.h"
 
@@ -20,11 +19,11 @@ namespace sb::console {
 struct SecretToChange
 {
     QString name = {};
-    /// Its place. Without `targetKeys`, the form lists the keys that the server knows.
+    /// Its place. The form asks for the values of `targetKeys`, and lists the other known keys.
     client::RequestDraft draft = {};
 };
 
-class ChangeSeveralDialog final : public FormDialog
+class ChangeSeveralDialog final : public RequestForm
 {
     Q_OBJECT
 
@@ -42,6 +41,7 @@ Q_SIGNALS:
 
 protected:
     void send() override;
+    void showLocks() override;
 
 private:
     struct Entry
@@ -58,8 +58,6 @@ private:
         QString rule = {};
         bool isProduction = false;
         bool needsPreview = true;
-        /// The editor has neither keys nor input, so the known keys may replace its rows.
-        bool isBlank = true;
         bool isCreated = false;
 
         [[nodiscard]] bool isWanted() const { return tick->isChecked() && !isCreated; }
@@ -73,9 +71,6 @@ private:
     void showEffect();
     void previewNext();
     void showPreview(Entry &entry, const api::RequestPreview &preview);
-    /// True if a secret may be locked without this form knowing it. It then asks, and sends again.
-    [[nodiscard]] bool waitsForLocks();
-    void showLock(const Entry &entry);
     /// Says at the entry why it cannot be sent, and returns no values then. Adds its secret to
     /// `unconfirmed` if the user must agree first.
     [[nodiscard]] RequestContent contentOf(const Entry &entry, lock::Secrets &unconfirmed);
@@ -83,13 +78,9 @@ private:
     void endAttempt();
 
     Session &m_session;
-    RequestSender m_sender{m_session};
-    QPlainTextEdit *m_reason = new QPlainTextEdit(this);
-    Banner *m_effect = new Banner(this);
+    Banner *m_effect;
     std::vector<Entry> m_entries;
     std::vector<api::AccessRequest> m_created;
-    /// A value has changed while the form waits for the locks.
-    bool m_isEdited = false;
     client::CallSlot m_preview{this};
     QTimer m_previewPause;
 };

@@ -1,16 +1,16 @@
 #include "console/requests/submit/draft_preview.h"
 
-#include "console/requests/submit/key_choice_dialog.h"
+#include "console/requests/submit/key_card.h"
 #include "console/style/text_style.h"
+#include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
 
-#include <map>
 #include <tuple>
-#include <utility>
-
-#include <QHBoxLayout>
 
 namespace sb::console {
 
@@ -26,39 +26,92 @@ auto placeIn(const api::RequestDraft &draft)
                     draft.clusterName, draft.unnamedStore);
 }
 
-/// Returns e.g. `New: URL. Replaced: USER, PASSWORD. 3 other keys stay.`
-QString statesText(const api::KeyChanges &changes, const QString &providerType)
-{
-    std::map<QString, QStringList> byState;
-    for (const api::KeyChange &key : changes.keys) {
-        // The name of this key does not say what it stands for.
-        const bool isExplained = api::isValueKey(providerType, key.keyName) && !key.note.isEmpty();
-        byState[wordOfKeyState(key.state)].append(
-            oneLine(isExplained ? u"%1 (%2)"_s.arg(key.keyName, key.note) : key.keyName));
-    }
-    QString text;
-    for (const auto &[state, keys] : byState)
-        text += u"%1%2: %3. "_s.arg(state.left(1).toUpper(), state.mid(1), keys.join(u", "_s));
-    return text + api::withLocalTimes(changes.summaryText);
-}
-
 } // namespace
 
-DraftPreview::DraftPreview(Session &session, RequestSender &sender, QWidget *form)
-    : QWidget(form), m_session(session), m_sender(sender),
-      m_keyStates(new TextBlock(tr("Key check"), this)),
-      m_chooseKeys(new QPushButton(tr("Choose ke&ys…"), this)), m_warnings(new Banner(form))
+api::PlacedDraft placedDraftOf(const client::RequestDraft &draft, api::RequestType type,
+                               const QStringList &keys, const QStringList &removed)
 {
-    m_chooseKeys->setObjectName(u"chooseKeys"_s);
-    m_chooseKeys->setToolTip(tr("Adds keys that the secret has"));
-    m_chooseKeys->setAutoDefault(false);
-    m_warnings->setObjectName(u"keyWarnings"_s);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_keyStates, 1, Qt::AlignTop);
-    row->addWidget(m_chooseKeys, 0, Qt::AlignTop);
-    showPreview({});
-    connect(m_chooseKeys, &QPushButton::clicked, this, &DraftPreview::chooseKeys);
+    api::PlacedDraft wanted{{.type = type,
+                             .targetProviderType = draft.targetProviderType,
+                             .targetProviderConfig = draft.targetProviderConfig,
+                             .targetSecretRef = draft.targetSecretRef,
+                             .clusterName = draft.clusterName,
+                             .unnamedStore = draft.unnamedStore,
+                             .targetKeys = keys,
+                             .removedKeys = removed},
+                            core::uuidFromText(draft.project),
+                            draft.environment};
+    for (QStringList *names : {&wanted.targetKeys, &wanted.removedKeys}) {
+        names->removeAll(QString());
+        names->removeDuplicates();
+    }
+    return wanted;
+}
+
+std::vector<api::SecretKey> knownKeysOf(const api::RequestPreview &preview,
+                                        const std::vector<api::SecretKey> &dated)
+{
+    if (preview.secretKeys.isEmpty() && !preview.keyChanges.knownAt)
+        return dated;
+    std::vector<api::SecretKey> keys;
+    for (const QString &name : preview.secretKeys) {
+        const auto found = std::ranges::find(dated, name, &api::SecretKey::name);
+        keys.push_back(found == dated.end() ? api::SecretKey{.name = name} : *found);
+    }
+    return keys;
+}
+
+QString deedOfDraft(const api::RequestDraft &draft, const std::vector<api::SecretKey> &known)
+{
+    const auto keys = [](qsizetype count) {
+        return counted(static_cast<int>(count), tr("key"), tr("keys"));
+    };
+    if (draft.type == api::RequestType::Read)
+        return draft.targetKeys.isEmpty() ? tr("Reads all keys.")
+                                          : tr("Reads %1.").arg(keys(draft.targetKeys.size()));
+    if (api::isWholeValue(draft.targetProviderConfig))
+        return tr("Replaces the whole secret.");
+    if (draft.targetKeys.isEmpty())
+        return {};
+    const qsizetype removed = draft.removedKeys.size();
+    const qsizetype replaced = std::ranges::count_if(known, [&](const api::SecretKey &key) {
+        return draft.targetKeys.contains(key.name) && !draft.removedKeys.contains(key.name);
+    });
+    QStringList deeds;
+    for (const auto &[deed, count] : {std::pair(tr("replaces %1"), replaced),
+                                      std::pair(known.empty() ? tr("sets %1") : tr("adds %1"),
+                                                draft.targetKeys.size() - replaced - removed),
+                                      std::pair(tr("removes %1"), removed)}) {
+        if (count > 0)
+            deeds.append(deed.arg(keys(count)));
+    }
+    const QString text = core::enumeration(deeds);
+    return text.left(1).toUpper() + text.mid(1) + u'.';
+}
+
+QString keyCheckOf(const api::RequestPreview &preview)
+{
+    const api::KeyChanges &changes = preview.keyChanges;
+    const QString text = api::withLocalTimes(changes.summaryText);
+    // Only old knowledge comes with a time.
+    const bool isFresh = text == changes.summaryText;
+    const bool isOneValue = preview.secretForm == "text"_L1 || preview.secretForm == "binary"_L1;
+    const bool areListed = changes.otherKeyCount &&
+                           std::cmp_less_equal(preview.secretKeys.size(), KeyCard::maxKnownRows);
+    return areListed && isFresh && !isOneValue ? QString() : text;
+}
+
+void showPreviewWarnings(Banner &note, const api::RequestPreview &preview)
+{
+    const QStringList lines = previewWarnings(preview);
+    if (lines.isEmpty())
+        return note.hide();
+    note.show(toneOfWarnings(preview), lines.join(u'\n'));
+}
+
+DraftPreview::DraftPreview(Session &session, RequestSender &sender)
+    : m_session(session), m_sender(sender)
+{
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &DraftPreview::fetch);
 }
@@ -70,15 +123,17 @@ void DraftPreview::follow(api::PlacedDraft draft)
         return;
     m_call.cancel();
     if (placeIn(before) != placeIn(m_draft))
-        showPreview({});
-    else if (before.projectId != m_draft.projectId || before.environment != m_draft.environment)
-        Q_EMIT workflowOutdated();
+        take({});
+    else if (before.type != m_draft.type || before.projectId != m_draft.projectId ||
+             before.environment != m_draft.environment)
+        take({.secretKeys = m_latest.secretKeys});
     m_pause.start(previewPause);
 }
 
 void DraftPreview::fetch()
 {
-    if (m_draft.targetSecretRef.isEmpty() || !m_session.isSignedIn() || m_isStopped)
+    if (m_draft.targetSecretRef.isEmpty() || !m_session.isSignedIn() || m_isStopped ||
+        !m_session.may(model::permissions::secretList))
         return;
     QObject *context = m_call.start();
     m_sender.preview(m_draft, context,
@@ -86,40 +141,17 @@ void DraftPreview::fetch()
                          [this](const client::ApiResult<api::RequestPreview> &answer) {
                              // The form works without a preview, and sending tells what is wrong
                              // with the request.
-                             showPreview(answer ? *answer : api::RequestPreview());
+                             take(answer ? *answer
+                                         : api::RequestPreview{.secretKeys = m_latest.secretKeys});
                              if (answer && answer->keyChanges.isRefreshing)
                                  m_pause.start(keysPause);
                          }));
 }
 
-void DraftPreview::showPreview(const api::RequestPreview &preview)
+void DraftPreview::take(api::RequestPreview preview)
 {
-    m_secretKeys = preview.secretKeys;
-    m_chooseKeys->setVisible(!m_secretKeys.isEmpty());
-    const QString states = statesText(preview.keyChanges, m_draft.targetProviderType);
-    m_keyStates->show(states);
-    m_hasKeyStates = !states.isEmpty();
-    showWarnings(preview);
-    Q_EMIT changed(preview);
-}
-
-void DraftPreview::showWarnings(const api::RequestPreview &preview)
-{
-    const QStringList lines = previewWarnings(preview);
-    if (lines.isEmpty())
-        return m_warnings->hide();
-    // The banner does not scroll. The line above it names all keys.
-    constexpr qsizetype maxLines = 6;
-    m_warnings->show(toneOfWarnings(preview), lines.mid(0, maxLines).join(u'\n') +
-                                                  (lines.size() > maxLines ? u"\n…"_s : QString()));
-}
-
-void DraftPreview::chooseKeys()
-{
-    auto *choice = new KeyChoiceDialog(tr("Choose keys"), tr("They are added to the request."),
-                                       m_secretKeys, window());
-    connect(choice, &KeyChoiceDialog::chosen, this, &DraftPreview::keysChosen);
-    choice->open();
+    m_latest = std::move(preview);
+    Q_EMIT changed();
 }
 
 } // namespace sb::console

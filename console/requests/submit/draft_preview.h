@@ -1,29 +1,37 @@
-// Asks the server what a request would do while the user writes it. Shows what happens to the keys
-// of the secret, and offers these keys.
+// Asks the server what a request would do while the user writes it.
 #pragma once
 
 #include "console/locks/request_sender.h"
 #include "console/widgets/banner.h"
-#include "console/widgets/text_block.h"
-#include "shared/api/placed_draft.h"
 #include "shared/client/call_slot.h"
 
-#include <QPushButton>
 #include <QTimer>
 
 namespace sb::console {
 
-class DraftPreview final : public QWidget
+/// Returns the body of a preview for the secret of `draft`.
+[[nodiscard]] api::PlacedDraft placedDraftOf(const client::RequestDraft &draft,
+                                             api::RequestType type, const QStringList &keys,
+                                             const QStringList &removed = {});
+/// Returns the keys of the secret, with their times from `dated`.
+[[nodiscard]] std::vector<api::SecretKey>
+knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey> &dated = {});
+/// Returns e.g. `Replaces 2 keys and adds 1 key.` Empty for a change without keys.
+[[nodiscard]] QString deedOfDraft(const api::RequestDraft &draft,
+                                  const std::vector<api::SecretKey> &known);
+/// Returns what the server says about the keys, unless their rows show that.
+[[nodiscard]] QString keyCheckOf(const api::RequestPreview &preview);
+void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);
+
+class DraftPreview final : public QObject
 {
     Q_OBJECT
 
 public:
-    DraftPreview(Session &session, RequestSender &sender, QWidget *form);
+    DraftPreview(Session &session, RequestSender &sender);
 
-    /// The form puts this banner where it stays visible.
-    [[nodiscard]] Banner &warnings() { return *m_warnings; }
-
-    [[nodiscard]] bool hasKeyStates() const { return m_hasKeyStates; }
+    /// Empty if there is none for the secret of the draft.
+    [[nodiscard]] const api::RequestPreview &latest() const { return m_latest; }
 
     /// Fetches the preview after a pause. A draft without a path has none.
     void follow(api::PlacedDraft draft);
@@ -32,29 +40,18 @@ public:
     void stop() { m_isStopped = true; }
 
 Q_SIGNALS:
-    /// `preview` is empty if there is none for the draft.
-    void changed(const sb::api::RequestPreview &preview);
-    /// The keys of the last preview still hold, but its workflow may not.
-    void workflowOutdated();
-    void keysChosen(const QStringList &keys);
+    void changed();
 
 private:
     void fetch();
-    void showPreview(const api::RequestPreview &preview);
-    void showWarnings(const api::RequestPreview &preview);
-    void chooseKeys();
+    void take(api::RequestPreview preview);
 
     Session &m_session;
     RequestSender &m_sender;
-    TextBlock *m_keyStates;
-    QPushButton *m_chooseKeys;
-    Banner *m_warnings;
-    /// The keys that the secret is known to have.
-    QStringList m_secretKeys;
     api::PlacedDraft m_draft;
+    api::RequestPreview m_latest;
     client::CallSlot m_call{this};
     QTimer m_pause;
-    bool m_hasKeyStates = false;
     bool m_isStopped = false;
 };
 

@@ -34,6 +34,13 @@ void ScheduleField::setTime(const std::optional<core::Timestamp> &time)
     m_input->setText(time ? api::laterInput(*time) : QString());
 }
 
+QString ScheduleField::summary() const
+{
+    if (!m_time)
+        return tr("the time is not understood");
+    return *m_time ? tr("not before %1").arg(m_meaning->text()) : tr("right after approval");
+}
+
 void ScheduleField::read()
 {
     const QString text = m_input->text().trimmed();

@@ -29,6 +29,9 @@ public:
         return m_time;
     }
 
+    /// Returns e.g. `right after approval`, for a fold.
+    [[nodiscard]] QString summary() const;
+
 private:
     void read();
 

@@ -1,21 +1,25 @@
 #include "console/requests/submit/submit_request_dialog.h"
 
-#include "console/session/error_text.h"
-#include "console/style/text_style.h"
+#include "console/locks/plain_question.h"
+#include "console/requests/batch_text.h"
+#include "console/requests/submit/saved_draft.h"
+#include "console/style/time_text.h"
 #include "console/style/tr.h"
-#include "console/texts/secret_text.h"
+#include "console/texts/key_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/permission.h"
 
 #include <algorithm>
 
-#include <QHBoxLayout>
 #include <QMessageBox>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
+
 using client::ApiResult;
 using client::RequestDraft;
 
@@ -36,14 +40,14 @@ client::ApiError withOneMemberForKeys(client::ApiError error)
     return error;
 }
 
-/// True if a field under “Advanced” has an error.
+/// True if the path or the place has an error.
 bool isAboutPlace(const client::ApiError &error)
 {
     const auto &details = error.error.details;
     return std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
         return detail.pointer.startsWith("/target_provider"_L1) ||
-               detail.pointer == "/cluster_name"_L1 || detail.pointer == "/project_id"_L1 ||
-               detail.pointer == "/environment"_L1;
+               detail.pointer == "/target_secret_ref"_L1 || detail.pointer == "/cluster_name"_L1 ||
+               detail.pointer == "/project_id"_L1 || detail.pointer == "/environment"_L1;
     });
 }
 
@@ -66,166 +70,346 @@ protected:
 } // namespace
 
 SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent)
-    : FormDialog(tr("Create request"), tr("Request &change"), Enter::DoesNothing, parent),
-      m_session(session), m_store(store), m_directory(session),
+    : RequestForm(session, tr("Create request"), tr("Request &change"), parent), m_store(store),
+      m_draftView(u"submit/draft/"_s + core::toText(session.user().id)),
+      m_secret(session, requestSender(), this), m_preview(session, requestSender()),
       m_patch(new KindButton(tr("Chan&ge values"), this)),
-      m_read(new KindButton(tr("Rea&d values"), this)), m_secret(new SecretPicker(this)),
-      m_placeText(makeLabel(TextRole::Muted, {}, this)), m_justification(new QPlainTextEdit(this)),
-      m_advanced(new QToolButton(this)), m_place(session, m_directory, this),
-      m_what(new QStackedWidget(this)), m_values(new KeyValueEditor(this)),
-      m_names(new QPlainTextEdit(this)),
-      m_draftView(u"submit/draft/"_s + core::toText(session.user().id))
+      m_read(new KindButton(tr("Rea&d values"), this))
 {
     setObjectName(u"submitRequestDialog"_s);
-    makeFields();
-    connect(m_patch, &QRadioButton::toggled, this, &SubmitRequestDialog::followKind);
-    connect(&m_place, &PlaceFields::changed, this, &SubmitRequestDialog::followPlace);
-    connect(&m_place, &PlaceFields::typed, this, [this] { m_isPlaceOfPath = false; });
-    connect(m_values, &KeyValueEditor::noticeRaised, this,
-            [this](const QString &text) { showProblem(text); });
-    connect(m_values, &KeyValueEditor::edited, this, [this] { forgetFault(*m_what); });
-    // A secret that is chosen from the list is not typed.
-    connect(m_secret, &QLineEdit::textChanged, this, [this] { forgetFault(*m_secret); });
-    connect(m_secret, &SecretPicker::searchWanted, this, &SubmitRequestDialog::search);
-    connect(m_secret, &SecretPicker::secretChosen, this, &SubmitRequestDialog::choose);
-    connect(m_secret, &QLineEdit::textEdited, this, &SubmitRequestDialog::forgetChoice);
-    connect(m_secret, &QLineEdit::editingFinished, this, &SubmitRequestDialog::explainPlace);
-    connect(m_secret, &QLineEdit::editingFinished, this, [this] { resolveName({}); });
-    connect(&m_directory, &NameDirectory::changed, this, &SubmitRequestDialog::explainPlace);
+    addSecretFields();
+    addKeys();
+    addReason();
+    addField(u"/access_seconds"_s, tr("Acce&ss"), m_access);
+    addFolds();
+    addNotes();
+    followFields();
+    openChoice();
     m_patch->setChecked(true);
-    m_directory.refresh(NameDirectory::Kind::Projects);
-    m_place.offerServedProviders([this] { return !m_secret->text().isEmpty(); });
     restoreDraft();
-    followKind();
-    followPlace();
-    m_secret->setFocus();
+    m_secret.picker().setFocus();
 }
 
 SubmitRequestDialog::~SubmitRequestDialog()
 {
-    // The field loses the focus when it is deleted, and signals that.
-    m_secret->disconnect(this);
-    const bool isUnused = m_isGiven && m_justification->toPlainText().isEmpty() &&
-                          m_values->keys().isEmpty() && m_several->isEmpty();
+    const bool isUnused = m_isGiven && reason().isEmpty() &&
+                          (m_named || m_values->keys().isEmpty()) && m_several->isEmpty();
     if (!m_isSent && !isUnused && !m_corrected)
         keepDraft();
 }
 
-void SubmitRequestDialog::makeFields()
+void SubmitRequestDialog::addSecretFields()
 {
-    auto *kind = new QHBoxLayout;
-    kind->setSpacing(spacing::two);
-    kind->addWidget(m_patch);
-    kind->addWidget(m_read);
-    kind->addStretch(1);
-    column().insertLayout(1, kind);
-    offerSeveral(*kind);
+    QFormLayout &rest = form();
+    continueIn(*makeFormLayout());
+    m_choiceFields->setLayout(&form());
+    column().insertWidget(1, m_choiceFields);
     m_patch->setToolTip(tr("An agent writes the values after approval"));
     m_read->setToolTip(tr("After approval, you can reveal each value once"));
-    m_secret->setObjectName(u"secret"_s);
-    m_secret->setToolTip(tr("Path in the secret store, such as shop/database"));
-    if (!m_session.may(model::permissions::secretList))
-        m_secret->offerNoList();
-    m_placeText->setObjectName(u"place"_s);
-    m_placeText->setWordWrap(true);
-    m_justification->setObjectName(u"justification"_s);
-    m_justification->setTabChangesFocus(true);
-    m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
-    m_justification->setPlaceholderText(tr("Why you need this. Approvers read it."));
-    m_justification->setToolTip(m_justification->placeholderText());
-    addField(u"/target_secret_ref"_s, tr("Secre&t"), m_secret);
-    form().addRow(QString(), m_placeText);
-    addField(u"/justification"_s, tr("Re&ason"), m_justification);
-    m_hint->setObjectName(u"justificationHint"_s);
-    m_hint->setWordWrap(true);
-    form().addRow(QString(), m_hint);
-    makeKeys();
-    makeLockBanner();
-    makePreview();
-    addField(u"/not_before"_s, tr("Not &before"), m_later);
-    m_due->setObjectName(u"due"_s);
-    m_due->setPlaceholderText(tr("Optional. When the new values expire, as YYYY-MM-DD"));
-    m_due->setToolTip(tr("The secret comes due on this day. Leave empty to keep its date or rule"));
-    addField(u"/due_at"_s, tr("Next d&ue"), m_due);
-    addField(u"/access_seconds"_s, tr("Acce&ss"), m_access);
-    makePlaceFields();
-    column().addStretch(1);
+    form().addRow(m_several);
+    addField(u"/target_secret_ref"_s, tr("Secre&t"), &m_secret.picker());
+    addBesideLabel(m_secret.picker(), {m_patch, m_read});
+    form().addRow(&m_secret.placeText());
+    continueIn(rest);
+    m_another = linkWithMnemonic(
+        {.name = u"anotherSecret"_s,
+         .text = tr("Add a&nother secret"),
+         .run = [this] { addAnotherSecret(); },
+         .what = tr("Keeps this secret in a list. Each gets a request of its own")},
+        this);
+    addToFooter(*m_another);
 }
 
-void SubmitRequestDialog::makeKeys()
+void SubmitRequestDialog::addKeys()
 {
-    m_names->setObjectName(u"names"_s);
-    m_names->setTabChangesFocus(true);
-    m_names->setPlaceholderText(tr("One key per line. Leave empty for all keys."));
-    m_names->setFixedHeight(fontMetrics().height() * 5 + spacing::two);
-    m_names->setAccessibleName(tr("Keys to read"));
-    m_names->setAccessibleDescription(m_names->placeholderText());
-    // QStackedWidget ignores the fixed height of its pages, but not that of a layout.
-    for (QWidget *field : std::initializer_list<QWidget *>{m_values, m_names}) {
-        auto *holder = new QWidget(this);
-        auto *inside = new QVBoxLayout(holder);
-        inside->setContentsMargins(0, 0, 0, 0);
-        inside->addWidget(field);
-        inside->addStretch(1);
-        holder->setFocusProxy(field);
-        m_what->addWidget(holder);
-    }
-    addField(u"/key_values"_s, tr("Keys"), m_what);
+    auto *cards = new QVBoxLayout(m_keys);
+    cards->setContentsMargins(0, 0, 0, 0);
+    cards->addWidget(m_values);
+    cards->addWidget(m_ticks);
+    addField(u"/key_values"_s, tr("Keys"), m_keys);
+    m_envLinks = {linkWithMnemonic({.name = u"pasteEnv"_s,
+                                    .text = tr("Paste .&env"),
+                                    .run = [this] { m_values->pasteEnv(); },
+                                    .what = tr("Adds all KEY=value lines of the clipboard")},
+                                   this),
+                  linkWithMnemonic({.name = u"loadEnv"_s,
+                                    .text = tr("Load .env…"),
+                                    .run = [this] { m_values->loadEnv(); },
+                                    .what = tr("Adds all KEY=value lines of a file")},
+                                   this)};
+    addBesideLabel(*m_keys, m_envLinks);
     m_whole->setObjectName(u"wholeValue"_s);
     m_whole->setText(tr("Replace the w&hole secret with the value of the key “value”"));
     m_whole->setToolTip(tr("For a key file in AWS. No other key of the secret stays"));
     addField(u"/target_provider_config/wholeValue"_s, {}, m_whole);
 }
 
-void SubmitRequestDialog::makePlaceFields()
+void SubmitRequestDialog::addFolds()
 {
-    m_advanced->setObjectName(u"advanced"_s);
-    m_advanced->setText(tr("Advanced"));
-    m_advanced->setToolTip(tr("Shows provider, mount, store, project and environment"));
-    m_advanced->setCheckable(true);
-    m_advanced->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    form().addRow(m_advanced);
-    m_firstAdvancedRow = form().rowCount();
-    for (const PlaceFields::Row &row : m_place.rows())
+    m_times = &fold(tr("Shows when the values are written, and when they come due"),
+                    tr("Time and due date"));
+    m_times->button().setObjectName(u"times"_s);
+    addField(u"/not_before"_s, tr("Not &before"), m_later);
+    m_due->setObjectName(u"due"_s);
+    m_due->setPlaceholderText(tr("Optional. When the new values expire, as YYYY-MM-DD"));
+    m_due->setToolTip(tr("The secret comes due on this day. Leave empty to keep its date or rule"));
+    addField(u"/due_at"_s, tr("Next d&ue"), m_due);
+    m_advanced = &fold(tr("Shows provider, mount, store, project and environment"));
+    for (const PlaceFields::Row &row : m_secret.place().rows())
         addField(row.pointer, row.label, row.field);
-    connect(m_advanced, &QToolButton::toggled, this, &SubmitRequestDialog::showAdvanced);
-    showAdvanced(false);
 }
 
-void SubmitRequestDialog::showAdvanced(bool isShown)
+void SubmitRequestDialog::addNotes()
 {
-    m_advanced->setArrowType(isShown ? Qt::DownArrow : Qt::RightArrow);
-    for (int row = m_firstAdvancedRow; row < form().rowCount(); ++row)
-        form().setRowVisible(row, isShown);
-    // The form also shows the labels of errors that do not exist.
-    for (QLabel *label : findChildren<QLabel *>()) {
-        if (label->objectName().startsWith("fault"_L1) && label->text().isEmpty())
-            label->hide();
+    m_lock = addNote(u"lock"_s);
+    m_warnings = addNote(u"keyWarnings"_s);
+    addBelowForm(m_values->clipboardNote());
+    setTone(*m_keyCheck, u"muted"_s);
+    addBelowForm(*m_keyCheck);
+    m_keyCheck->hide();
+    m_effect = addNote(u"effect"_s);
+}
+
+void SubmitRequestDialog::followFields()
+{
+    // One step of the user can change several fields.
+    auto *settled = new QTimer(this);
+    settled->setSingleShot(true);
+    settled->callOnTimeout(this, [this] {
+        // The beginning of a path may be another secret, which an agent would then read.
+        m_preview.follow(m_secret.isBeingTyped() ? api::PlacedDraft() : draftToPreview());
+        showPreview();
+    });
+    const auto follow = [this, settled] {
+        showFields();
+        settled->start();
+    };
+    const auto followKeys = [this, follow] {
+        noteEdit();
+        forgetFault(*m_keys);
+        follow();
+    };
+    connect(m_patch, &QRadioButton::toggled, this, followKeys);
+    connect(m_values, &KeyValueEditor::edited, this, followKeys);
+    connect(m_ticks, &KeyTicks::edited, this, [this, followKeys] {
+        if (m_read->isChecked())
+            followKeys();
+    });
+    connect(m_whole, &QCheckBox::toggled, this, follow);
+    connect(&m_later->input(), &QLineEdit::textChanged, this, follow);
+    connect(m_due, &QLineEdit::textChanged, this, follow);
+    connect(m_several, &SecretList::changed, this, follow);
+    connect(&m_secret, &SecretChoice::changed, this, follow);
+    connect(&m_secret, &SecretChoice::changed, this, &SubmitRequestDialog::showLocks,
+            Qt::QueuedConnection);
+    connect(&m_secret, &SecretChoice::nameRefused, this,
+            [this](const QString &why) { showFault(u"/target_secret_ref"_s, why); });
+    connect(&m_secret.picker(), &QLineEdit::textChanged, this, [this] {
+        noteEdit();
+        openChoice();
+        // A secret that is chosen from the list is not typed.
+        forgetFault(m_secret.picker());
+    });
+    connect(m_values, &KeyValueEditor::noticeRaised, this,
+            [this](const QString &text) { showProblem(text); });
+    connect(m_several, &SecretList::ended, this, &SubmitRequestDialog::endSeveral);
+    connect(&m_preview, &DraftPreview::changed, this, &SubmitRequestDialog::showPreview);
+}
+
+void SubmitRequestDialog::openChoice()
+{
+    m_named.reset();
+    m_choiceFields->show();
+    m_advanced->show();
+    m_values->setHeight(KeyCard::Height::Fixed);
+    m_ticks->setHeight(KeyCard::Height::Fixed);
+}
+
+void SubmitRequestDialog::showFields()
+{
+    const bool isPatch = m_patch->isChecked();
+    for (QWidget *part : m_envLinks + QList<QWidget *>{m_values, m_times})
+        part->setVisible(isPatch);
+    m_ticks->setVisible(!isPatch);
+    m_keys->setFocusProxy(isPatch ? static_cast<QWidget *>(m_values) : m_ticks);
+    setFieldVisible(*m_whole, offersWholeValue());
+    setFieldVisible(*m_access, !isPatch);
+    const QString due = m_due->text().trimmed();
+    m_times->setSummary(due.isEmpty() ? tr("· %1").arg(m_later->summary())
+                                      : tr("· %1 · due on %2").arg(m_later->summary(), due));
+    const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
+    if (m_corrected)
+        sendButton().setText(tr("&Correct request"));
+    else if (isPatch)
+        sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count)
+                                       : tr("Request &change"));
+    else
+        sendButton().setText(count > 1 ? tr("Re&quest %1 reads").arg(count) : tr("Re&quest read"));
+}
+
+void SubmitRequestDialog::showHeading(bool isProduction)
+{
+    if (m_named)
+        return nameSecret(m_read->isChecked() ? tr("Read %1")
+                          : m_isRotation      ? tr("Rotate %1")
+                                              : tr("Change %1"),
+                          *m_named);
+    setHeading(m_corrected ? tr("Correct request") : tr("Create request"),
+               isProduction ? Chip{tr("Production"), Tone::Production} : Chip());
+    setSubheading({});
+}
+
+void SubmitRequestDialog::showPreview()
+{
+    const api::RequestPreview &preview = m_preview.latest();
+    auto known = m_named ? knownKeysOf(preview, m_named->keys) : knownKeysOf(preview);
+    // No row may say that its key stays.
+    if (isWholeValue())
+        known.clear();
+    m_values->offerKeys(known);
+    m_ticks->offerKeys(known);
+    m_keyCheck->show(keyCheckOf(preview));
+    m_keyCheck->setVisible(!m_keyCheck->text().isEmpty());
+    if (preview.isLocked)
+        showLocks();
+    showPreviewWarnings(*m_warnings, preview);
+    showReasonHint(preview.justificationHint);
+    m_access->setLimit(preview.approvalText.isEmpty() ? std::nullopt
+                                                      : std::optional(preview.maxAccessSeconds));
+    // The other secrets of the list may have other keys and rules.
+    const bool isAlone = m_several->isEmpty();
+    const bool isProduction = isAlone && preview.isProduction;
+    showHeading(isProduction);
+    const bool hasDeed = isAlone && !m_secret.path().isEmpty();
+    showEffectIn(
+        *m_effect, isProduction, hasDeed ? deedOfDraft(draftToPreview(), known) : QString(),
+        {m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")
+                     : QString(),
+         isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
+         m_isRotation ? tr("“Random” does not change the password in the database or service that "
+                           "checks it.")
+                      : QString()});
+    const QStringList warnings = previewWarnings(preview);
+    sendButton().setAccessibleDescription(warnings.isEmpty() ? sendButton().toolTip()
+                                                             : warnings.join(u'\n'));
+}
+
+void SubmitRequestDialog::showLocks()
+{
+    if (m_secret.path().isEmpty())
+        return m_lock->hide();
+    showLockIn(*m_lock, draft(), m_secret.typedPath(),
+               m_corrected && m_patch->isChecked() ? tr("So enter each value again.") : QString());
+}
+
+void SubmitRequestDialog::startEmpty()
+{
+    startWith({.type = api::RequestType::Patch, .targetProviderType = m_secret.place().provider()});
+    m_secret.clear();
+    m_secret.picker().setFocus();
+}
+
+void SubmitRequestDialog::startAt(const api::SecretDetails &secret,
+                                  const api::AccessRequest &wanted, bool isRotation)
+{
+    startWith(wanted);
+    m_named = secret;
+    m_isRotation = isRotation;
+    m_choiceFields->hide();
+    m_advanced->hide();
+    showPreview();
+    if (secret.keys.empty())
+        return;
+    m_values->setHeight(KeyCard::Height::OfSomeRows);
+    m_ticks->setHeight(KeyCard::Height::OfSomeRows);
+}
+
+void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
+{
+    m_isGiven = true;
+    m_several->clear();
+    (earlier.isPatch() ? m_patch : m_read)->setChecked(true);
+    m_secret.fill(earlier);
+    reasonField().setPlainText(earlier.justification);
+    m_ticks->setKeys(earlier.isPatch() ? QStringList() : earlier.targetKeys);
+    m_access->setSeconds(earlier.accessSeconds);
+    m_values->setKeys(earlier.isPatch() ? earlier.targetKeys : QStringList());
+    m_values->setGenerated(earlier.generatedValues);
+    m_values->setRemoved(earlier.removedKeys);
+    m_whole->setChecked(api::isWholeValue(earlier.targetProviderConfig));
+    // The secret already has the date of an executed change, or a newer one.
+    m_due->setDate(earlier.status == api::RequestStatus::Executed ? std::nullopt : earlier.dueAt);
+    QJsonObject asked;
+    for (const api::AskedValue &value : earlier.askedValues) {
+        // A correction keeps what was entered.
+        if (!value.enteredAt || !earlier.mayCorrect.value_or(false))
+            asked.insert(value.keyName,
+                         QJsonObject{{u"email"_s, value.email}, {u"note"_s, value.note}});
     }
+    m_values->setAsked(asked);
+    if (earlier.mayCorrect.value_or(false))
+        makeCorrection(earlier);
+    else
+        m_later->setTime(api::waitsUntil(earlier, currentTime()));
+    if (!earlier.isPatch() || !m_values->focusMissingValue())
+        reasonField().setFocus();
 }
 
-void SubmitRequestDialog::followKind()
+void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
 {
-    m_what->setCurrentIndex(m_patch->isChecked() ? 0 : 1);
-    m_what->setFocusProxy(m_what->currentWidget());
-    setFieldVisible(*m_whole, offersWholeValue());
-    setFieldVisible(*m_later, m_patch->isChecked());
-    setFieldVisible(*m_due, m_patch->isChecked());
-    setFieldVisible(*m_access, !m_patch->isChecked());
-    countSecrets();
-    // The error was about the other keys.
-    forgetFault(*m_what);
+    m_corrected = earlier.id;
+    m_later->setTime(earlier.notBefore);
+    // Sealed values open only with their own order.
+    if (!earlier.isSigned())
+        m_values->keepValues();
+    m_another->hide();
+    showFields();
+    showPreview();
+    reasonField().moveCursor(QTextCursor::End);
 }
 
-void SubmitRequestDialog::followPlace()
+void SubmitRequestDialog::keepDraft()
 {
-    setFieldVisible(*m_whole, offersWholeValue());
-    explainPlace();
+    const SavedDraft saved{.isPatch = m_patch->isChecked(),
+                           .path = m_secret.picker().text(),
+                           .place = m_secret.place().texts(),
+                           .furtherSecrets = m_several->saved(),
+                           .reason = reasonField().toPlainText(),
+                           .keysToRead = m_ticks->keys(),
+                           .accessSeconds = m_access->seconds().value_or(0),
+                           .keys = m_values->keys(),
+                           .generated = m_values->generated(),
+                           .removed = m_values->removed(),
+                           .asked = m_values->asked(),
+                           .isWholeValue = m_whole->isChecked(),
+                           .notBefore = m_later->input().text(),
+                           .due = m_due->text()};
+    m_store.setLayout(m_draftView, saved.toBytes());
+}
+
+void SubmitRequestDialog::restoreDraft()
+{
+    const auto saved = SavedDraft::fromBytes(m_store.layout(m_draftView));
+    if (!saved)
+        return;
+    (saved->isPatch ? m_patch : m_read)->setChecked(true);
+    m_secret.restore(saved->path, saved->place);
+    m_several->restore(saved->furtherSecrets);
+    reasonField().setPlainText(saved->reason);
+    m_ticks->setKeys(saved->keysToRead);
+    m_access->setSeconds(saved->accessSeconds);
+    m_values->setKeys(saved->keys);
+    m_values->setGenerated(saved->generated);
+    m_values->setRemoved(saved->removed);
+    m_values->setAsked(saved->asked);
+    m_whole->setChecked(saved->isWholeValue);
+    m_later->input().setText(saved->notBefore);
+    m_due->setText(saved->due);
 }
 
 bool SubmitRequestDialog::offersWholeValue() const
 {
-    return m_patch->isChecked() && m_place.provider() == api::typeWithWholeValues;
+    return m_patch->isChecked() && m_secret.draft().targetProviderType == api::typeWithWholeValues;
 }
 
 bool SubmitRequestDialog::isWholeValue() const
@@ -233,106 +417,10 @@ bool SubmitRequestDialog::isWholeValue() const
     return offersWholeValue() && m_whole->isChecked();
 }
 
-void SubmitRequestDialog::search(const QString &words)
-{
-    if (!m_session.may(model::permissions::secretList))
-        return;
-    m_session.apis().inventory.secrets(
-        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, m_search,
-        [this](auto answer) {
-            // Without suggestions, the user can type the path.
-            if (!answer)
-                return;
-            const QString path = m_secret->text().trimmed();
-            const bool isKnown =
-                std::any_of(answer->items.begin(), answer->items.end(),
-                            [&path](const api::DiscoveredSecret &each) {
-                                return each.secretRef == path || each.secretName == path;
-                            });
-            m_unknownPath = isKnown ? QString() : path;
-            m_isOffering = !answer->items.empty();
-            m_secret->suggest(std::move(answer->items), std::cref(m_directory),
-                              !m_place.hasPlace());
-            explainPlace();
-        });
-}
-
-void SubmitRequestDialog::choose(const api::DiscoveredSecret &secret)
-{
-    // The choice removes a prefix, without which the typed path is another secret.
-    if (typedPath().empty())
-        m_secret->forgetTyped();
-    m_isPlaceOfPath = true;
-    m_place.forgetTyped();
-    m_unknownPath.clear();
-    QJsonObject options;
-    if (const QString mount = mountOf(secret); !mount.isEmpty())
-        options.insert(u"kvMount"_s, mount);
-    m_place.fill({.provider = secret.providerType,
-                  .options = options,
-                  .cluster = secret.clusterName,
-                  .isStoreUnnamed = secret.clusterName.isEmpty(),
-                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
-                  .environment = secret.environment.value_or(QString())});
-}
-
-void SubmitRequestDialog::forgetChoice()
-{
-    m_unknownPath.clear();
-    if (std::exchange(m_isPlaceOfPath, false))
-        m_place.fill({.provider = m_place.provider()});
-    explainPlace();
-}
-
-void SubmitRequestDialog::explainPlace()
-{
-    const QString path = m_secret->text().trimmed();
-    const QStringList parts = m_place.parts();
-    if (!path.isEmpty() && path == m_unknownPath && m_isOffering && m_secret->hasFocus())
-        m_placeText->setText(
-            tr("Press Enter to choose the selected secret. You can also type a whole path."));
-    else if (!path.isEmpty() && path == m_unknownPath)
-        m_placeText->setText(
-            tr("No agent has reported this path in “%1”. Check it, or set its place "
-               "under “Advanced”.")
-                .arg(parts.join(u" · "_s)));
-    else if (!path.isEmpty())
-        m_placeText->setText(parts.join(u" · "_s));
-    else
-        m_placeText->setText(
-            m_session.may(model::permissions::secretList)
-                ? tr("Choose a known secret to fill in its provider, store and environment.")
-                : tr("Type the whole path. You can set its place under “Advanced”."));
-}
-
-void SubmitRequestDialog::startEmpty()
-{
-    clearFields();
-    m_patch->setChecked(true);
-    m_secret->clear();
-    forgetChoice();
-}
-
-void SubmitRequestDialog::clearFields()
-{
-    m_isGiven = true;
-    m_isPlaceOfPath = true;
-    m_unknownPath.clear();
-    m_justification->clear();
-    m_names->clear();
-    m_whole->setChecked(false);
-    m_later->setTime({});
-    m_due->clear();
-    m_access->setSeconds({});
-    m_values->setKeys({});
-    m_several->clear();
-}
-
 RequestDraft SubmitRequestDialog::draft() const
 {
-    RequestDraft draft{{.justification = m_justification->toPlainText().trimmed(),
-                        .targetSecretRef = m_secret->text().trimmed()}};
-    m_place.writeTo(draft);
+    RequestDraft draft = m_secret.draft();
+    draft.justification = reason();
     draft.correctsId = m_corrected;
     if (!m_patch->isChecked())
         draft.accessSeconds = m_access->seconds();
@@ -343,19 +431,48 @@ RequestDraft SubmitRequestDialog::draft() const
     return draft;
 }
 
-QStringList SubmitRequestDialog::keysToRead() const
+api::PlacedDraft SubmitRequestDialog::draftToPreview() const
 {
-    QStringList names;
-    for (const QString &line : m_names->toPlainText().split(u'\n', Qt::SkipEmptyParts)) {
-        if (!line.trimmed().isEmpty())
-            names.append(line.trimmed());
+    if (!m_patch->isChecked())
+        return placedDraftOf(draft(), api::RequestType::Read, m_ticks->keys());
+    api::PlacedDraft wanted =
+        placedDraftOf(draft(), api::RequestType::Patch, m_values->keys(), m_values->removed());
+    if (isWholeValue())
+        wanted.targetProviderConfig.insert(api::wholeValueOption, true);
+    return wanted;
+}
+
+void SubmitRequestDialog::addAnotherSecret()
+{
+    if (call().isRunning() || m_secret.waitsForName([this] { addAnotherSecret(); }))
+        return;
+    if (m_secret.path().isEmpty())
+        return showFault(u"/target_secret_ref"_s, tr("Enter the path of the secret."));
+    if (listSecret())
+        m_secret.picker().setFocus();
+}
+
+bool SubmitRequestDialog::listSecret()
+{
+    if (m_secret.path().isEmpty())
+        return true;
+    QStringList place = m_secret.place().parts();
+    if (const FoundLock found = requestSender().lockOf(draft()); found && *found)
+        place.append(tr("Locked"));
+    if (!m_several->add(draft(), place.join(u" · "_s))) {
+        showFault(u"/target_secret_ref"_s,
+                  tr("You can request at most %1 secrets at once.").arg(api::maxAtOnce));
+        return false;
     }
-    return names;
+    requestSender().noteMeant(m_secret.typedPath());
+    m_secret.clear();
+    makeRoom();
+    return true;
 }
 
 void SubmitRequestDialog::send()
 {
-    if (waitsForName([this] { sendButton().click(); }))
+    if (m_secret.waitsForName([this] { sendButton().click(); }))
         return;
     const RequestDraft asked = draft();
     bool isComplete = true;
@@ -376,44 +493,11 @@ void SubmitRequestDialog::send()
     }
     if (!isComplete)
         return;
-    if (m_patch->isChecked())
-        sendPatch(asked);
-    else
-        sendRead(asked);
-}
-
-client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
-{
-    return call().ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
-        if (!answer) {
-            // The user must see the field with the error.
-            if (isAboutPlace(answer.error()))
-                m_advanced->setChecked(true);
-            return fail(withOneMemberForKeys(answer.error()));
-        }
-        Q_EMIT submitted(*answer);
-        endAsSent();
-    });
-}
-
-void SubmitRequestDialog::endAsSent()
-{
-    m_isSent = true;
-    m_preview->stop();
-    // A request that began with a given secret has not used the draft.
-    if (!m_isGiven)
-        m_store.setLayout(m_draftView, {});
-    m_values->wipe();
-    accept();
-}
-
-void SubmitRequestDialog::sendPatch(const RequestDraft &asked)
-{
-    const QStringList empty = m_values->keysWithoutValue();
-    if (empty.isEmpty())
-        submitPatch(asked);
-    else
-        askWhetherEmpty(asked, empty);
+    if (!m_patch->isChecked())
+        return submit(asked, {.keys = m_ticks->keys()});
+    if (const QStringList empty = m_values->keysWithoutValue(); !empty.isEmpty())
+        return askWhetherEmpty(asked, empty);
+    submitPatch(asked);
 }
 
 void SubmitRequestDialog::askWhetherEmpty(const RequestDraft &asked, const QStringList &keys)
@@ -442,23 +526,90 @@ void SubmitRequestDialog::submitPatch(const RequestDraft &asked)
         return showFault(u"/key_values"_s, values.error().message);
     if (lock::carriesValue(*values) && !maySendValues(asked))
         return;
-    if (!m_several->isEmpty())
-        return submitSeveral(std::move(*values));
-    RequestDraft sent = asked;
-    if (isWholeValue())
-        sent.targetProviderConfig.insert(api::wholeValueOption, true);
-    QObject *context = call().start();
-    m_sender.send(sent,
-                  {.values = std::make_shared<std::vector<client::PatchValue>>(std::move(*values))},
-                  key().text(), context, answered());
+    submit(asked,
+           {.values = std::make_shared<std::vector<client::PatchValue>>(std::move(*values))});
 }
 
-void SubmitRequestDialog::sendRead(const RequestDraft &asked)
+bool SubmitRequestDialog::maySendValues(const client::RequestDraft &asked)
 {
-    if (!m_several->isEmpty())
-        return submitSeveral({});
-    QObject *context = call().start();
-    m_sender.send(asked, {.keys = keysToRead()}, key().text(), context, answered());
+    if (!m_several->isEmpty() && !listSecret())
+        return false;
+    requestSender().noteMeant(m_secret.typedPath());
+    const auto all = m_several->isEmpty() ? std::vector{asked} : m_several->secrets();
+    if (waitsForLocks(all, [this, asked] { submitPatch(asked); }))
+        return false;
+    const auto open = requestSender().unconfirmedOf(all);
+    if (!open)
+        showProblem(open.error().message);
+    else if (!open->empty())
+        confirmPlain(*open, this, [this, asked, secrets = *open] {
+            requestSender().noteMeant(secrets);
+            submitPatch(asked);
+        });
+    return open && open->empty();
+}
+
+void SubmitRequestDialog::submit(const RequestDraft &asked, const RequestContent &content)
+{
+    // All secrets get the form as it is now, even if the user goes on typing.
+    const auto sendOne = [this, content, isWhole = isWholeValue()](
+                             RequestDraft each, const QString &keyText, QObject *context,
+                             const client::PeopleCallback<api::AccessRequest> &done) {
+        if (isWhole)
+            each.targetProviderConfig.insert(api::wholeValueOption, true);
+        requestSender().send(each, content, keyText, context, done);
+    };
+    if (m_several->isEmpty()) {
+        QObject *context = call().start();
+        sendOne(
+            asked, key().text(), context,
+            call().ending<api::AccessRequest>([this](const auto &answer) { takeAnswer(answer); }));
+    } else if (listSecret()) {
+        m_several->submitEach(draft(), sendOne);
+    }
+}
+
+void SubmitRequestDialog::takeAnswer(const ApiResult<api::AccessRequest> &answer)
+{
+    if (answer) {
+        Q_EMIT submitted(*answer);
+        return endAsSent();
+    }
+    // The user must see the field with the error.
+    if (isAboutPlace(answer.error())) {
+        openChoice();
+        showPreview();
+    }
+    fail(withOneMemberForKeys(answer.error()));
+}
+
+void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &created)
+{
+    if (!created.empty())
+        Q_EMIT submittedSeveral(created);
+    if (const QStringList missing = m_several->missing(); !missing.isEmpty())
+        return showProblem(
+            tr("Not all requests were created. The list says what has happened to %1.")
+                .arg(someSecretsText(missing)));
+    endAsSent();
+}
+
+void SubmitRequestDialog::endAsSent()
+{
+    m_isSent = true;
+    m_preview.stop();
+    // A request that began with a given secret has not used the draft.
+    if (!m_isGiven)
+        m_store.setLayout(m_draftView, {});
+    m_values->wipe();
+    accept();
+}
+
+void SubmitRequestDialog::reject()
+{
+    // Otherwise nobody would learn which requests exist, and an order would not be kept.
+    if ((m_several->isEmpty() && !requestSender().hasSigned()) || !asksToWait())
+        RequestForm::reject();
 }
 
 } // namespace sb::console

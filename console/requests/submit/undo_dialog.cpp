@@ -13,17 +13,17 @@ using namespace Qt::StringLiterals;
 
 UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                        QWidget *parent)
-    : FormDialog(request.deletesSecret ? tr("Undo this delete?") : tr("Undo this change?"),
-                 tr("&Request undo"), Enter::DoesNothing, parent),
+    : RequestForm(session,
+                  request.deletesSecret ? tr("Undo this delete?") : tr("Undo this change?"),
+                  tr("&Request undo"), parent),
       m_session(session),
       m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
-      m_warnings(new Banner(this)), m_justification(new QPlainTextEdit(this)),
-      m_later(new ScheduleField(this))
+      m_warnings(addNote(u"warnings"_s)), m_later(new ScheduleField(this))
 {
     setObjectName(u"undoDialog"_s);
     const bool isAgain = start == Start::FromUndo;
     if (isAgain)
-        m_justification->setPlainText(request.justification);
+        reasonField().setPlainText(request.justification);
     if (isAgain && request.mayCorrect.value_or(false)) {
         m_correctedId = request.id;
         m_later->setTime(request.notBefore);
@@ -34,38 +34,37 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     facts->facts().show({{tr("Secret"), locationText(request), true},
                          {tr("Environment"), request.environment.value_or(QString())},
                          {tr("Keys"), request.targetKeys.join(u", "_s), true}});
-    column().insertWidget(1, facts, 1);
-    m_warnings->setObjectName(u"warnings"_s);
-    m_warnings->hide();
-    column().insertWidget(2, m_warnings);
+    column().insertWidget(1, facts);
     column().insertWidget(1, m_order);
-    addEffect(Tone::Info,
-              tr("%1 It needs the same approvals as any change of this secret.")
-                  .arg(isAgain                 ? api::undoText(request)
-                       : request.deletesSecret ? api::undoText({.restoresSecret = true})
-                                               : api::undoEffect(request.versionBefore)));
+    Banner *effect = addNote(u"consequence"_s);
+    effect->show(Tone::Info,
+                 tr("%1 It needs the same approvals as any change of this secret.")
+                     .arg(isAgain                 ? api::undoText(request)
+                          : request.deletesSecret ? api::undoText({.restoresSecret = true})
+                                                  : api::undoEffect(request.versionBefore)));
+    sendButton().setAccessibleDescription(effect->text());
     addBelowForm(m_order->summary());
     if (isAgain)
         m_order->showChangeOf(request);
     else
         m_order->showChange(request);
-    m_justification->setObjectName(u"justification"_s);
-    m_justification->setTabChangesFocus(true);
-    m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
-    addField(u"/justification"_s, tr("Re&ason"), m_justification,
-             tr("Approvers and the audit trail see it. Do not put a value here."));
+    addReason();
+    Fold &time = fold(tr("Shows when the values are written"), tr("Time"));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
-    setFieldVisible(*m_later, !request.deletesSecret);
-    m_justification->moveCursor(QTextCursor::End);
-    m_justification->setFocus();
+    time.setVisible(!request.deletesSecret);
+    const auto sumUp = [this, &time] { time.setSummary(tr("· %1").arg(m_later->summary())); };
+    connect(&m_later->input(), &QLineEdit::textChanged, this, sumUp);
+    sumUp();
+    reasonField().moveCursor(QTextCursor::End);
+    reasonField().setFocus();
     fetchWarnings();
 }
 
 void UndoDialog::reject()
 {
     // Otherwise the order would not be kept, and nobody could check its receipt.
-    if (!m_sender.hasSigned() || !asksToWait())
-        FormDialog::reject();
+    if (!requestSender().hasSigned() || !asksToWait())
+        RequestForm::reject();
 }
 
 void UndoDialog::fetchWarnings()
@@ -83,7 +82,6 @@ void UndoDialog::fetchWarnings()
         }
         if (!texts.isEmpty())
             m_warnings->show(Tone::Bad, texts.join(u'\n'));
-        fit();
     });
 }
 
@@ -95,7 +93,7 @@ void UndoDialog::send()
         return showFault(u"/not_before"_s, m_later->time().error().message);
     if (const auto shown = m_order->checkShown(); !shown)
         return showProblem(shown.error().message);
-    const client::UndoDraft draft{.justification = m_justification->toPlainText().trimmed(),
+    const client::UndoDraft draft{.justification = reason(),
                                   .notBefore = *m_later->time(),
                                   .correctsId = m_correctedId,
                                   .overwriteNewer = m_shown->overwriteNewer};
@@ -116,7 +114,7 @@ void UndoDialog::send()
     wanted.notBefore = draft.notBefore;
     wanted.correctsId = draft.correctsId;
     wanted.undoesId = m_undoneId;
-    m_sender.send(wanted, {.undo = lock::idOf(*undone)}, key().text(), context, done);
+    requestSender().send(wanted, {.undo = lock::idOf(*undone)}, key().text(), context, done);
 }
 
 } // namespace sb::console

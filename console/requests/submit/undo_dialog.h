@@ -1,18 +1,15 @@
 // Requests the keys of an executed change as they were before it.
 #pragma once
 
-#include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
-#include "console/locks/request_sender.h"
+#include "console/requests/submit/request_form.h"
 #include "console/requests/submit/schedule_field.h"
 #include "console/session/session.h"
 #include "console/widgets/banner.h"
 
-#include <QPlainTextEdit>
-
 namespace sb::console {
 
-class UndoDialog final : public FormDialog
+class UndoDialog final : public RequestForm
 {
     Q_OBJECT
 
@@ -47,10 +44,8 @@ private:
     std::optional<api::UndoPreview> m_shown;
     client::CallSlot m_preview{this};
     Banner *m_warnings;
-    QPlainTextEdit *m_justification;
     ScheduleField *m_later;
     OrderToUndo *m_order = new OrderToUndo(m_session, sendButton(), this);
-    RequestSender m_sender{m_session};
 };
 
 } // namespace sb::console

@@ -3,6 +3,7 @@
 #include "console/style/tr.h"
 
 #include <QFile>
+#include <QFileDialog>
 
 namespace sb::console {
 
@@ -19,6 +20,19 @@ core::Result<core::SecretBytes> readValueFile(const QString &path)
         return core::failure(core::ErrorCode::InvalidValue,
                              tr("%1 is larger than 1 MiB.").arg(path));
     return value;
+}
+
+void askForValueFile(QWidget &parent, const QString &title,
+                     const std::function<void(core::Result<core::SecretBytes>)> &use)
+{
+    auto *dialog = new QFileDialog(&parent, title);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    // The names of .env files begin with a dot.
+    dialog->setFilter(dialog->filter() | QDir::Hidden);
+    QObject::connect(dialog, &QFileDialog::fileSelected, &parent,
+                     [use](const QString &path) { use(readValueFile(path)); });
+    dialog->open();
 }
 
 } // namespace sb::console

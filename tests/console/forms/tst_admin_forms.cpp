@@ -412,11 +412,7 @@ private Q_SLOTS:
         clickOn(list, u"requestNewValues"_s);
         auto *submit = fixture.dialog<console::ChangeSeveralDialog>();
         QCOMPARE(test::factIn(submit, u"Secret"_s), u"app/db"_s);
-        QStringList typed;
-        for (const QLineEdit *field : submit->findChildren<QLineEdit *>()) {
-            if (field->isVisible() && !field->text().isEmpty())
-                typed.append(field->text());
-        }
+        QStringList typed = submit->findChild<console::KeyValueEditor *>()->keysWithoutValue();
         typed.sort();
         QCOMPARE(typed, (QStringList{u"SEEN"_s, u"TYPED"_s}));
     }

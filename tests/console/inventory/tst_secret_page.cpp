@@ -2,7 +2,6 @@
 #include "console/app/command_palette.h"
 #include "console/forms/edit_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/submit/key_choice_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
@@ -343,10 +342,6 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(ConsoleFixture::child<QPushButton>(page, u"rotate"_s)->isEnabled());
         press(page, u"rotate"_s);
-        auto *keys = ConsoleFixture::child<QListWidget>(fixture.dialog<console::KeyChoiceDialog>(),
-                                                        u"keys"_s);
-        QTest::keyClick(keys, Qt::Key_Space);
-        QTest::keyClick(keys, Qt::Key_Return);
         sendAndExecute(fixture.dialog<console::SubmitRequestDialog>());
         QCOMPARE(
             fixture.broker.value(

@@ -80,13 +80,16 @@ private Q_SLOTS:
         test::settle(fixture.session());
         vault.work();
         for (const console::KeyValueEditor *editor : editors) {
-            QTRY_COMPARE(editor->keys(), (QStringList{u"PASSWORD"_s, u"USER"_s}));
-            QVERIFY(editor->generated().isEmpty());
+            QTRY_COMPARE(editor->findChildren<console::KeyRow *>().size(), 2);
+            QVERIFY(editor->keys().isEmpty());
         }
         test::settle(fixture.session());
         ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)->setPlainText(u"Due"_s);
-        for (qsizetype at = 0; at < 5; ++at)
-            test::typeInto(editors[at], u"value"_s, u"value-%1"_s.arg(at));
+        for (qsizetype at = 0; at < 5; ++at) {
+            console::KeyRow &row = editors[at]->rowOf(u"PASSWORD"_s);
+            row.become(console::KeyRow::Kind::Value);
+            test::typeInto(&row, u"value"_s, u"value-%1"_s.arg(at));
+        }
         // One secret without a value holds back all.
         clickOn(form, u"send"_s);
         QCOMPARE(form->problem(), u"Nothing was sent. Check shop/2."_s);
@@ -208,7 +211,8 @@ private Q_SLOTS:
         test::settle(fixture.session());
         clickOn(page, u"read"_s);
         form = fixture.dialog<console::SubmitRequestDialog>();
-        QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s)->toPlainText(), u"USER"_s);
+        QVERIFY(ConsoleFixture::child<QCheckBox>(form, u"read-USER"_s)->isChecked());
+        QCOMPARE(form->findChild<console::KeyTicks *>()->keys(), QStringList{u"USER"_s});
         QCOMPARE(ConsoleFixture::child<QPushButton>(form, u"send"_s)->text(), u"Re&quest read"_s);
     }
 

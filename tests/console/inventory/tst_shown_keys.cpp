@@ -2,7 +2,7 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/inbox_page.h"
-#include "console/requests/submit/key_choice_dialog.h"
+#include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "console/widgets/banner.h"
 #include "shared/core/uuid_text.h"
@@ -49,14 +49,24 @@ console::SubmitRequestDialog *formIn(ConsoleFixture &fixture, api::RequestType t
     return form;
 }
 
+/// Returns e.g. `DB_URL Keep` for each row of a change.
+QStringList rowsOfKeys(const QWidget *form)
+{
+    QStringList rows;
+    for (const auto *row : form->findChildren<console::KeyRow *>()) {
+        if (!row->isHidden())
+            rows.append(row->name() + u' ' + row->findChild<QComboBox *>()->currentText());
+    }
+    return rows;
+}
+
 /// Plays the agent until the form has the keys.
 bool offersKeys(QWidget *form, test::PlayedVault &vault)
 {
     return ConsoleFixture::waitFor(
                [&] { return factIn(form, u"Key check"_s).contains(u"An agent is asked"_s); }) &&
-           vault.work() == 1 && ConsoleFixture::waitFor([&] {
-               return ConsoleFixture::child<QPushButton>(form, u"chooseKeys"_s)->isVisible();
-           });
+           vault.work() == 1 &&
+           ConsoleFixture::waitFor([&] { return rowsOfKeys(form).size() == 4; });
 }
 
 QString warningsIn(QWidget *form)
@@ -208,11 +218,12 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         auto *form = formIn(fixture, api::RequestType::Patch);
         QVERIFY(offersKeys(form, vault));
-        test::typeInto(form, u"key"_s, u"DB_PASWORD"_s);
+        clickOn(form, u"addKey"_s);
+        auto *key = qobject_cast<QLineEdit *>(form->focusWidget());
+        key->setText(u"DB_PASWORD"_s);
         QTRY_VERIFY(warningsIn(form).endsWith(misspelt));
-        QVERIFY(factIn(form, u"Key check"_s).startsWith(u"New: DB_PASWORD. 4 other keys stay."_s));
+        QVERIFY(test::effectIn(form).startsWith(u"Adds 1 key."_s));
 
-        auto *key = ConsoleFixture::child<QLineEdit>(form, u"key"_s);
         key->clear();
         form->activateWindow();
         key->setFocus();
@@ -222,13 +233,17 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Down);
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
         QCOMPARE(key->text(), u"DB_PASSWORD"_s);
-        QTRY_VERIFY(factIn(form, u"Key check"_s).startsWith(u"Replaced: DB_PASSWORD."_s));
-        QCOMPARE(warningsIn(form), QString());
+        QTRY_VERIFY(test::effectIn(form).startsWith(u"Replaces 1 key."_s));
+        QTRY_COMPARE(warningsIn(form), QString());
+        // No second row says that the key stays.
+        QTest::keyClick(key, Qt::Key_Tab);
+        QTRY_COMPARE(rowsOfKeys(form).filter(u"DB_PASSWORD"_s),
+                     QStringList{u"DB_PASSWORD Enter"_s});
 
         // The keys of one secret say nothing about another.
         test::typeInto(form, u"secret"_s, u"shop/other"_s);
         QTRY_VERIFY(warningsIn(form).startsWith(u"No agent has seen this secret."_s));
-        QVERIFY(!ConsoleFixture::child<QPushButton>(form, u"chooseKeys"_s)->isVisible());
+        QCOMPARE(rowsOfKeys(form), QStringList{u"DB_PASSWORD Enter"_s});
     }
 
     void keysAreChosenFromAList()
@@ -239,23 +254,73 @@ private Q_SLOTS:
         auto *form = formIn(fixture, api::RequestType::Read);
         QVERIFY(offersKeys(form, vault));
         auto *names = ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s);
-        names->setPlainText(u"NOPE"_s);
+        QVERIFY(!names->isVisible() && test::effectIn(form).startsWith(u"Reads all keys."_s));
+        clickOn(form, u"otherKey"_s);
+        QTest::keyClicks(form->focusWidget(), u"NOPE"_s);
         QTRY_VERIFY(warningsIn(form).endsWith(u"NOPE: not in the secret"_s));
-        const auto chooseSecond = [&] {
-            clickOn(form, u"chooseKeys"_s);
-            auto *choice = fixture.dialog<console::KeyChoiceDialog>();
-            auto *list = ConsoleFixture::child<QListWidget>(choice, u"keys"_s);
-            // Nothing is ticked yet.
-            QTest::keyClick(list, Qt::Key_Return);
-            QVERIFY(choice->isVisible());
-            for (const Qt::Key each : {Qt::Key_Down, Qt::Key_Space, Qt::Key_Return})
-                QTest::keyClick(list, each);
+        ConsoleFixture::click(ConsoleFixture::child<QCheckBox>(form, u"read-DB_URL"_s));
+        QTRY_VERIFY(test::effectIn(form).startsWith(u"Reads 2 keys."_s));
+        // A tick that loses its row must not become a read of all keys.
+        names->clear();
+        test::typeInto(form, u"secret"_s, u"shop/other"_s);
+        QTRY_COMPARE(names->toPlainText(), u"DB_URL"_s);
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        QCOMPARE(fixture.broker.value("SELECT target_keys FROM access_requests"),
+                 u"[\"DB_URL\"]"_s);
+    }
+
+    void knownKeysAreRowsAndAKeptOneIsNeverSent()
+    {
+        test::ProxiedFixture fixture;
+        fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
+            INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' FROM projects;
+            INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+            SELECT id, 'vault', 'shop/' FROM environments)");
+        test::PlayedVault vault = shopIn(fixture);
+        vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::TablePage>(u"secrets"_s);
+        QTRY_COMPARE(page->findChildren<QCheckBox *>().size(), 4);
+        clickOn(page, u"change"_s);
+        auto *form = fixture.dialog<console::SubmitRequestDialog>();
+        QCOMPARE(form->windowTitle(), u"Change shop/db"_s);
+        QCOMPARE(rowsOfKeys(form).filter(u" Keep"_s).size(), 4);
+        QVERIFY(!form->keys().values());
+        const auto choose = [form](const QString &key, const QString &kind) {
+            console::KeyRow *row = &form->keys().rowOf(key);
+            row->findChild<QComboBox *>()->setCurrentText(kind);
+            return row;
         };
-        chooseSecond();
-        QCOMPARE(names->toPlainText(), u"NOPE\nDB_URL"_s);
-        form->findChildren<QRadioButton *>().first()->click();
-        chooseSecond();
-        QCOMPARE(form->keys().keys(), QStringList{u"DB_URL"_s});
+        test::typeInto(choose(u"DB_PASSWORD"_s, u"Enter"_s), u"value"_s, u" tülip "_s);
+        test::typeInto(choose(u"DB_USER"_s, u"Enter"_s), u"value"_s, u"canary"_s);
+        QCOMPARE(ConsoleFixture::child<QLabel>(choose(u"DB_USER"_s, u"Keep"_s), u"remark"_s)
+                     ->text()
+                     .left(4),
+                 u"set "_s);
+        choose(u"DB_URL"_s, u"Random"_s);
+        choose(u"OLD"_s, u"Remove"_s);
+        QTRY_VERIFY(test::effectIn(form).startsWith(u"Replaces 2 keys and removes 1 key. This"_s));
+        ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)->setPlainText(u"OPS-822"_s);
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        const QByteArray sent = fixture.proxy.submissions().back().body;
+        QCOMPARE(QJsonDocument::fromJson(sent)[u"key_values"][u"DB_PASSWORD"], u" tülip "_s);
+        QVERIFY(!sent.contains("DB_USER") && !sent.contains("canary"));
+    }
+
+    void aLockWipesTheValueBehindKeepAndANameKeepsItsSpaces()
+    {
+        using Kind = console::KeyRow::Kind;
+        console::KeyValueEditor keys;
+        keys.offerKeys({{.name = u"A "_s}});
+        console::KeyRow &row = keys.rowOf(u"A "_s);
+        row.become(Kind::Value);
+        test::typeInto(&row, u"value"_s, u"canary"_s);
+        row.become(Kind::Unchanged);
+        keys.forget();
+        row.become(Kind::Value);
+        QCOMPARE(keys.keysWithoutValue(), QStringList{u"A "_s});
     }
 
     void aRequestWithADueDateWaitsForNoPreview()

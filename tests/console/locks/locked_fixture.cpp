@@ -178,8 +178,11 @@ console::SubmitRequestDialog *LockedFixture::openForm(const QString &ref)
 
 void LockedFixture::enterValue(QWidget *form, const QByteArray &value)
 {
-    form->findChildren<QLineEdit *>(u"key"_s).last()->setText(u"PASSWORD"_s);
-    form->findChildren<QLineEdit *>(u"value"_s).last()->setText(QString::fromUtf8(value));
+    auto *keys = qobject_cast<console::KeyValueEditor *>(form);
+    console::KeyRow &row =
+        (keys ? keys : form->findChild<console::KeyValueEditor *>())->rowOf(u"PASSWORD"_s);
+    row.become(console::KeyRow::Kind::Value);
+    child<QLineEdit>(&row, u"value"_s)->setText(QString::fromUtf8(value));
 }
 
 void LockedFixture::pressSend(QWidget *dialog)

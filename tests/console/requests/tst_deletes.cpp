@@ -1,10 +1,13 @@
-// The console shows, decides and undoes the delete of a secret, which a real agent carries out.
+// The console requests, decides and undoes the delete of a secret, which a real agent carries out.
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/inbox_page.h"
+#include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
 #include "tests/support/programs/agent_process.h"
+#include "tests/support/services/secret_rows.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -52,15 +55,18 @@ private Q_SLOTS:
                      .status,
                  201);
         QVERIFY(ConsoleFixture::waitFor([&] { return broker.count("secrets") == 1; }));
-        const QString id =
-            broker
-                .post(
-                    u"/api/v1/requests"_s, u"developer"_s,
-                    R"({"target_provider_type":"file","target_secret_ref":"old","cluster_name":"eu-1",)"
-                    R"("justification":"retired","deletes_secret":true})")
-                .json()[u"id"]
-                .toString();
+        fixture.signIn(u"developer"_s);
+        test::press(fixture.page<console::Page>(u"secrets"_s), u"deleteSecret"_s);
+        auto *form = fixture.dialog<console::DeleteSecretDialog>();
+        QTRY_VERIFY(test::effectIn(form).contains(u"needs 1"_s));
+        QVERIFY2(textsOf(form).contains(u"A delete revokes no value."_s),
+                 qPrintable(textsOf(form)));
+        QTest::keyClicks(form->focusWidget(), u"retired"_s);
+        test::clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+        const QString id = broker.value("SELECT id FROM access_requests WHERE deletes_secret");
         QVERIFY(!id.isEmpty());
+        fixture.session().signOut();
 
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
@@ -89,12 +95,48 @@ private Q_SLOTS:
         QVERIFY2(textsOf(undo).contains(u"The deleted secret comes back"_s),
                  qPrintable(textsOf(undo)));
         QVERIFY(!undo->findChild<console::ScheduleField *>()->isVisible());
+        undo->reject();
+
+        // A colleague may not see the request, but may undo it.
+        fixture.session().signOut();
+        broker.addUser(u"pia"_s, {u"developer"_s});
+        fixture.signIn(u"pia"_s);
+        auto *secrets = fixture.page<console::Page>(u"secrets"_s);
+        QTRY_VERIFY2(test::storyIn(secrets).contains(u"Deleted by developer"_s),
+                     qPrintable(test::storyIn(secrets)));
+        for (const QString &button : {u"read"_s, u"rotate"_s, u"deleteSecret"_s})
+            QVERIFY(!test::offers(secrets, button));
+        test::press(secrets, u"undoDelete"_s);
+        undo = fixture.dialog<console::UndoDialog>();
+        page = fixture.allRequests();
         QTest::keyClicks(undo->focusWidget(), u"needed"_s);
         test::settle(fixture.session());
         test::clickOn(undo, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown().restoresSecret; }));
         broker.approve(shown().id.toString(QUuid::WithoutBraces));
         QVERIFY(ConsoleFixture::waitFor([&] { return secret.exists(); }));
+    }
+
+    void noDeleteIsSentBeforeThePreviewOrAgainstIt()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(test::listedSecret("eu", "kubernetes", "shop/db"));
+        fixture.signIn(u"developer"_s);
+        for (const bool isLocked : {false, true}) {
+            console::DeleteSecretDialog form(fixture.session(), {.isLocked = isLocked},
+                                             {.targetProviderType = u"kubernetes"_s,
+                                              .targetSecretRef = u"shop/db"_s,
+                                              .clusterName = u"eu"_s});
+            form.show();
+            auto *send = ConsoleFixture::child<QPushButton>(&form, u"send"_s);
+            send->click();
+            // A running submission would disable it.
+            QVERIFY(send->isEnabled());
+            QTRY_VERIFY(!send->isVisible());
+            QVERIFY2(form.problem().contains(isLocked ? u"locked"_s : u"kubernetes"_s,
+                                             Qt::CaseInsensitive),
+                     qPrintable(form.problem()));
+        }
     }
 };
 

@@ -519,9 +519,9 @@ private Q_SLOTS:
                                           .accessSeconds = 604'800});
         form.open();
         const auto *effect = ConsoleFixture::child<console::Banner>(&form, u"effect"_s);
-        QTRY_VERIFY(effect->isVisible());
+        QTRY_COMPARE(effect->property("tone"), u"production"_s);
         QVERIFY2(effect->text().startsWith(
-                     u"Production. This request goes to “shop/prod” and needs 1 approval"_s),
+                     u"Reads all keys. This request goes to “shop/prod” and needs 1 approval"_s),
                  qPrintable(effect->text()));
         const auto *hint = ConsoleFixture::child<QLabel>(&form, u"justificationHint"_s);
         QVERIFY(hint->isVisible() && hint->text() == u"Name the ticket."_s);
@@ -554,7 +554,8 @@ private Q_SLOTS:
         };
         QVERIFY(comesToSay(u"This request goes to “shop/staging” and needs 1 approval"_s));
         ConsoleFixture::child<QComboBox>(&form, u"environment"_s)->setEditText(u"prod"_s);
-        QVERIFY(comesToSay(u"Production. This request goes to “shop/prod”"_s));
+        QVERIFY(comesToSay(u"This request goes to “shop/prod”"_s));
+        QCOMPARE(form.findChild<console::ChipLabel *>()->text(), u"Production"_s);
     }
 };
 

@@ -200,9 +200,11 @@ private Q_SLOTS:
         console::KeyValueEditor &keys = dialog->keys();
         ConsoleFixture::child<QLineEdit>(&keys, u"key"_s)->setText(u"PASSWORD"_s);
         QTest::keyClick(ConsoleFixture::child<QComboBox>(&keys, u"kind"_s), Qt::Key_Down);
-        QVERIFY(!ConsoleFixture::child<QLineEdit>(&keys, u"value"_s)->isEnabled());
+        QVERIFY(!ConsoleFixture::child<QLineEdit>(&keys, u"value"_s)->isVisible());
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(&keys, u"randomOptions"_s));
         ConsoleFixture::child<QSpinBox>(&keys, u"randomLength"_s)->setValue(40);
         auto *characters = ConsoleFixture::child<QLineEdit>(&keys, u"randomAlphabet"_s);
+        QVERIFY(characters->isVisible());
         characters->setText(u"abc"_s);
         send(dialog);
         auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-key_values"_s);
@@ -399,11 +401,11 @@ private Q_SLOTS:
             ConsoleFixture::child<QLineEdit>(dialog, u"value"_s)->findChild<QToolButton *>();
         const auto *add = ConsoleFixture::child<QPushButton>(dialog, u"addKey"_s);
         QCoreApplication::processEvents();
-        const QPoint below = add->pos();
+        const QPoint below = add->mapTo(dialog, QPoint());
         ConsoleFixture::click(eye);
         QVERIFY(shown->isVisible() && shown->isShown());
         QCoreApplication::processEvents();
-        QCOMPARE(add->pos(), below);
+        QCOMPARE(add->mapTo(dialog, QPoint()), below);
         QCOMPARE(shown->value().view(), "canary-5d1e");
         QTest::keyClick(shown, Qt::Key_Escape);
         QTRY_VERIFY(!shown->isVisible() && shown->value().isEmpty());
@@ -466,10 +468,12 @@ private Q_SLOTS:
 
     void noClickLosesAValue()
     {
+        // Its style keeps the wheel from the list.
+        const ConsoleFixture fixture;
         console::KeyValueEditor keys;
         keys.show();
         keys.take(oneValue("pasted"));
-        keys.addRow(u"L"_s);
+        keys.rowOf(u"L"_s);
         QTRY_COMPARE(keys.findChildren<QLineEdit *>(u"value"_s).size(), 2);
         const auto first = [&keys] { return std::string(keys.values()->front().value.view()); };
         auto *value = ConsoleFixture::child<QLineEdit>(&keys, u"value"_s);

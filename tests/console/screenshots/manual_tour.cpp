@@ -41,7 +41,9 @@ void photographOwnRequests(ConsoleFixture &fixture, Photographer &photographer,
     form->findChildren<QComboBox *>(u"kind"_s).at(2)->setCurrentText(u"Remove"_s);
     settle(fixture.session());
     company.vault.work();
-    ConsoleFixture::waitFor([&] { return factIn(form, u"Key check"_s).contains(u"Replaced"_s); });
+    ConsoleFixture::waitFor([&] {
+        return effectIn(form).startsWith(u"Replaces"_s) && effectIn(form).contains(u"needs"_s);
+    });
     photographer.shoot(*form, u"console-submit"_s);
     form->close();
     auto *page = fixture.allRequests();

@@ -97,7 +97,8 @@ public:
         settle(m_fixture.session());
         m_vault.work();
         for (const console::KeyValueEditor *editor : editors)
-            ConsoleFixture::waitFor([editor] { return !editor->keys().isEmpty(); });
+            ConsoleFixture::waitFor(
+                [editor] { return !editor->findChildren<console::KeyRow *>().last()->isBlank(); });
         shootAndClose(u"changeSeveralDialog"_s, u"change-several"_s);
         list->open(u"status="_s);
         typeInto(list, u"quickFilter"_s, u"password"_s);
@@ -106,7 +107,10 @@ public:
         console::Page *page = openSecret();
         settle(m_fixture.session());
         clickOn(page, u"rotate"_s);
-        shootAndClose(u"keyChoiceDialog"_s, u"rotate"_s);
+        shootAndClose(u"submitRequestDialog"_s, u"rotate"_s);
+        press(page, u"deleteSecret"_s);
+        settle(m_fixture.session());
+        shootAndClose(u"deleteSecretDialog"_s, u"delete"_s);
         clickOn(page, u"change"_s);
         auto *form = m_fixture.dialog<console::SubmitRequestDialog>();
         form->keys().setKeys({u"DB_PASWORD"_s, u"DB_USER"_s});

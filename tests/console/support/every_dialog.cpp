@@ -11,6 +11,8 @@
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
 #include "console/inventory/stores.h"
+#include "console/inventory/secret_history_dialog.h"
+#include "console/inventory/secret_story.h"
 #include "console/locks/locks_dialog.h"
 #include "console/login/change_password_dialog.h"
 #include "console/login/reauthentication_dialog.h"
@@ -26,7 +28,7 @@
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
-#include "console/requests/submit/key_choice_dialog.h"
+#include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 
@@ -40,6 +42,26 @@ template <typename Dialog, typename... Arguments>
 void add(std::vector<std::unique_ptr<QDialog>> &dialogs, Arguments &&...arguments)
 {
     dialogs.push_back(std::make_unique<Dialog>(std::forward<Arguments>(arguments)...));
+}
+
+void addOfSecret(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture &fixture,
+                 const SeededData &data)
+{
+    console::Session &session = fixture.session();
+    const api::SecretDetails secret{
+        .id = QUuid(data.secret),
+        .location = {.providerType = u"file"_s, .effectiveRef = u"shop/payment"_s},
+        .keys = {{.name = u"API_KEY"_s}, {.name = u"WEBHOOK_SECRET"_s}}};
+    for (const api::RequestType type : {api::RequestType::Patch, api::RequestType::Read}) {
+        auto form = std::make_unique<console::SubmitRequestDialog>(session, fixture.store());
+        form->startAt(secret, console::requestAbout(secret, type));
+        dialogs.push_back(std::move(form));
+    }
+    add<console::DeleteSecretDialog>(dialogs, session, secret,
+                                     console::requestAbout(secret, api::RequestType::Patch));
+    dialogs.emplace_back(
+        console::showSecretHistory(session, secret, *fixture.window().currentPage()));
+    dialogs.back()->setAttribute(Qt::WA_DeleteOnClose, false);
 }
 
 void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture &fixture,
@@ -80,9 +102,7 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     dialogs.emplace_back(console::showOwnSessions(session));
     add<console::CommandPalette>(dialogs, std::vector<console::PaletteCommand>(), nullptr);
     add<console::SubmitRequestDialog>(dialogs, session, fixture.store());
-    add<console::KeyChoiceDialog>(dialogs, u"Choose keys"_s, u"They are added."_s,
-                                  QStringList{u"USER"_s, u"PASSWORD"_s}, nullptr);
-    dialogs.back()->setAttribute(Qt::WA_DeleteOnClose, false);
+    addOfSecret(dialogs, fixture, data);
     add<console::RevealDialog>(dialogs, session, request);
     add<console::TrustCertificateDialog>(dialogs, console::ConnectionProfile(), QSslCertificate());
     add<console::LocksDialog>(dialogs);

@@ -1,0 +1,106 @@
+#include "console/requests/submit/delete_dialog.h"
+
+#include "console/requests/submit/draft_preview.h"
+#include "console/style/text_style.h"
+#include "shared/api/request_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+DeleteSecretDialog::DeleteSecretDialog(Session &session, const api::SecretDetails &secret,
+                                       const api::AccessRequest &target, QWidget *parent)
+    : RequestForm(session, {}, tr("Request &delete"), parent),
+      m_session(session), m_draft{{.targetProviderType = target.targetProviderType,
+                                   .targetProviderConfig = target.targetProviderConfig,
+                                   .targetSecretRef = target.targetSecretRef,
+                                   .clusterName = target.clusterName,
+                                   .unnamedStore = target.unnamedStore}},
+      m_warnings(addNote(u"warnings"_s)), m_effect(addNote(u"effect"_s)),
+      m_isLockedOnServer(secret.isLocked)
+{
+    setObjectName(u"deleteSecretDialog"_s);
+    nameSecret(tr("Delete %1"), secret);
+    setTone(sendButton(), u"danger"_s);
+    addReason();
+    reserveRoom(180);
+    if (!refusesLocked())
+        fetchPreview();
+}
+
+void DeleteSecretDialog::fetchPreview()
+{
+    api::RequestDraft wanted = placedDraftOf(m_draft, api::RequestType::Patch, {});
+    wanted.deletesSecret = true;
+    m_session.requests().preview(wanted, m_preview, [this](const auto &answer) {
+        if (!answer)
+            return showRefusal(answer.error());
+        showPreview(*answer);
+    });
+}
+
+void DeleteSecretDialog::showPreview(const api::RequestPreview &preview)
+{
+    clearProblem();
+    m_isLockedOnServer = preview.isLocked;
+    if (refusesLocked())
+        return;
+    if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
+        return refuse(api::withLocalTimes(preview.warningTexts.value(at)));
+    showPreviewWarnings(*m_warnings, preview);
+    showReasonHint(preview.justificationHint);
+    showEffectIn(*m_effect, preview.isProduction, tr("Deletes the secret."),
+                 {oneLine(api::withLocalTimes(preview.approvalText)),
+                  tr("An undo can bring the secret back.")});
+    sendButton().setAccessibleDescription(m_warnings->text() + u'\n' + m_effect->text());
+    m_hasShownPreview = true;
+    makeRoom();
+}
+
+bool DeleteSecretDialog::refusesLocked()
+{
+    const FoundLock found = ownLockOf(m_draft);
+    if (found && !*found && !m_isLockedOnServer)
+        return false;
+    refuse(found ? tr("This secret is locked, and agents delete no locked secret. Delete it in the "
+                      "store.")
+                 : found.error().message);
+    return true;
+}
+
+void DeleteSecretDialog::refuse(const QString &why)
+{
+    hideForm();
+    sendButton().hide();
+    showProblem(why);
+    fit();
+}
+
+void DeleteSecretDialog::send()
+{
+    if (refusesLocked())
+        return;
+    if (!m_hasShownPreview)
+        return fetchPreview();
+    m_draft.justification = reason();
+    QObject *context = call().start();
+    m_session.requests().submitDelete(
+        m_draft, key().text(), context,
+        withoutOrder(call().ending<api::AccessRequest>([this](const auto &answer) {
+            if (!answer)
+                return fail(answer.error());
+            accept();
+            Q_EMIT submitted(*answer);
+        })));
+}
+
+void DeleteSecretDialog::reject()
+{
+    // Otherwise the user would believe that the secret stays.
+    if (!asksToWait())
+        RequestForm::reject();
+}
+
+} // namespace sb::console
+
+#include "moc_delete_dialog.cpp"

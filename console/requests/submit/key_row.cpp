@@ -1,0 +1,364 @@
+#include "console/requests/submit/key_row.h"
+
+#include "console/requests/submit/key_card.h"
+#include "console/requests/submit/value_file.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/widgets/secret_reveal.h"
+#include "shared/api/generated_text.h"
+#include "shared/codec/value_hints.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QScreen>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the whole pasted text when the field has accepted only its beginning. Returns nothing
+/// when the clipboard does not start with `beginning`.
+QByteArray wholeOf(const QString &beginning)
+{
+    QString text = QGuiApplication::clipboard()->text();
+    QByteArray utf8 =
+        !beginning.isEmpty() && text.startsWith(beginning) ? text.toUtf8() : QByteArray();
+    core::wipe(text);
+    return utf8;
+}
+
+/// Popup for the value of a field. The next click or Esc closes it.
+class ValueViewer final : public QFrame
+{
+public:
+    explicit ValueViewer(PasswordField &field) : QFrame(&field, Qt::Popup), m_field(field)
+    {
+        setProperty("role", u"viewer"_s);
+        // A click on the eye only closes it.
+        setAttribute(Qt::WA_NoMouseReplay);
+    }
+
+protected:
+    void hideEvent(QHideEvent *event) override
+    {
+        QFrame::hideEvent(event);
+        QMetaObject::invokeMethod(
+            this, [this] { m_field.conceal(); }, Qt::QueuedConnection);
+    }
+
+private:
+    PasswordField &m_field;
+};
+
+} // namespace
+
+KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
+    : QFrame(parent), m_givenName(key), m_remark(makeLabel(TextRole::Small, {}, this)),
+      m_randomLink(linkWithMnemonic(
+          {.name = u"randomOptions"_s, .what = tr("Sets the length and the characters")}, this)),
+      m_hints(makeLabel(TextRole::Muted, {}, this)), m_viewer(new ValueViewer(*m_typed)),
+      m_shown(new SecretLines(m_viewer))
+{
+    describeFields();
+    placeFields();
+    m_key->setCompleter(&completer);
+    connect(m_key, &QLineEdit::textChanged, this, &KeyRow::followValue);
+    connect(m_key, &QLineEdit::editingFinished, this, &KeyRow::named, Qt::QueuedConnection);
+    connect(m_kinds, &QComboBox::currentIndexChanged, this, &KeyRow::followKind);
+    connect(m_typed, &QLineEdit::textEdited, this, &KeyRow::followValue);
+    // Queued, because the field is still processing the rejected input.
+    connect(m_typed, &QLineEdit::inputRejected, this, &KeyRow::takeLongText, Qt::QueuedConnection);
+    connect(m_typed, &PasswordField::shownChanged, this, &KeyRow::showHeld);
+    connect(m_randomLink, &QPushButton::toggled, this, &KeyRow::showParts);
+    connect(m_random, &RandomValueFields::edited, this, &KeyRow::followValue);
+    connect(m_whom, &AskFields::edited, this, &KeyRow::edited);
+    connect(m_remove, &QToolButton::clicked, this, &KeyRow::removalWanted);
+    followValue();
+}
+
+void KeyRow::describeFields()
+{
+    m_key->setObjectName(u"key"_s);
+    m_key->setPlaceholderText(tr("KEY"));
+    m_key->setAccessibleName(tr("Key"));
+    m_key->setToolTip(tr("Name of the key in the secret, such as PASSWORD"));
+    m_key->setCursorPosition(0);
+    m_knownName->setIsName(true);
+    m_kinds->setObjectName(u"kind"_s);
+    m_kinds->setToolTip(tr("Who gives this key its value, or whether the key is removed"));
+    for (const auto &[kind, text, tip] :
+         {std::tuple(Kind::Value, tr("Enter"), tr("You type or paste the value")),
+          std::tuple(Kind::Random, tr("Random"),
+                     tr("The agent makes the value. Nobody else sees it")),
+          std::tuple(Kind::Asked, tr("Ask"),
+                     tr("A colleague or somebody with a link enters the value")),
+          std::tuple(Kind::Removed, tr("Remove"), tr("The agent removes this key from the secret")),
+          std::tuple(Kind::File, tr("File…"), tr("Uses the whole content of a file, unchanged"))}) {
+        m_kinds->addItem(text, static_cast<int>(kind));
+        m_kinds->setItemData(m_kinds->count() - 1, tip, Qt::ToolTipRole);
+    }
+    m_typed->setObjectName(u"value"_s);
+    m_remark->setObjectName(u"remark"_s);
+    m_randomLink->setCheckable(true);
+    m_remove->setObjectName(u"removeKey"_s);
+    m_remove->setIcon(icon(u"cancel"_s, Tone::Muted));
+    m_remove->setAccessibleName(tr("Remove row"));
+    m_remove->setToolTip(tr("Leaves this key out of the request. The secret keeps it"));
+    m_hints->setObjectName(u"hints"_s);
+    m_hints->setWordWrap(true);
+    m_shown->setObjectName(u"shownValue"_s);
+    m_shown->setAccessibleName(tr("Pasted or loaded value"));
+}
+
+void KeyRow::placeFields()
+{
+    auto *inside = new QVBoxLayout(m_viewer);
+    inside->setContentsMargins(0, 0, 0, 0);
+    inside->addWidget(m_shown);
+    auto *line = new QHBoxLayout;
+    line->setSpacing(spacing::one);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_key, m_knownName}) {
+        part->setFont(fontOf(TextRole::Mono));
+        part->setFixedWidth(scaled(144));
+        line->addWidget(part, 0, Qt::AlignVCenter);
+    }
+    m_kinds->setFixedWidth(scaled(100));
+    line->addWidget(m_kinds);
+    line->addWidget(m_typed, 1);
+    line->addWidget(m_randomLink, 1, Qt::AlignLeft);
+    line->addWidget(m_remark, 1, Qt::AlignRight);
+    line->addWidget(m_remove);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(14, spacing::one, 14, spacing::one - 1);
+    column->setSpacing(spacing::half);
+    column->addLayout(line);
+    column->addWidget(m_random);
+    column->addWidget(m_whom);
+    column->addWidget(m_hints);
+}
+
+QString KeyRow::name() const
+{
+    return m_key->text() == m_givenName ? m_givenName : m_key->text().trimmed();
+}
+
+bool KeyRow::is(Kind kind) const
+{
+    return m_kinds->currentData() == static_cast<int>(kind);
+}
+
+void KeyRow::become(Kind kind)
+{
+    m_kinds->setCurrentIndex(m_kinds->findData(static_cast<int>(kind)));
+}
+
+void KeyRow::setKnown(const api::SecretKey *key)
+{
+    const QSignalBlocker quiet(m_kinds);
+    if (key && !m_isKnown)
+        m_kinds->insertItem(0, tr("Keep"), static_cast<int>(Kind::Unchanged));
+    if (!key && m_isKnown)
+        m_kinds->removeItem(0);
+    m_isKnown = key != nullptr;
+    m_lastSet = key ? lastSetText(*key) : QString();
+    m_knownName->show(name());
+    showParts();
+}
+
+bool KeyRow::isBlank() const
+{
+    return is(Kind::Value) && name().isEmpty() && m_typed->text().isEmpty() && !m_held;
+}
+
+bool KeyRow::usesHeld() const
+{
+    return is(Kind::Value) && m_held && m_typed->text().isEmpty();
+}
+
+bool KeyRow::usesRequested() const
+{
+    return is(Kind::Value) && !m_requestedKey.isEmpty() && name() == m_requestedKey &&
+           m_typed->text().isEmpty() && !m_held;
+}
+
+bool KeyRow::lacksValue() const
+{
+    // A pasted value or a file may be empty too.
+    return is(Kind::Value) && !name().isEmpty() && !usesRequested() && bytes().isEmpty();
+}
+
+core::SecretBytes KeyRow::bytes() const
+{
+    if (usesHeld())
+        return m_held->clone();
+    QByteArray utf8 = m_typed->text().toUtf8();
+    return core::SecretBytes::takeFrom(utf8);
+}
+
+client::PatchValue KeyRow::value() const
+{
+    // The server then keeps a value that has arrived while the form was open.
+    const bool keepsAsk = is(Kind::Asked) && m_requestedAsk == std::pair(name(), m_whom->ask());
+    return {.keyName = name(),
+            .value = bytes(),
+            .generate = is(Kind::Random) ? std::optional(m_random->wanted()) : std::nullopt,
+            .isKept = usesRequested() || keepsAsk,
+            .isRemoved = is(Kind::Removed),
+            .ask = is(Kind::Asked) && !keepsAsk ? std::optional(m_whom->ask()) : std::nullopt};
+}
+
+void KeyRow::hold(core::SecretBytes value, const QString &origin)
+{
+    become(Kind::Value);
+    m_typed->forget();
+    m_typed->conceal();
+    m_held = std::move(value);
+    m_origin = origin;
+    m_problem.clear();
+    followValue();
+}
+
+void KeyRow::takeLongText()
+{
+    QByteArray whole = wholeOf(m_typed->text());
+    m_typed->forget();
+    if (!whole.isEmpty() && whole.size() <= largestValue)
+        return hold(core::SecretBytes::takeFrom(whole), tr("pasted"));
+    core::wipe(whole);
+    followValue();
+    Q_EMIT noticeRaised(
+        tr("The value is too long and was not added. A value that is loaded from a file, "
+           "or pasted into an empty field, may have up to 1 MiB."));
+}
+
+void KeyRow::showHeld(bool isShown)
+{
+    if (!isShown || !usesHeld() || !codec::isPlainText(m_held->view())) {
+        m_shown->wipe();
+        return m_viewer->hide();
+    }
+    m_shown->show(m_held->clone());
+    m_shown->setShown(true);
+    QRect place(mapToGlobal(QPoint(0, m_typed->geometry().bottom() + 2)), QSize(width(), 1));
+    m_viewer->setGeometry(place);
+    m_viewer->show();
+    // The number of lines follows from the width.
+    place.setHeight(m_shown->sizeHint().height() + 2 * m_viewer->frameWidth());
+    if (place.bottom() > screen()->availableGeometry().bottom())
+        place.moveBottom(m_typed->mapToGlobal(QPoint()).y() - 2);
+    m_viewer->setGeometry(place);
+}
+
+void KeyRow::askForValue(const QString &problem)
+{
+    m_problem = problem;
+    m_requestedKey.clear();
+    become(Kind::Value);
+    wipe();
+}
+
+void KeyRow::keepRequested()
+{
+    m_requestedKey = is(Kind::Value) ? name() : QString();
+    if (is(Kind::Asked))
+        m_requestedAsk.emplace(name(), m_whom->ask());
+    showValueState();
+}
+
+void KeyRow::wipe()
+{
+    m_typed->forget();
+    m_held.reset();
+    showHeld(false);
+    followValue();
+}
+
+void KeyRow::forget()
+{
+    const bool wasFilled = m_held || !m_typed->text().isEmpty();
+    wipe();
+    if (!wasFilled)
+        return;
+    // The user wanted another value than the requested one.
+    m_requestedKey.clear();
+    m_typed->setPlaceholderText(tr("Wiped when locked"));
+}
+
+void KeyRow::followKind()
+{
+    if (is(Kind::File)) {
+        become(Kind::Value);
+        return askForValueFile(*this, tr("Load value from file"), [this](auto content) {
+            if (!content)
+                return Q_EMIT noticeRaised(content.error().message);
+            hold(std::move(*content), tr("from a file"));
+        });
+    }
+    // Choosing “Enter” again brings the value back.
+    if (!is(Kind::Value) && !m_typed->text().isEmpty()) {
+        m_held = m_typed->take();
+        m_origin = tr("typed");
+    }
+    followValue();
+}
+
+void KeyRow::followValue()
+{
+    showParts();
+    showValueState();
+    Q_EMIT edited();
+}
+
+void KeyRow::showParts()
+{
+    m_key->setVisible(!m_isKnown);
+    m_knownName->setVisible(m_isKnown);
+    m_remove->setVisible(!m_isKnown);
+    setFocusProxy(m_isKnown ? static_cast<QWidget *>(m_kinds) : m_key);
+    m_kinds->setAccessibleName(m_isKnown ? oneLine(name()) : tr("Source of the value"));
+    setTone(*m_kinds, is(Kind::Unchanged) ? u"quiet"_s : QString());
+    m_typed->setAccessibleName(m_isKnown ? tr("Value of %1").arg(oneLine(name())) : tr("Value"));
+    m_typed->setVisible(is(Kind::Value));
+    m_remark->setText(is(Kind::Removed) ? tr("Will be removed")
+                      : is(Kind::Asked) ? tr("Somebody enters it")
+                                        : m_lastSet);
+    m_remark->setVisible(!is(Kind::Value) && !is(Kind::Random));
+    const api::GeneratedValue wanted = m_random->wanted();
+    m_randomLink->setText((api::isLettersAndDigits(wanted.alphabet) ? tr("%1 letters and digits")
+                                                                    : tr("%1 chosen characters"))
+                              .arg(wanted.length));
+    m_randomLink->setVisible(is(Kind::Random));
+    m_random->setVisible(is(Kind::Random) && m_randomLink->isChecked());
+    m_whom->setVisible(is(Kind::Asked));
+}
+
+void KeyRow::showValueState()
+{
+    if (m_held)
+        m_typed->setPlaceholderText(u"%1, %2"_s.arg(
+            counted(static_cast<int>(m_held->size()), tr("byte"), tr("bytes")), m_origin));
+    else
+        m_typed->setPlaceholderText(usesRequested() ? tr("As requested before") : tr("New value"));
+    m_typed->setToolTip(
+        m_held ? tr("Type to replace the value. It returns if you delete your text.")
+               : tr("New value of the key. Wiped from this computer when it is sent."));
+    const core::SecretBytes entered = bytes();
+    const bool isUntouched = entered.isEmpty() && !usesHeld();
+    const QStringList hints = isUntouched ? QStringList() : codec::valueHints(entered);
+    const bool isMarked = isUntouched && is(Kind::Value) && !m_problem.isEmpty();
+    if (isMarked)
+        m_hints->setText(m_problem);
+    else
+        m_hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
+    m_hints->setVisible(!m_hints->text().isEmpty());
+    m_typed->setAccessibleDescription(m_hints->text());
+    const QString tone = isMarked ? u"bad"_s : QString();
+    setTone(*m_typed, tone);
+    setTone(*m_hints, tone);
+}
+
+} // namespace sb::console
+
+#include "moc_key_row.cpp"

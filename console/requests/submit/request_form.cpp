@@ -1,0 +1,122 @@
+#include "console/requests/submit/request_form.h"
+
+#include "console/locks/plain_question.h"
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+RequestForm::RequestForm(Session &session, const QString &title, const QString &sendText,
+                         QWidget *parent)
+    : FormDialog(title, sendText, Enter::DoesNothing, parent), m_sender(session),
+      m_hint(makeLabel(TextRole::Muted, {}, this))
+{}
+
+void RequestForm::nameSecret(const QString &heading, const api::SecretDetails &secret)
+{
+    const QString name = oneLine(secret.shownName());
+    const QString fitting =
+        QFontMetrics(fontOf(TextRole::Heading)).elidedText(name, Qt::ElideLeft, scaled(330));
+    const bool isProduction = secret.environmentType == api::EnvironmentType::Prod;
+    setHeading(heading.arg(fitting),
+               isProduction ? Chip{tr("Production"), Tone::Production} : Chip());
+    const api::Location &place = secret.location;
+    // A label cannot wrap inside a word.
+    QStringList folders = name.split(u'/');
+    for (QString &folder : folders)
+        folder = fontMetrics().elidedText(folder, Qt::ElideMiddle, scaled(480));
+    setSubheading(
+        Sentence()
+            .addItem(tr("Store %1").arg(oneLine(place.clusterName.value_or(place.providerType))))
+            .addItem(fitting == name ? QString() : folders.join(u'/'))
+            .text);
+}
+
+void RequestForm::addReason()
+{
+    m_reason->setObjectName(u"justification"_s);
+    m_reason->setTabChangesFocus(true);
+    m_reason->setFixedHeight(fontMetrics().height() * 2 + spacing::two + spacing::half);
+    m_reason->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    addField(u"/justification"_s, tr("Re&ason"), m_reason);
+    addBesideLabel(*m_reason,
+                   {makeLabel(TextRole::Muted, tr("Approvers read it. Put no value here."), this)});
+    m_hint->setObjectName(u"justificationHint"_s);
+    m_hint->setWordWrap(true);
+    form().addRow(m_hint);
+    showReasonHint({});
+}
+
+void RequestForm::showReasonHint(const QString &hint)
+{
+    m_hint->setText(oneLine(hint));
+    m_hint->setVisible(!hint.isEmpty());
+    m_reason->setToolTip(hint.isEmpty()
+                             ? tr("Why you need this. Approvers and the audit trail see it")
+                             : m_hint->text().toHtmlEscaped());
+}
+
+Banner *RequestForm::addNote(const QString &name)
+{
+    auto *note = new Banner(this);
+    note->setObjectName(name);
+    addBelowForm(*note);
+    return note;
+}
+
+void RequestForm::showEffectIn(Banner &note, bool isProduction, const QString &deed,
+                               const QStringList &sentences)
+{
+    Sentence effect;
+    effect.add(deed, Stress::Bold);
+    for (const QString &sentence : sentences) {
+        if (!sentence.isEmpty())
+            effect.add(effect.text.isEmpty() ? sentence : QString(u' ' + sentence));
+    }
+    if (effect.text.isEmpty())
+        return note.hide();
+    note.show(isProduction ? Tone::Production : Tone::Info, effect);
+}
+
+void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,
+                             const lock::Secrets &typed, const QString &ifLocked)
+{
+    const FoundLock found = m_sender.lockOf(secret);
+    if (!found)
+        return note.show(Tone::Bad, found.error().message);
+    if (const std::optional<lock::LockedSecret> &locked = *found)
+        return note.show(
+            Tone::Info,
+            tr("Locked. You sign this request for %1, and the server cannot read its values. %2")
+                .arg(oneLine(lock::placeText(locked->secret)), ifLocked)
+                .trimmed());
+    const QString notice = plainNotice(lock::typedLocationOf(secret), typed);
+    if (notice.isEmpty())
+        return note.hide();
+    note.show(Tone::Warning, notice);
+}
+
+bool RequestForm::waitsForLocks(const std::vector<client::RequestDraft> &secrets,
+                                const std::function<void()> &again)
+{
+    if (!m_sender.mustAskForLocks(secrets))
+        return false;
+    m_isEdited = false;
+    QObject *context = call().start();
+    m_sender.askForLocks(
+        secrets, context, call().ending<void>([this, again](const client::ApiResult<void> &answer) {
+            showLocks();
+            if (!answer)
+                showRefusal(answer.error());
+            else if (m_isEdited)
+                showProblem(tr("Nothing was sent, because you have changed the form. Send again."));
+            else
+                again();
+        }));
+    return true;
+}
+
+} // namespace sb::console
+
+#include "moc_request_form.cpp"

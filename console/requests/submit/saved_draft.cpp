@@ -1,0 +1,52 @@
+#include "console/requests/submit/saved_draft.h"
+
+#include <QDataStream>
+
+namespace sb::console {
+
+QByteArray SavedDraft::toBytes() const
+{
+    const QStringList middle{place.cluster, place.project, place.environment, notBefore,
+                             place.unnamedStoreType};
+    QStringList texts{place.provider, path};
+    texts << place.options << middle << reason << keysToRead.join(u'\n');
+    QByteArray bytes;
+    QDataStream out(&bytes, QIODevice::WriteOnly);
+    out << isPatch << texts << keys << qint32(middle.size()) << generated << removed << asked
+        << furtherSecrets << place.keptOptions << accessSeconds << isWholeValue << due;
+    return bytes;
+}
+
+std::optional<SavedDraft> SavedDraft::fromBytes(const QByteArray &bytes)
+{
+    QDataStream in(bytes);
+    SavedDraft draft;
+    QStringList texts;
+    in >> draft.isPatch >> texts >> draft.keys;
+    if (in.status() != QDataStream::Ok)
+        return std::nullopt;
+    // A draft of another version may have more or fewer texts and options. The first version had
+    // three texts, and did not write their number.
+    qint32 textCount = 3;
+    const auto readIfThere = [&in](auto &...parts) {
+        ((in.atEnd() ? void() : void(in >> parts)), ...);
+    };
+    readIfThere(textCount, draft.generated, draft.removed, draft.asked, draft.furtherSecrets,
+                draft.place.keptOptions, draft.accessSeconds, draft.isWholeValue, draft.due);
+    if (textCount < 0 || texts.size() - 4 < textCount)
+        return std::nullopt;
+    draft.place.provider = texts.takeFirst();
+    draft.path = texts.takeFirst();
+    draft.keysToRead = texts.takeLast().split(u'\n', Qt::SkipEmptyParts);
+    draft.reason = texts.takeLast();
+    draft.place.options = texts.first(texts.size() - textCount);
+    const QStringList middle = texts.last(textCount);
+    draft.place.cluster = middle.value(0);
+    draft.place.project = middle.value(1);
+    draft.place.environment = middle.value(2);
+    draft.notBefore = middle.value(3);
+    draft.place.unnamedStoreType = middle.value(4);
+    return draft;
+}
+
+} // namespace sb::console

@@ -1,0 +1,217 @@
+#include "console/requests/submit/secret_choice.h"
+
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/texts/secret_text.h"
+#include "shared/api/secret_name.h"
+#include "shared/client/server_features.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+SecretChoice::SecretChoice(Session &session, RequestSender &sender, QWidget *form)
+    : m_session(session), m_sender(sender), m_secret(new SecretPicker(form)),
+      m_placeText(makeLabel(TextRole::Muted, {}, form)), m_place(session, m_directory, form)
+{
+    m_secret->setObjectName(u"secret"_s);
+    m_secret->setToolTip(tr("Path in the secret store, such as shop/database"));
+    if (!m_session.may(model::permissions::secretList))
+        m_secret->offerNoList();
+    m_placeText->setObjectName(u"place"_s);
+    m_placeText->setWordWrap(true);
+    connect(&m_place, &PlaceFields::changed, this, &SecretChoice::changed);
+    connect(&m_place, &PlaceFields::typed, this, [this] { m_isPlaceOfPath = false; });
+    connect(m_secret, &SecretPicker::searchWanted, this, &SecretChoice::search);
+    connect(m_secret, &SecretPicker::secretChosen, this, &SecretChoice::choose);
+    connect(m_secret, &QLineEdit::textEdited, this, &SecretChoice::forgetChoice);
+    connect(m_secret, &QLineEdit::textChanged, this, &SecretChoice::changed);
+    connect(m_secret, &QLineEdit::editingFinished, this, &SecretChoice::changed);
+    connect(m_secret, &QLineEdit::editingFinished, this, [this] { resolveName({}); });
+    connect(this, &SecretChoice::changed, this, &SecretChoice::explainPlace);
+    connect(&m_directory, &NameDirectory::changed, this, &SecretChoice::explainPlace);
+    m_directory.refresh(NameDirectory::Kind::Projects);
+    m_place.offerServedProviders([this] { return !m_secret->text().isEmpty(); });
+    explainPlace();
+}
+
+client::RequestDraft SecretChoice::draft() const
+{
+    client::RequestDraft secret{{.targetSecretRef = path()}};
+    m_place.writeTo(secret);
+    return secret;
+}
+
+void SecretChoice::fill(const api::AccessRequest &request)
+{
+    m_isPlaceOfPath = true;
+    m_unknownPath.clear();
+    m_secret->setText(request.targetSecretRef);
+    m_place.fill({.provider = request.targetProviderType,
+                  .options = request.targetProviderConfig,
+                  .cluster = request.clusterName.value_or(QString()),
+                  .isStoreUnnamed = request.unnamedStore.value_or(false),
+                  .project = request.projectId ? core::toText(*request.projectId) : QString(),
+                  .environment = request.environment.value_or(QString())});
+}
+
+void SecretChoice::restore(const QString &text, const PlaceFields::Texts &texts)
+{
+    m_secret->setText(text);
+    m_place.restore(texts);
+    // The form may have closed before the server had said what the name means.
+    m_isPlaceOfPath = !text.isEmpty() && (api::isPlainPath(text) || m_place.hasPlace());
+}
+
+void SecretChoice::clear()
+{
+    m_secret->clear();
+    forgetChoice();
+}
+
+lock::Secrets SecretChoice::typedPath() const
+{
+    if (!m_secret->isTyped() || draft().targetProviderConfig.contains("kvPrefix"_L1))
+        return {};
+    return {{.effectiveRef = path()}};
+}
+
+void SecretChoice::search(const QString &words)
+{
+    if (!m_session.may(model::permissions::secretList))
+        return;
+    m_session.apis().inventory.secrets(
+        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, m_search,
+        [this](auto answer) {
+            // Without suggestions, the user can type the path.
+            if (!answer)
+                return;
+            const bool isKnown =
+                std::any_of(answer->items.begin(), answer->items.end(),
+                            [this](const api::DiscoveredSecret &each) {
+                                return each.secretRef == path() || each.secretName == path();
+                            });
+            m_unknownPath = isKnown ? QString() : path();
+            m_isOffering = !answer->items.empty();
+            m_secret->suggest(std::move(answer->items), std::cref(m_directory),
+                              !m_place.hasPlace());
+            explainPlace();
+        });
+}
+
+void SecretChoice::choose(const api::DiscoveredSecret &secret)
+{
+    // The choice removes a prefix, without which the typed path is another secret.
+    if (typedPath().empty())
+        m_secret->forgetTyped();
+    m_isPlaceOfPath = true;
+    m_place.forgetTyped();
+    m_unknownPath.clear();
+    QJsonObject options;
+    if (const QString mount = mountOf(secret); !mount.isEmpty())
+        options.insert(u"kvMount"_s, mount);
+    m_place.fill({.provider = secret.providerType,
+                  .options = options,
+                  .cluster = secret.clusterName,
+                  .isStoreUnnamed = secret.clusterName.isEmpty(),
+                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
+                  .environment = secret.environment.value_or(QString())});
+}
+
+void SecretChoice::forgetChoice()
+{
+    m_unknownPath.clear();
+    if (std::exchange(m_isPlaceOfPath, false))
+        m_place.fill({.provider = m_place.provider()});
+    explainPlace();
+}
+
+void SecretChoice::explainPlace()
+{
+    const QStringList parts = m_place.parts();
+    if (!path().isEmpty() && path() == m_unknownPath && m_isOffering && m_secret->hasFocus())
+        m_placeText->setText(
+            tr("Press Enter to choose the selected secret. You can also type a whole path."));
+    else if (!path().isEmpty() && path() == m_unknownPath)
+        m_placeText->setText(
+            tr("No agent has reported this path in “%1”. “Advanced” sets its place.")
+                .arg(parts.join(u" · "_s)));
+    else if (!path().isEmpty())
+        m_placeText->setText(parts.join(u" · "_s));
+    else
+        m_placeText->setText(
+            m_session.may(model::permissions::secretList)
+                ? tr("Choose a known secret to fill in its provider, store and environment.")
+                : tr("Type the whole path. You can set its place under “Advanced”."));
+}
+
+bool SecretChoice::lacksPlace() const
+{
+    return !path().isEmpty() && !m_isPlaceOfPath && !m_place.hasPlace();
+}
+
+void SecretChoice::resolveName(const std::function<void()> &then)
+{
+    if (!lacksPlace())
+        return;
+    const QString name = path();
+    const QString provider = m_place.provider();
+    m_session.apis().inventory.resolveName(
+        name, m_naming, [this, name, provider, then](const auto &answer) {
+            if (!lacksPlace() || name != path() || provider != m_place.provider())
+                return;
+            if (answer) {
+                takeResolved(name, *answer);
+            } else if (client::isMissingFeature(answer.error())) {
+                // An older server prints no names, so the text is a path.
+                m_isPlaceOfPath = true;
+            } else if (!api::isPlainPath(name)) {
+                Q_EMIT nameRefused(problemText(answer.error()));
+            }
+            if (then && !lacksPlace())
+                then();
+        });
+}
+
+void SecretChoice::takeResolved(const QString &name, const api::ResolvedSecret &secret)
+{
+    const api::Location &where = secret.location;
+    // The submission finds the store of a plain path by the same rules.
+    if (api::isPlainPath(name) && api::foldedName(where.providerType, name) == where.effectiveRef)
+        return m_place.fill({.provider = where.providerType});
+    const auto locks = lock::readOwnLocks();
+    if (!locks)
+        return Q_EMIT nameRefused(locks.error().message);
+    const auto typed = lock::typedSecretsOf(*locks, name, where);
+    if (!typed)
+        return Q_EMIT nameRefused(typed.error().message);
+    if (m_secret->isTyped())
+        m_sender.noteMeant(*typed);
+    m_secret->forgetTyped();
+    m_secret->setText(where.effectiveRef);
+    m_isPlaceOfPath = true;
+    m_unknownPath = secret.state == api::SecretState::Missing ? where.effectiveRef : QString();
+    QJsonObject options;
+    if (where.kvMount)
+        options.insert(u"kvMount"_s, *where.kvMount);
+    m_place.fill({.provider = where.providerType,
+                  .options = options,
+                  .cluster = where.clusterName.value_or(QString()),
+                  .isStoreUnnamed = !where.clusterName,
+                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
+                  .environment = secret.environment.value_or(QString())});
+}
+
+bool SecretChoice::waitsForName(const std::function<void()> &again)
+{
+    if (!lacksPlace() || api::isPlainPath(m_secret->text()))
+        return false;
+    resolveName(again);
+    return true;
+}
+
+} // namespace sb::console
+
+#include "moc_secret_choice.cpp"

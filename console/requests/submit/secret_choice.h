@@ -1,0 +1,82 @@
+// The secret that a form is about: its path and its place. Choosing a known secret, or typing its
+// name, fills in the place.
+#pragma once
+
+#include "console/locks/request_sender.h"
+#include "console/requests/submit/place_fields.h"
+#include "console/requests/submit/secret_picker.h"
+#include "shared/api/resolved_secret.h"
+
+#include <QLabel>
+
+namespace sb::console {
+
+class SecretChoice final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The fields become children of `form`, which lays them out. `sender` learns which secrets the
+    /// user has typed.
+    SecretChoice(Session &session, RequestSender &sender, QWidget *form);
+
+    [[nodiscard]] SecretPicker &picker() const { return *m_secret; }
+
+    /// Explains which secret the request is for.
+    [[nodiscard]] QLabel &placeText() const { return *m_placeText; }
+
+    [[nodiscard]] PlaceFields &place() { return m_place; }
+
+    [[nodiscard]] QString path() const { return m_secret->text().trimmed(); }
+
+    /// Returns a draft that has only path and place.
+    [[nodiscard]] client::RequestDraft draft() const;
+    /// Returns the path if the user has typed it, and if it is the whole name. The server may fill
+    /// in its place.
+    [[nodiscard]] lock::Secrets typedPath() const;
+
+    [[nodiscard]] bool isBeingTyped() const { return m_secret->hasFocus() && !m_isPlaceOfPath; }
+
+    /// True if the text is a name that the form must not take for a path. `again` runs once it is
+    /// resolved.
+    [[nodiscard]] bool waitsForName(const std::function<void()> &again);
+
+    void fill(const api::AccessRequest &request);
+    void restore(const QString &text, const PlaceFields::Texts &texts);
+    /// Keeps a place that the user has typed.
+    void clear();
+
+Q_SIGNALS:
+    /// Path or place has changed, or the user has finished typing.
+    void changed();
+    void nameRefused(const QString &why);
+
+private:
+    void search(const QString &words);
+    void choose(const api::DiscoveredSecret &secret);
+    /// Removes the place of the earlier path, because the user has changed the path.
+    void forgetChoice();
+    void explainPlace();
+    /// True if the field has a text, and nothing says yet where that secret is.
+    [[nodiscard]] bool lacksPlace() const;
+    /// Asks the server what that text means. `then` runs if the form has a place afterwards.
+    void resolveName(const std::function<void()> &then);
+    void takeResolved(const QString &name, const api::ResolvedSecret &secret);
+
+    Session &m_session;
+    RequestSender &m_sender;
+    NameDirectory m_directory{m_session};
+    SecretPicker *m_secret;
+    QLabel *m_placeText;
+    PlaceFields m_place;
+    client::CallSlot m_search{this};
+    client::CallSlot m_naming{this};
+    /// The place was filled in for the current path: by a known secret, a request or the draft.
+    bool m_isPlaceOfPath = false;
+    /// Path for which the server has found no secret.
+    QString m_unknownPath;
+    /// It is a part of other paths, which the field suggests.
+    bool m_isOffering = false;
+};
+
+} // namespace sb::console
