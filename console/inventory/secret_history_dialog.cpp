@@ -40,7 +40,7 @@ public:
         fillListDialog(*this, *m_panel, {open}, nullptr,
                        {.title = tr("History of %1").arg(oneLine(secret.shownName().right(60))),
                         .close = tr("Returns to the page (Esc)")},
-                       {980, 520});
+                       {940, 490});
         connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
             m_entries->clear();
             fetch({});

@@ -102,14 +102,17 @@ void SubmitRequestDialog::addSecretFields()
 {
     QFormLayout &rest = form();
     continueIn(*makeFormLayout());
-    m_choiceFields->setLayout(&form());
+    auto *fields = new QVBoxLayout(m_choiceFields);
+    fields->setContentsMargins(0, 0, 0, 0);
+    fields->setSpacing(spacing::half);
+    fields->addWidget(m_several);
+    fields->addLayout(&form());
+    fields->addWidget(&m_secret.placeText());
     column().insertWidget(1, m_choiceFields);
     m_patch->setToolTip(tr("An agent writes the values after approval"));
     m_read->setToolTip(tr("After approval, you can reveal each value once"));
-    form().addRow(m_several);
     addField(u"/target_secret_ref"_s, tr("Secre&t"), &m_secret.picker());
     addBesideLabel(m_secret.picker(), {m_patch, m_read});
-    form().addRow(&m_secret.placeText());
     continueIn(rest);
     m_another = linkWithMnemonic(
         {.name = u"anotherSecret"_s,
@@ -317,6 +320,8 @@ void SubmitRequestDialog::startAt(const api::SecretDetails &secret,
     m_isRotation = isRotation;
     m_choiceFields->hide();
     m_advanced->hide();
+    // For the effect, and for a new key or a warning.
+    reserveRoom(140);
     showPreview();
     if (secret.keys.empty())
         return;
