@@ -62,6 +62,8 @@ void addOfSecret(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     dialogs.emplace_back(
         console::showSecretHistory(session, secret, *fixture.window().currentPage()));
     dialogs.back()->setAttribute(Qt::WA_DeleteOnClose, false);
+    // Like the others, it does not follow the main window, which may exceed the test's screen.
+    dialogs.back()->setParent(nullptr, dialogs.back()->windowFlags());
 }
 
 void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture &fixture,
