@@ -78,7 +78,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     made->provider->setAccessibleName(tr("Provider"));
     made->provider->setToolTip(tr("The kind of secret store"));
     for (const api::ProviderType &type : api::providerTypes)
-        made->provider->addItem(type.label.toString(), type.name.toString());
+        made->provider->addItem(type.name.toString(), type.name.toString());
     // A newer server may have other providers.
     if (!target.providerType.isEmpty() && made->provider->findData(target.providerType) < 0)
         made->provider->addItem(target.providerType, target.providerType);

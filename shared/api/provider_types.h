@@ -36,7 +36,7 @@ struct ProviderOption
 struct ProviderType
 {
     QStringView name;
-    /// Text in the console's lists.
+    /// What the console calls it.
     QStringView label;
     /// The setting of an agent that enables such a store, with an example.
     QStringView agentSetting;
@@ -91,14 +91,14 @@ inline constexpr std::array awsOptions{
 
 inline constexpr std::array providerTypes{
     ProviderType{.name = u"vault",
-                 .label = u"vault",
+                 .label = u"Vault",
                  .agentSetting = u"SB_VAULT_ADDR=https://vault.example.org:8200",
                  .options = vaultOptions,
                  .keepsVersions = true,
                  .canDelete = true,
                  .afterDelete = u"Earlier versions stay readable in Vault."},
     ProviderType{.name = u"aws-sm",
-                 .label = u"aws-sm",
+                 .label = u"AWS Secrets Manager",
                  .agentSetting = u"SB_AWS_REGION=eu-central-1",
                  .options = awsOptions,
                  .keepsVersions = true,
@@ -114,7 +114,7 @@ inline constexpr std::array providerTypes{
                  .deletesAllVersions = true,
                  .afterDelete = u"After 30 days, AWS destroys all versions for good."},
     ProviderType{.name = u"kubernetes",
-                 .label = u"kubernetes",
+                 .label = u"Kubernetes",
                  .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster",
                  .maxBytes = std::size_t{1024} * 1024,
                  .namePattern = u"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?/(?=.{1,253}\\z)"
@@ -123,13 +123,13 @@ inline constexpr std::array providerTypes{
                  .nameRule = u"The name of the secret must be NAMESPACE/NAME, as in Kubernetes: "
                              "lower-case letters, digits and “-”."},
     ProviderType{.name = u"file",
-                 .label = u"file",
+                 .label = u"Files",
                  .agentSetting = u"SB_FILE_ROOT=/srv/secrets",
                  .hasReadableVersions = false,
                  .canDelete = true,
                  .afterDelete = u"The renamed file keeps its readers."},
     ProviderType{.name = u"azure-kv",
-                 .label = u"azure-kv",
+                 .label = u"Azure Key Vault",
                  .agentSetting = u"SB_AZURE_VAULT_URL=https://shop.vault.azure.net",
                  .ignoresCase = true,
                  .hasValueKey = true,
@@ -142,7 +142,7 @@ inline constexpr std::array providerTypes{
                  .deletesAllVersions = true,
                  .afterDelete = u"After as few as 7 days, Azure destroys all versions for good."},
     ProviderType{.name = u"gcp-sm",
-                 .label = u"gcp-sm",
+                 .label = u"Google Secret Manager",
                  .agentSetting = u"SB_GCP_PROJECT=shop-prod",
                  .hasValueKey = true,
                  .keepsVersions = true,

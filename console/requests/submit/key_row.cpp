@@ -4,7 +4,7 @@
 #include "console/requests/submit/value_file.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
-#include "console/widgets/secret_reveal.h"
+#include "console/widgets/secret_lines.h"
 #include "shared/api/generated_text.h"
 #include "shared/codec/value_hints.h"
 

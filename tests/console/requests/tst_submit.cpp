@@ -2,6 +2,7 @@
 // not stored.
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
+#include "console/widgets/secret_lines.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
 #include "tests/console/support/settle.h"
