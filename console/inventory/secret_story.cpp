@@ -14,8 +14,6 @@
 #include <algorithm>
 #include <map>
 
-#include <QRegularExpression>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -144,18 +142,10 @@ QString deedOfEntry(const SecretHistoryEntry &entry)
 
 std::optional<KnownDelete> knownDeleteOf(const SecretDetails &secret)
 {
-    // Only this sentence of server/inventory/secret_text.cpp tells of a colleague's delete, which
-    // the history may hide. A name cannot forge its end.
-    static const QRegularExpression sentence(
-        uR"(A request(?: by (.*?))?( may have)? deleted it on (\{[^{}]*\})\. [^{}]*?([0-9a-f-]{36})?\z)"_s);
-    const QRegularExpressionMatch found = sentence.match(secret.keysText);
-    if (secret.state != api::SecretState::Missing || !found.hasMatch())
+    if (secret.state != api::SecretState::Missing || secret.deletedText.isEmpty())
         return std::nullopt;
-    const QString text =
-        found.hasCaptured(2) ? tr("Possibly deleted by %1 on %2.") : tr("Deleted by %1 on %2.");
-    const QString who = found.hasCaptured(1) ? found.captured(1) : tr("a request");
-    return KnownDelete{.text = oneLine(api::withLocalTimes(text.arg(who, found.captured(3)))),
-                       .requestId = QUuid(found.captured(4))};
+    return KnownDelete{.text = oneLine(api::withLocalTimes(secret.deletedText)),
+                       .requestId = secret.deleteRequestId.value_or(QUuid())};
 }
 
 SecretDetails detailsOfRow(const api::DiscoveredSecret &row)

@@ -149,8 +149,12 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
         details.mayRequest = false;
     }
     if (const auto deletion =
-            facts.isDeleted ? storage::secret_pages::findDeletion(tx, details.id) : std::nullopt)
+            facts.isDeleted ? storage::secret_pages::findDeletion(tx, details.id) : std::nullopt) {
         details.keysText += u' ' + domain::deletionText(*deletion, details.mayRequest);
+        details.deletedText = domain::deletedByText(*deletion, details.mayRequest);
+        if (details.mayRequest)
+            details.deleteRequestId = deletion->requestId;
+    }
     details.mayEdit = domain::holdsFor(caller, permissions::projectEdit, place);
     return details;
 }

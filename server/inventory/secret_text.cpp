@@ -112,6 +112,15 @@ QString deletionText(const SecretDeletion &deletion, bool mayRequest)
         core::toText(deletion.requestId));
 }
 
+QString deletedByText(const SecretDeletion &deletion, bool mayRequest)
+{
+    const QString who = mayRequest
+                            ? core::personText(deletion.requesterName, deletion.requesterEmail)
+                            : u"a request"_s;
+    return u"%1 by %2 on %3."_s.arg(deletion.isCertain ? u"Deleted"_s : u"Possibly deleted"_s,
+                                    withDoubledBraces(who), timePlaceholder(deletion.at));
+}
+
 QString dueText(const Due &due, std::int64_t maxAgeSeconds, core::Timestamp now)
 {
     using api::DueSource;

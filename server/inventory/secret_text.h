@@ -28,6 +28,8 @@ QString unknownKeysText(const SecretFacts &facts);
 QString keysText(const SecretFacts &facts, core::Timestamp now);
 /// Only a reader who may request the secret learns which request it was, and whose.
 QString deletionText(const SecretDeletion &deletion, bool mayRequest);
+/// The same without the way back, for clients that offer it themselves.
+QString deletedByText(const SecretDeletion &deletion, bool mayRequest);
 QString dueText(const Due &due, std::int64_t maxAgeSeconds, core::Timestamp now);
 /// For a value that has last changed at this time or earlier.
 QString leastAgeText(core::Timestamp changedAt, core::Timestamp now);

@@ -77,6 +77,10 @@ struct SecretDetails
     std::optional<core::Timestamp> keysKnownAt = {};
     /// Says since when the keys are known, or why they are not.
     QString keysText = {};
+    /// Says who has deleted the secret. Empty unless it is missing because of a request.
+    QString deletedText = {};
+    /// That request, if the caller may ask for its undo.
+    std::optional<QUuid> deleteRequestId = {};
     /// An agent is asked for the keys. Read again in a few seconds.
     bool isRefreshing = false;
     std::optional<core::Timestamp> changedAt = {};
@@ -136,6 +140,8 @@ struct SecretDetails
                          field("keys", &S::keys).readable(),
                          field("keys_known_at", &S::keysKnownAt).readableIfSet(),
                          field("keys_text", &S::keysText).readable(),
+                         field("deleted_text", &S::deletedText).readableIfSet(),
+                         field("delete_request_id", &S::deleteRequestId).readableIfSet(),
                          field("is_refreshing", &S::isRefreshing).readable(),
                          field("changed_at", &S::changedAt).readableIfSet(),
                          field("may_be_older", &S::mayBeOlder).readableIfSet(),
