@@ -95,14 +95,15 @@ api::Scope holdings::folderOf(Transaction &tx, const QUuid &roleId)
     // A grant holds for both types of request. A protection that came in a file is known by its
     // names.
     static const QString findFolder = uR"(
-        SELECT p.selector - 'type' AS scope
-        FROM roles r, policy_rules p JOIN workflow_definitions w ON w.id = p.workflow_id
-        WHERE r.id = ? AND (p.id IN (SELECT policy_id FROM protections WHERE role_id = r.id)
-                            OR w.approver_role_id = r.id AND r.name = p.name || ' approvers')
-        ORDER BY p.id LIMIT 1)"_s;
+        SELECT selector - 'type' AS scope FROM policy_rules
+        WHERE id IN (SELECT policy_id FROM protections WHERE role_id = :role
+                     UNION ALL
+                     SELECT p.id FROM workflow_definitions w JOIN policy_rules p ON p.workflow_id = w.id
+                     WHERE w.approver_role_id = :role AND p.name || ' approvers' = (SELECT name FROM roles WHERE id = :role))
+        ORDER BY id LIMIT 1)"_s;
 
     api::Scope folder;
-    if (const auto row = tx.queryRow(findFolder, {roleId}))
+    if (const auto row = tx.queryRow(findFolder, {{"role", roleId}}))
         readColumn(*row, "scope"_L1, folder);
     return folder;
 }
