@@ -3,18 +3,34 @@
 #include "shared/api/later_text.h"
 
 #include <QLocale>
+#include <QRegularExpression>
 #include <QTimeZone>
 
 namespace sb::api {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns `14d` for `2w`, `2 weeks` or `for two weeks`, and any other text as it is.
+QString withWeeksAsDays(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(?:in |for )?([1-9]\d{0,2}|one|two|three|four) ?w(?:eeks?)?$)"_s);
+    static const QStringList numbers{u"one"_s, u"two"_s, u"three"_s, u"four"_s};
+    const QString number = form.match(text.simplified().toLower()).captured(1);
+    const qsizetype weeks = numbers.contains(number) ? numbers.indexOf(number) + 1 : number.toInt();
+    return weeks == 0 ? text : u"%1d"_s.arg(7 * weeks);
+}
+
+} // namespace
+
 core::Result<core::Timestamp> grantEndFromText(const QString &text, const QDateTime &now)
 {
     if (const QDate day = QDate::fromString(text.trimmed(), u"yyyy-MM-dd"_s); day.isValid())
         return core::Timestamp::fromSeconds(
             day.addDays(1).startOfDay(now.timeZone()).toSecsSinceEpoch());
-    if (const auto time = laterFromText(text, now))
+    if (const auto time = laterFromText(withWeeksAsDays(text), now))
         return *time;
     return core::failure(
         core::ErrorCode::InvalidValue,

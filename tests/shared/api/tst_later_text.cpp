@@ -21,6 +21,8 @@ private Q_SLOTS:
         for (const auto &[typed, utc] : {std::pair("2027-03-26", "2027-03-26T23:00:00Z"),
                                          std::pair(" 2027-03-28", "2027-03-28T22:00:00Z"),
                                          std::pair("2027-04-01 18:00", "2027-04-01T16:00:00Z"),
+                                         std::pair("2w", "2027-04-09T14:00:00Z"),
+                                         std::pair("for Two weeks", "2027-04-09T14:00:00Z"),
                                          std::pair("14d", "2027-04-09T14:00:00Z")})
             QCOMPARE(core::toTextTs(api::grantEndFromText(QString::fromLatin1(typed), now).value()),
                      utc);
