@@ -1,5 +1,6 @@
 #include "console/audit/audit.h"
 
+#include "console/forms/form_dialog.h"
 #include "console/pages/records.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
@@ -8,7 +9,6 @@
 #include "shared/client/server_features.h"
 #include "shared/model/permission.h"
 
-#include <QInputDialog>
 #include <QMenu>
 #include <QPushButton>
 
@@ -47,15 +47,65 @@ QString secretArgumentOfEvent(const AuditEvent &event)
                           event.metadata["secret_ref"_L1].toString());
 }
 
+/// Empty if the sentence does not begin with a person's name and address.
+QString nameOfActingUser(const AuditEvent &event)
+{
+    const auto &names = event.names;
+    return names.size() > 1 && names[1].kind == "address"_L1 &&
+                   event.actor.endsWith(core::toText(names[0].id))
+               ? event.text.mid(names[0].start, names[0].length)
+               : QString();
+}
+
+class SaveSearchDialog final : public FormDialog
+{
+public:
+    SaveSearchDialog(SavedSearches searches, client::AuditFilter filter, const QString &words,
+                     QWidget *parent)
+        : FormDialog(tr("Save this search"), tr("&Save search"), Enter::Sends, parent),
+          m_searches(searches), m_filter(std::move(filter))
+    {
+        setObjectName(u"saveSearchDialog"_s);
+        m_name->setObjectName(u"name"_s);
+        addField(u"/name"_s, tr("&Name"), m_name, tr("It replaces a search of the same name."));
+        addEffect(words.isEmpty() ? Tone::Info : Tone::Warning,
+                  words.isEmpty()
+                      ? tr("You find the search under “Options”, on this computer.")
+                      : tr("The search is saved without the text “%1”.").arg(oneLine(words)));
+    }
+
+protected:
+    void send() override
+    {
+        const QString name = m_name->text().trimmed();
+        if (name.isEmpty())
+            return showFault(u"/name"_s, tr("Enter a name."));
+        m_searches.save(name, m_filter);
+        accept();
+    }
+
+private:
+    SavedSearches m_searches;
+    client::AuditFilter m_filter;
+    QLineEdit *m_name = new QLineEdit(this);
+};
+
 } // namespace
+
+QDialog *saveAuditSearch(SavedSearches searches, const client::AuditFilter &filter,
+                         const QString &words, QWidget *parent)
+{
+    return new SaveSearchDialog(searches, filter, words, parent);
+}
 
 AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *parent)
     : RecordPage(info, context, parent), m_searches(context.store),
-      m_filter(new AuditFilterBar(this))
+      m_filter(new AuditFilterBar(context.session, this))
 {
     auto *options = new QPushButton(tr("Options"), this);
     options->setObjectName(u"auditOptions"_s);
     options->setToolTip(tr("Saved searches, and the steps of jobs"));
+    setTone(*options, u"quiet"_s);
     auto *menu = new QMenu(options);
     options->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { offerOptions(*menu); });
@@ -64,10 +114,19 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
     panel().addAboveRows(*m_filter);
     showEmptyText();
     connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
-    connect(m_filter, &AuditFilterBar::secretTyped, this, &AuditPage::fetchSecrets);
+    connect(m_filter, &AuditFilterBar::failed, this, [this](const client::ApiError &error) {
+        tell({.text = tr("Some suggestions are missing. %1").arg(problemText(error)),
+              .tone = Tone::Bad});
+    });
+    // The panel's own field stays hidden, and gets the words of the search. The panel can clear it.
+    panel().quickFilter().setFocusProxy(&m_filter->line());
+    connect(&panel().quickFilter(), &QLineEdit::textChanged, this, [this](const QString &words) {
+        if (words != m_filter->words())
+            search(m_applied);
+    });
+    connect(&m_filter->line(), &QLineEdit::returnPressed, &panel(), &TablePanel::enterList);
     connect(&panel().view(), &TableView::contextMenuWanted, this, &AuditPage::offerSearches);
     connect(&panel(), &TablePanel::emptyActionTriggered, this, [this] { search({}); });
-    connect(&names(), &NameDirectory::changed, this, &AuditPage::offerKnownNames);
 }
 
 Record<AuditRow> AuditPage::record()
@@ -104,8 +163,8 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
     };
     return {
         {.name = u"export"_s,
-         .text = tr("E&xport…"),
-         .what = tr("Saves every event that matches the filters, each in a line of its own"),
+         .text = tr("E&xport these events…"),
+         .what = tr("Saves every event that matches the search, each in a line of its own"),
          .run =
              [this](const AuditRow &) {
                  chooseExportFile(*this, tr("Export events"), u"audit"_s,
@@ -190,16 +249,23 @@ std::vector<Action> AuditPage::linksOfEvent(const AuditEvent &event, bool isInRu
 
 bool AuditPage::mayHideSteps() const
 {
-    return m_serverHidesSteps && m_applied.actor.isEmpty() && m_applied.action.isEmpty() &&
-           m_applied.resource.isEmpty() && m_applied.correlationId.isEmpty() &&
-           m_applied.secretId.isEmpty();
+    return m_serverHidesSteps && m_applied.actor.isEmpty() && m_applied.resource.isEmpty() &&
+           m_applied.correlationId.isEmpty() &&
+           (m_applied.action == "wrap.retrieve"_L1 ||
+            (m_applied.action.isEmpty() && m_applied.secretId.isEmpty()));
+}
+
+client::AuditFilter AuditPage::listedFilter() const
+{
+    client::AuditFilter filter = m_applied;
+    filter.withoutJobSteps = m_hidesSteps && mayHideSteps();
+    return filter;
 }
 
 void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
                           const client::Page<AuditEvent> &known)
 {
-    client::AuditFilter filter = filterFrom(m_applied, wanted.cursor);
-    filter.withoutJobSteps = m_hidesSteps && mayHideSteps();
+    const client::AuditFilter filter = filterFrom(listedFilter(), wanted.cursor);
     // Most rows have one or two events.
     const int limit =
         std::min(std::max(2 * wanted.limit, static_cast<int>(known.items.size())), largestPage);
@@ -235,7 +301,7 @@ void AuditPage::offerOptions(QMenu &menu)
     if (m_running)
         menu.addAction(tr("Ca&ncel export"), this, &AuditPage::cancelExport);
     menu.addSeparator();
-    addChoice(tr("&All events"), m_applied == client::AuditFilter(), [this] { search({}); });
+    addChoice(tr("&All events"), m_filter->summary().isEmpty(), [this] { search({}); });
     QStringList applied;
     for (auto [name, filter] : m_searches.all()) {
         // A relative time moves with the clock.
@@ -247,23 +313,13 @@ void AuditPage::offerOptions(QMenu &menu)
                   [this, saved = filter] { search(saved); });
     }
     menu.addSeparator();
-    menu.addAction(tr("&Save search…"), this, &AuditPage::saveSearch);
+    menu.addAction(tr("&Save search…"), this, [this] {
+        openDialog(saveAuditSearch(m_searches, m_applied, m_filter->words(), window()),
+                   tr("The search was saved."));
+    });
     for (const QString &name : applied)
         menu.addAction(tr("&Remove search “%1”").arg(oneLine(name).replace(u'&', u"&&"_s)), this,
                        [this, name] { m_searches.remove(name); });
-}
-
-void AuditPage::saveSearch()
-{
-    auto *dialog = new QInputDialog(window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Save search"));
-    dialog->setLabelText(tr("Name"));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &name) {
-        if (!name.trimmed().isEmpty())
-            m_searches.save(name.trimmed(), m_filter->filter());
-    });
-    dialog->open();
 }
 
 void AuditPage::offerSearches(QMenu *menu, int row)
@@ -290,7 +346,6 @@ void AuditPage::open(const QString &correlationId)
 void AuditPage::search(const client::AuditFilter &filter)
 {
     m_filter->setFilter(filter);
-    applyFilter();
 }
 
 void AuditPage::applyFilter()
@@ -298,6 +353,7 @@ void AuditPage::applyFilter()
     const client::AuditFilter wanted = m_filter->filter();
     const bool isSame = wanted == m_applied;
     m_applied = wanted;
+    panel().quickFilter().setText(m_filter->words());
     showEmptyText();
     if (!isSame)
         startOver();
@@ -313,70 +369,14 @@ void AuditPage::showEmptyText()
                           .action = filters.isEmpty() ? QString() : tr("Clear filters")});
 }
 
-void AuditPage::fetchActors(const QString &cursor)
-{
-    m_areActorsKnown = true;
-    session().audit().actors(
-        {.limit = largestPage, .cursor = cursor}, m_actorCall, [this](auto answer) {
-            if (!answer) {
-                // The next refresh tries again, except at a server without this list.
-                m_areActorsKnown = answer.error().status == 404;
-                for (const auto kind : {NameDirectory::Kind::Users, NameDirectory::Kind::Agents})
-                    names().refresh(kind);
-                return;
-            }
-            m_filter->addActors(answer->items);
-            if (!answer->nextCursor.isEmpty())
-                fetchActors(answer->nextCursor);
-        });
-}
-
-void AuditPage::fetchSecrets(const QString &search)
-{
-    // Each refused call would be an event of this list.
-    if (!session().may(model::permissions::secretList)) {
-        if (!search.isEmpty())
-            tell({.text = tr("You need the permission secret.list to find a secret by its path."),
-                  .tone = Tone::Bad});
-        return;
-    }
-    session().apis().inventory.secrets(
-        {.search = search}, {}, m_secretCall, [this, search](const auto &answer) {
-            if (answer)
-                m_filter->addSecrets(answer->items);
-            else if (!search.isEmpty())
-                tell({.text = problemText(answer.error()), .tone = Tone::Bad});
-        });
-}
-
-void AuditPage::offerKnownNames()
-{
-    std::vector<api::AuditActor> actors;
-    for (const auto &[kind, type] : {std::pair{NameDirectory::Kind::Users, u"user:"_s},
-                                     std::pair{NameDirectory::Kind::Agents, u"agent:"_s}}) {
-        for (const auto &[id, name] : names().entries(kind))
-            actors.push_back({.actor = type + core::toText(id), .actorDisplay = name});
-    }
-    m_filter->addActors(actors);
-}
-
-void AuditPage::fetchRelated()
-{
-    if (m_areActorsKnown)
-        return;
-    fetchActors();
-    fetchSecrets({});
-}
-
 void AuditPage::received()
 {
-    // Includes people whose first event is newer than the list of actors.
-    std::vector<api::AuditActor> actors;
+    // The list of actors has no names, and lacks people whose first event is newer.
     for (const AuditRow &row : model().rows()) {
         for (const AuditEvent &event : row.events)
-            actors.push_back({.actor = event.actor, .actorDisplay = event.actorDisplay});
+            m_filter->addActor({.actor = event.actor, .actorDisplay = event.actorDisplay},
+                               nameOfActingUser(event));
     }
-    m_filter->addActors(actors);
     RecordPage::received();
 }
 
@@ -389,7 +389,12 @@ void AuditPage::cancelExport()
 void AuditPage::exportTo(const QString &path)
 {
     delete m_running;
-    m_running = new AuditExport(session(), m_applied, path, this);
+    m_running = new AuditExport(session(), listedFilter(), path, this);
+    m_running->keepRowsWith(m_filter->words());
+    const QString success =
+        listedFilter().withoutJobSteps
+            ? tr("Exported %1 to %2, without the steps of jobs. “Options” shows those.")
+            : tr("Exported %1 to %2.");
     connect(m_running, &AuditExport::progressed, this, [this](int events) {
         tell({.text = tr("Exported %1 so far.").arg(counted(events, tr("event"), tr("events"))),
               .tone = Tone::Info,
@@ -399,15 +404,15 @@ void AuditPage::exportTo(const QString &path)
                       cancelExport();
               }});
     });
-    connect(
-        m_running, &AuditExport::finished, this, [this, path](int events, const QString &problem) {
-            m_running->deleteLater();
-            Q_EMIT noticeRaised(
-                problem.isEmpty()
-                    ? tr("Exported %1 to %2.").arg(counted(events, tr("event"), tr("events")), path)
-                    : tr("Export failed. %1").arg(problem));
-            Q_EMIT exported(events, problem);
-        });
+    connect(m_running, &AuditExport::finished, this,
+            [this, path, success](int events, const QString &problem) {
+                m_running->deleteLater();
+                Q_EMIT noticeRaised(
+                    problem.isEmpty()
+                        ? success.arg(counted(events, tr("event"), tr("events")), path)
+                        : tr("Export failed. %1").arg(problem));
+                Q_EMIT exported(events, problem);
+            });
     m_running->start();
 }
 

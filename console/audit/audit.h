@@ -11,6 +11,10 @@
 
 namespace sb::console {
 
+/// `words` are those of the search, which cannot be saved.
+[[nodiscard]] QDialog *saveAuditSearch(SavedSearches searches, const client::AuditFilter &filter,
+                                       const QString &words, QWidget *parent);
+
 class AuditPage final : public RecordPage<AuditRow>
 {
     Q_OBJECT
@@ -21,14 +25,13 @@ public:
     /// Shows all events with that correlation id.
     void open(const QString &correlationId) override;
     void search(const client::AuditFilter &filter);
-    /// Exports all events that match the filter.
+    /// Exports the events of the list, also those that it has not loaded yet.
     void exportTo(const QString &path);
 
 Q_SIGNALS:
     void exported(int events, const QString &problem);
 
 protected:
-    void fetchRelated() override;
     void received() override;
 
     /// People look for the correlation ID, and would mistake the event's own ID for it.
@@ -46,32 +49,25 @@ private:
     [[nodiscard]] std::vector<Action> linksOfEvent(const api::AuditEvent &event, bool isInRun);
     /// Fills the menu with the steps of jobs and the saved searches.
     void offerOptions(QMenu &menu);
-    /// Whoever asks for one actor, action, object, request or secret wants all of its events.
+    /// Whoever asks for one actor, action, object, request or secret wants all of its events. But
+    /// an agent that fetches a value to write it is no answer to “who has read it”.
     [[nodiscard]] bool mayHideSteps() const;
+    [[nodiscard]] client::AuditFilter listedFilter() const;
     /// Filters the list by the fields, if they have changed.
     void applyFilter();
     void showEmptyText();
-    /// Fetches the actors that the filter offers.
-    void fetchActors(const QString &cursor = {});
-    /// Offers the users and agents that this user may list, for servers without a list of actors.
-    void offerKnownNames();
-    void fetchSecrets(const QString &search);
-    void saveSearch();
     /// Adds searches for similar events to the row's context menu.
     void offerSearches(QMenu *menu, int row);
     void cancelExport();
 
     SavedSearches m_searches;
     AuditFilterBar *m_filter;
-    /// Filter of the shown list. The input fields may already differ.
+    /// Filter of the shown list.
     client::AuditFilter m_applied;
     bool m_hidesSteps = true;
     bool m_showsAllFacts = false;
     bool m_serverHidesSteps = true;
     QPointer<AuditExport> m_running;
-    client::CallSlot m_actorCall{this};
-    client::CallSlot m_secretCall{this};
-    bool m_areActorsKnown = false;
 };
 
 } // namespace sb::console

@@ -1,5 +1,6 @@
 #include "console/audit/audit_export.h"
 
+#include "console/audit/audit_story.h"
 #include "console/session/error_text.h"
 #include "console/style/tr.h"
 #include "shared/core/timestamp_text.h"
@@ -44,7 +45,8 @@ std::vector<Column<api::AuditEvent>> auditEventColumns()
             {u"actor"_s, tr("Actor"), &Event::actor},
             {u"correlation_id"_s, tr("Correlation ID"),
              [](const Event &row) { return core::toText(row.correlationId); }},
-            {u"id"_s, tr("ID"), [](const Event &row) { return core::toText(row.id); }}};
+            {u"id"_s, tr("ID"), [](const Event &row) { return core::toText(row.id); }},
+            {u"text"_s, tr("Event"), &Event::text}};
 }
 
 AuditExport::AuditExport(Session &session, client::AuditFilter filter, const QString &path,
@@ -64,12 +66,12 @@ void AuditExport::fetch(const QString &cursor)
 {
     using Events = client::Page<api::AuditEvent>;
     m_session.audit().list(m_filter, {.limit = eventsPerCall, .cursor = cursor}, this,
-                           [this, cursor](client::ApiResult<Events> answer) {
+                           [this, cursor](const client::ApiResult<Events> &answer) {
                                if (!answer)
                                    return tryAgain(cursor, answer.error());
                                m_tries = 0;
                                m_backoff.reset();
-                               write(std::move(answer->items));
+                               write(matching(*answer));
                                Q_EMIT progressed(m_written);
                                if (answer->nextCursor.isEmpty())
                                    finish({});
@@ -86,9 +88,32 @@ void AuditExport::tryAgain(const QString &cursor, const client::ApiError &error)
                        [this, cursor] { fetch(cursor); });
 }
 
+std::vector<api::AuditEvent> AuditExport::matching(const client::Page<api::AuditEvent> &page)
+{
+    if (m_words.isEmpty())
+        return page.items;
+    std::ranges::copy(page.items, std::back_inserter(m_openRow));
+    std::vector<AuditRow> rows = foldEvents(std::exchange(m_openRow, {}));
+    if (!page.nextCursor.isEmpty() && !rows.empty()) {
+        m_openRow = std::move(rows.back().events);
+        rows.pop_back();
+    }
+    RowTableModel<AuditRow> table(auditRowColumns());
+    table.setSpokenText([&table](int row) { return spokenText(auditListRow(table.at(row))); });
+    TableFilterModel list(table);
+    list.setQuickFilter(m_words);
+    table.setRows(std::move(rows));
+    std::vector<api::AuditEvent> events;
+    for (int row = 0; row < table.rowCount(); ++row) {
+        if (list.matches(row))
+            std::ranges::copy(table.at(row).events, std::back_inserter(events));
+    }
+    return events;
+}
+
 void AuditExport::write(std::vector<api::AuditEvent> events)
 {
-    // The words depend on the reader and on today's names, so they are no part of the record.
+    // The words depend on the reader and on today's names, so the JSON goes without them.
     for (api::AuditEvent &event : events) {
         for (const auto member : {"text"_L1, "names"_L1, "note"_L1, "facts"_L1})
             event.source.remove(member);
@@ -100,8 +125,9 @@ void AuditExport::write(std::vector<api::AuditEvent> events)
     const int count = static_cast<int>(events.size());
     table.setRows(std::move(events));
     const TableWriter writer(rows, m_format, std::move(columns));
-    // The first part starts with the header row.
-    m_file.write(m_written == 0 ? writer.heading() + writer.rows(0, count) : writer.rows(0, count));
+    if (m_file.pos() == 0)
+        m_file.write(writer.heading());
+    m_file.write(writer.rows(0, count));
     m_written += count;
 }
 

@@ -25,6 +25,9 @@ public:
     AuditExport(Session &session, client::AuditFilter filter, const QString &path,
                 QObject *parent = nullptr);
 
+    /// Leaves out the events of each row that the list would hide for these words.
+    void keepRowsWith(const QString &words) { m_words = words; }
+
     /// `finished` is emitted later. Destroying the object cancels the export.
     void start();
 
@@ -37,11 +40,15 @@ private:
     void fetch(const QString &cursor);
     /// Retries the page after a pause, unless the error is permanent.
     void tryAgain(const QString &cursor, const client::ApiError &error);
+    [[nodiscard]] std::vector<api::AuditEvent> matching(const client::Page<api::AuditEvent> &page);
     void write(std::vector<api::AuditEvent> events);
     void finish(const QString &problem);
 
     Session &m_session;
     client::AuditFilter m_filter;
+    QString m_words;
+    /// The last row of a page, which may go on in the next one.
+    std::vector<api::AuditEvent> m_openRow;
     QSaveFile m_file;
     TableWriter::Format m_format;
     int m_written = 0;

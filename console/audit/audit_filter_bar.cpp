@@ -1,16 +1,18 @@
 #include "console/audit/audit_filter_bar.h"
 
 #include "console/audit/audit_story.h"
-#include "console/style/icon.h"
+#include "console/pages/record.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
+#include "console/style/tr.h"
 #include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/audit_action.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 
-#include <QGridLayout>
+#include <QBoxLayout>
 #include <QRegularExpression>
 
 namespace sb::console {
@@ -22,7 +24,7 @@ namespace {
 /// Values of the period list: seconds before now, or one of these constants.
 constexpr int anyTime = 0;
 constexpr int between = -1;
-constexpr std::chrono::milliseconds filterPause(350);
+constexpr std::chrono::milliseconds filterPause(150);
 
 core::Timestamp timestampOf(const QDateTimeEdit &field)
 {
@@ -36,93 +38,100 @@ bool isResource(const QString &text)
     return form.match(text).hasMatch();
 }
 
-bool isId(const QString &text)
-{
-    return core::uuidFromText(text) || core::uuidFromHexText(text);
-}
-
-/// The link of a request counts as its ID.
-QStringList wordsIn(const QLineEdit &field)
+/// Returns the ID of a request or of its link, or else an empty text.
+QString correlationIn(QString text)
 {
     static const QRegularExpression link(uR"(\w+:/\S*/requests?/([0-9a-fA-F-]{36})\S*)"_s);
-    return field.text().replace(link, u"\\1"_s).split(u' ', Qt::SkipEmptyParts);
+    text.replace(link, u"\\1"_s);
+    return core::uuidFromText(text) || core::uuidFromHexText(text) ? text : QString();
 }
 
-/// Returns the first word of the text for which `isValid` is true.
-QString wordIn(const QLineEdit &field, bool (*isValid)(const QString &))
+AuditFilterBar::Field fieldOfChip(const ChipChoice &chip)
 {
-    for (const QString &word : wordsIn(field)) {
-        if (isValid(word))
-            return word;
-    }
-    return {};
+    using Field = AuditFilterBar::Field;
+    static const QHash<QString, Field> fields{{tr("Secret"), Field::Secret},
+                                              {tr("Action"), Field::Action},
+                                              {tr("Object"), Field::Resource},
+                                              {tr("Request"), Field::Correlation},
+                                              {tr("Text"), Field::Words}};
+    return fields.value(chip.kind, Field::Actor);
 }
 
-QString objectText(const client::AuditFilter &filter)
+ChipChoice actorChoice(const api::AuditActor &actor)
 {
-    return u"%1 %2"_s.arg(filter.correlationId, filter.resource).trimmed();
+    const bool isUser = actor.actor.startsWith("user:"_L1);
+    return {.kind = isUser                                ? tr("Person")
+                    : actor.actor.startsWith("agent:"_L1) ? tr("Agent")
+                                                          : tr("Actor"),
+            .value = actor.actor,
+            .text = actorText(actor.actor, actor.actorDisplay),
+            .icon = isUser ? u"user"_s : u"agents"_s};
+}
+
+ChipChoice actionChoice(const QString &action)
+{
+    const bool isRead = action == "wrap.retrieve"_L1;
+    return {.kind = tr("Action"),
+            .value = action,
+            .text = model::auditActionName(action),
+            .icon = isRead ? u"reveal"_s : u"audit"_s,
+            .aliases = isRead ? tr("%1 saw seen revealed fetched").arg(action) : action};
+}
+
+QString searchedName(const api::DiscoveredSecret &secret)
+{
+    const QString store =
+        u"%1 %2 %3"_s.arg(secret.providerType, secret.clusterName, mountOf(secret));
+    // An older server sends no name.
+    return secret.secretName.isEmpty() ? u"%1 (%2)"_s.arg(secret.secretRef, store.simplified())
+                                       : secret.secretName;
 }
 
 } // namespace
 
-AuditFilterBar::AuditFilterBar(QWidget *parent)
-    : QWidget(parent), m_actor(new ChoiceField(tr("Anyone"), this)),
-      m_action(new ChoiceField(tr("Any action"), this)),
-      m_secret(new ChoiceField(tr("Any secret"), this)), m_object(new QLineEdit(this)),
-      m_period(new QComboBox(this)), m_since(new QDateTimeEdit(this)),
-      m_until(new QDateTimeEdit(this)), m_problem(makeLabel(TextRole::Body, {}, this))
+AuditFilterBar::AuditFilterBar(Session &session, QWidget *parent)
+    : QWidget(parent), m_session(session),
+      m_field(new ChipField(std::bind_front(&AuditFilterBar::offer, this),
+                            tr("Person, secret, action or link"), this))
 {
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(20, 12, 20, 0);
-    grid->setHorizontalSpacing(spacing::one);
-    grid->setVerticalSpacing(spacing::half);
-    place(m_actor, 4, u"actor"_s, tr("Who"), tr("Type a part of a name or choose from the list"));
-    place(m_action, 4, u"action"_s, tr("Action"),
-          tr("Type a part of its name or choose from the list"));
-    place(m_secret, 4, u"secret"_s, tr("Secret"),
-          tr("Type a part of its path. Shows its own events and those of its requests"));
-    connect(m_secret->lineEdit(), &QLineEdit::textEdited, this, &AuditFilterBar::secretTyped);
+    m_field->addIcon(u"search"_s);
+    line().setObjectName(u"auditSearch"_s);
+    line().setAccessibleName(tr("Search events"));
+    line().setToolTip(tr("Enter turns the marked suggestion into a filter. The Down key lists all "
+                         "actions (Ctrl+F)"));
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(20, 12, 20, 0);
+    column->setSpacing(spacing::one);
+    auto *first = new QHBoxLayout;
+    first->addWidget(m_field, 1);
+    first->addWidget(m_period, 0, Qt::AlignTop);
+    column->addLayout(first);
+    auto *times = new QHBoxLayout;
+    times->addWidget(m_since);
+    times->addWidget(m_until);
+    column->addLayout(times);
     makePeriod();
-    place(m_object, 7, u"object"_s, tr("Request or object"),
-          tr("The ID or the link of a request, or the type and the ID of any object, such as "
-             "role:1f0c…"));
-    std::vector<ChoiceField::Choice> actions;
-    for (const model::AuditAction &each : model::auditActions())
-        actions.emplace_back(each.action.toString(), each.name.toString());
-    std::ranges::sort(actions, {}, &ChoiceField::Choice::second);
-    m_action->setChoices(actions);
-    m_object->setPlaceholderText(tr("Request ID or link"));
-    m_object->addAction(icon(u"search"_s, Tone::Muted), QLineEdit::LeadingPosition);
-    m_object->setClearButtonEnabled(true);
-    m_problem->setObjectName(u"filterProblem"_s);
-    m_problem->setProperty("tone", u"bad"_s);
-    m_problem->setWordWrap(true);
-    m_problem->hide();
-    grid->addWidget(m_problem, 2, 0, 1, grid->columnCount());
     m_typing.setSingleShot(true);
     m_typing.setInterval(filterPause);
-    connect(&m_typing, &QTimer::timeout, this, &AuditFilterBar::announce);
-    for (const ChoiceField *field : {m_actor, m_action, m_secret})
-        connect(field, &ChoiceField::valueChanged, this, &AuditFilterBar::announce);
-    connect(m_object, &QLineEdit::textEdited, &m_typing, qOverload<>(&QTimer::start));
-}
-
-void AuditFilterBar::place(QWidget *field, int width, const QString &objectName,
-                           const QString &name, const QString &what)
-{
-    auto *grid = static_cast<QGridLayout *>(layout());
-    const int column = grid->count() == 0 ? 0 : grid->columnCount();
-    field->setObjectName(objectName);
-    field->setAccessibleName(name);
-    field->setToolTip(what);
-    field->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    grid->addWidget(field, 0, column);
-    grid->setColumnStretch(column, width);
+    connect(&m_typing, &QTimer::timeout, this, [this] {
+        if (!std::exchange(m_areActorsKnown, true))
+            fetchActors();
+        fetchSecrets(line().text().trimmed());
+        followCalls();
+    });
+    connect(&line(), &QLineEdit::textChanged, this, [this] {
+        m_typing.start();
+        followCalls();
+    });
+    connect(m_field, &ChipField::chosen, this, &AuditFilterBar::choose);
+    connect(m_field, &ChipField::removed, this, &AuditFilterBar::changed);
 }
 
 void AuditFilterBar::makePeriod()
 {
-    place(m_period, 4, u"period"_s, tr("When"), tr("Age of the events in the list"));
+    m_period->setObjectName(u"period"_s);
+    m_period->setAccessibleName(tr("When"));
+    m_period->setToolTip(tr("Age of the events in the list"));
     m_period->addItem(tr("Any time"), anyTime);
     m_period->addItem(tr("Last hour"), 3600);
     m_period->addItem(tr("Last 24 hours"), 24 * 3600);
@@ -136,18 +145,14 @@ void AuditFilterBar::makePeriod()
     m_until->setAccessibleName(tr("Until"));
     m_since->setToolTip(tr("Hides events before this time"));
     m_until->setToolTip(tr("Hides events after this time"));
-    auto *grid = static_cast<QGridLayout *>(layout());
-    int column = 0;
     for (QDateTimeEdit *field : {m_since, m_until}) {
         field->setDisplayFormat(u"yyyy-MM-dd HH:mm:ss"_s);
         field->setCalendarPopup(true);
-        grid->addWidget(field, 1, column, 1, 2);
-        column += 2;
-        connect(field, &QDateTimeEdit::editingFinished, this, &AuditFilterBar::announce);
+        connect(field, &QDateTimeEdit::editingFinished, this, &AuditFilterBar::changed);
     }
     connect(m_period, &QComboBox::activated, this, [this] {
         followPeriod();
-        announce();
+        Q_EMIT changed();
     });
     followPeriod();
 }
@@ -159,71 +164,155 @@ void AuditFilterBar::followPeriod()
     m_until->setVisible(isBetween);
 }
 
-void AuditFilterBar::addActors(const std::vector<api::AuditActor> &actors)
+void AuditFilterBar::addActor(const api::AuditActor &actor, const QString &name)
 {
-    std::vector<ChoiceField::Choice> choices;
-    choices.reserve(actors.size());
-    for (const api::AuditActor &actor : actors)
-        choices.emplace_back(actor.actor, actorText(actor.actor, actor.actorDisplay));
-    m_actor->addChoices(choices);
-}
-
-void AuditFilterBar::addSecrets(const std::vector<api::DiscoveredSecret> &secrets)
-{
-    std::vector<ChoiceField::Choice> choices;
-    choices.reserve(secrets.size());
-    for (const api::DiscoveredSecret &secret : secrets) {
-        const QString store =
-            u"%1 %2 %3"_s.arg(secret.providerType, secret.clusterName, mountOf(secret));
-        // An older server sends no name.
-        choices.emplace_back(core::toText(secret.id),
-                             oneLine(secret.secretName.isEmpty()
-                                         ? u"%1 (%2)"_s.arg(secret.secretRef, store.simplified())
-                                         : secret.secretName));
+    ChipChoice choice = actorChoice(actor);
+    choice.name = name.isEmpty() ? m_actors.value(actor.actor).name : name;
+    m_actors.insert(actor.actor, choice);
+    // A saved search has only the ID.
+    ChipChoices chips = m_field->chips();
+    for (ChipChoice &chip : chips) {
+        if (chip.isSameAs(choice) && std::exchange(chip.text, choice.text) != choice.text)
+            return m_field->setChips(chips);
     }
-    m_secret->addChoices(choices);
 }
 
-void AuditFilterBar::announce()
+void AuditFilterBar::fetchActors()
 {
-    m_typing.stop();
-    showProblem();
+    QObject *context = m_actorCall.start();
+    fetchWhole<api::AuditActor>(
+        std::cref(m_session.audit().actors), context,
+        m_actorCall.ending<client::Page<api::AuditActor>>([this](const auto &answer) {
+            if (answer) {
+                for (const api::AuditActor &actor : answer->items)
+                    addActor(actor);
+            } else if (answer.error().status != 404) {
+                // An older server has no such list. Otherwise, the next search tries again.
+                m_areActorsKnown = false;
+                Q_EMIT failed(answer.error());
+            }
+            fetchNames();
+            followCalls();
+        }));
+}
+
+void AuditFilterBar::fetchNames()
+{
+    if (!m_session.may(model::permissions::userEdit))
+        return;
+    QObject *context = m_actorCall.start();
+    fetchWhole<api::User>(callOf(m_session, &BrokerApis::users, &client::UserApi::list), context,
+                          m_actorCall.ending<client::Page<api::User>>([this](const auto &answer) {
+                              if (answer) {
+                                  for (const api::User &user : answer->items)
+                                      addActor({.actor = u"user:"_s + core::toText(user.id),
+                                                .actorDisplay = user.email},
+                                               user.displayName);
+                              } else {
+                                  Q_EMIT failed(answer.error());
+                              }
+                              followCalls();
+                          }));
+}
+
+void AuditFilterBar::fetchSecrets(const QString &search)
+{
+    // Each refused call would be an event of this list.
+    if (search.isEmpty() || !m_session.may(model::permissions::secretList))
+        return;
+    m_session.apis().inventory.secrets(
+        {.search = search}, {}, m_secretCall, [this](const auto &answer) {
+            m_secrets.clear();
+            if (answer) {
+                for (const api::DiscoveredSecret &secret : answer->items) {
+                    m_secrets.append(choiceOf(Field::Secret, core::toText(secret.id)));
+                    m_secrets.back().text = searchedName(secret);
+                }
+            } else {
+                Q_EMIT failed(answer.error());
+            }
+            followCalls();
+        });
+}
+
+void AuditFilterBar::followCalls()
+{
+    m_field->setLoading(m_typing.isActive() || m_actorCall.isRunning() || m_secretCall.isRunning());
+}
+
+ChipChoice AuditFilterBar::choiceOf(Field field, const QString &value) const
+{
+    switch (field) {
+    case Field::Secret:
+        return {.kind = tr("Secret"), .value = value, .text = value, .icon = u"secret"_s};
+    case Field::Actor:
+        return m_actors.value(value, actorChoice({.actor = value}));
+    case Field::Action:
+        return actionChoice(value);
+    case Field::Resource:
+        return {.kind = tr("Object"), .value = value, .text = value, .icon = u"filter"_s};
+    case Field::Correlation:
+        return {.kind = tr("Request"),
+                .value = value,
+                .text = tr("Related to %1").arg(value.left(8)),
+                .icon = u"requests"_s};
+    case Field::Words:
+        break;
+    }
+    return {.kind = tr("Text"),
+            .value = value,
+            .text = tr("Contains “%1”").arg(value),
+            .icon = u"search"_s};
+}
+
+ChipChoices AuditFilterBar::offer(const QString &typed) const
+{
+    ChipChoices all;
+    for (const model::AuditAction &each : model::auditActions())
+        all.append(actionChoice(each.action.toString()));
+    std::ranges::sort(all, {}, &ChipChoice::text);
+    ChipChoices actors = m_actors.values();
+    std::ranges::sort(actors, {}, &ChipChoice::text);
+    ChipChoices found = choicesMatching(all + m_secrets + actors, typed);
+    if (const QString id = correlationIn(typed); !id.isEmpty())
+        found.append(choiceOf(Field::Correlation, id));
+    // After the secrets, because `eu:shop/db` has this form, too.
+    if (isResource(typed))
+        found.append(choiceOf(Field::Resource, typed));
+    if (!typed.isEmpty())
+        found.append(choiceOf(Field::Words, typed));
+    return found;
+}
+
+void AuditFilterBar::choose(const ChipChoice &choice)
+{
+    // The server takes one value for each filter.
+    ChipChoices chips = m_field->chips();
+    chips.removeIf(
+        [&](const ChipChoice &chip) { return fieldOfChip(chip) == fieldOfChip(choice); });
+    m_field->setChips(chips << choice);
     Q_EMIT changed();
 }
 
-void AuditFilterBar::showProblem()
+ChipChoice AuditFilterBar::chipOf(Field field) const
 {
-    QStringList problems;
-    for (const auto &[field, name] :
-         {std::pair{m_actor, tr("Who")}, std::pair{m_action, tr("Action")},
-          std::pair{m_secret, tr("Secret")}}) {
-        if (!field->problem().isEmpty())
-            problems.append(u"%1: %2"_s.arg(name, field->problem()));
-    }
-    const QStringList words = wordsIn(*m_object);
-    const bool isBad = std::any_of(words.begin(), words.end(), [](const QString &word) {
-        return !isId(word) && !isResource(word);
-    });
-    setTone(*m_object, isBad ? u"bad"_s : QString());
-    if (isBad)
-        problems.append(
-            tr("Enter the link or the whole ID of a request, or the type and the ID of an object, "
-               "such as role:1f0c…. To search for a name, press Ctrl+F."));
-    if (!problems.isEmpty())
-        problems.append(tr("Marked filters are not used."));
-    m_problem->setText(problems.join(u' '));
-    m_problem->setVisible(!problems.isEmpty());
+    const auto chip = std::ranges::find(m_field->chips(), field, fieldOfChip);
+    return chip == m_field->chips().end() ? ChipChoice() : *chip;
+}
+
+QString AuditFilterBar::words() const
+{
+    return chipOf(Field::Words).value;
 }
 
 client::AuditFilter AuditFilterBar::filter() const
 {
-    client::AuditFilter filter{.actor = m_actor->value(),
-                               .action = m_action->value(),
-                               .resource = wordIn(*m_object, isResource),
-                               .correlationId = wordIn(*m_object, isId),
-                               .secretId = m_secret->value()};
-    if (!filter.secretId.isEmpty())
-        filter.secretName = m_secret->itemText(m_secret->findData(filter.secretId));
+    client::AuditFilter filter{.actor = chipOf(Field::Actor).value,
+                               .action = chipOf(Field::Action).value,
+                               .resource = chipOf(Field::Resource).value,
+                               .correlationId = chipOf(Field::Correlation).value,
+                               .secretId = chipOf(Field::Secret).value,
+                               .secretName = chipOf(Field::Secret).text};
     const int period = m_period->currentData().toInt();
     if (period == between) {
         filter.since = timestampOf(*m_since);
@@ -237,54 +326,33 @@ client::AuditFilter AuditFilterBar::filter() const
 
 QString AuditFilterBar::summary() const
 {
-    const client::AuditFilter filter = this->filter();
     QStringList parts;
-    const auto add = [&parts](const QString &name, const QString &value, const QString &text) {
-        if (!value.isEmpty())
-            parts.append(u"%1: %2"_s.arg(name, oneLine(text)));
-    };
-    add(tr("Who"), filter.actor, m_actor->itemText(m_actor->findData(filter.actor)));
-    add(tr("Action"), filter.action, model::auditActionName(filter.action));
-    add(tr("Secret"), filter.secretId, filter.secretName);
-    add(tr("Object"), filter.resource, filter.resource);
-    add(tr("Request"), filter.correlationId, filter.correlationId);
+    for (const ChipChoice &chip : m_field->chips())
+        parts.append(oneLine(chip.text));
     if (m_period->currentData().toInt() == between)
         parts.append(tr("From %1 until %2").arg(m_since->text(), m_until->text()));
-    else if (filter.lastSeconds > 0)
+    else if (m_period->currentData().toInt() != anyTime)
         parts.append(m_period->currentText());
     return parts.join(u", "_s);
 }
 
 void AuditFilterBar::narrow(Field field, const QString &value)
 {
-    client::AuditFilter filter = this->filter();
-    switch (field) {
-    case Field::Actor:
-        m_actor->setValue(value);
-        break;
-    case Field::Action:
-        m_action->setValue(value);
-        break;
-    case Field::Resource:
-        filter.resource = value;
-        m_object->setText(objectText(filter));
-        break;
-    case Field::Correlation:
-        filter.correlationId = value;
-        m_object->setText(objectText(filter));
-        break;
-    }
-    announce();
+    choose(choiceOf(field, value));
 }
 
 void AuditFilterBar::setFilter(const client::AuditFilter &filter)
 {
-    m_actor->setValue(filter.actor);
-    m_action->setValue(filter.action);
-    if (!filter.secretId.isEmpty())
-        m_secret->addChoices({{filter.secretId, filter.secretName}});
-    m_secret->setValue(filter.secretId);
-    m_object->setText(objectText(filter));
+    ChipChoices chips{choiceOf(Field::Secret, filter.secretId),
+                      choiceOf(Field::Actor, filter.actor), choiceOf(Field::Action, filter.action),
+                      choiceOf(Field::Resource, filter.resource),
+                      choiceOf(Field::Correlation, filter.correlationId)};
+    chips.front().text = filter.secretName;
+    chips.removeIf([](const ChipChoice &chip) { return chip.value.isEmpty(); });
+    m_field->setChips(chips);
+    line().clear();
+    if (!filter.actor.isEmpty() && !std::exchange(m_areActorsKnown, true))
+        fetchActors();
     const bool isBetween = filter.since || filter.until;
     const int last = m_period->findData(static_cast<int>(filter.lastSeconds));
     m_period->setCurrentIndex(filter.lastSeconds > 0 && last >= 0
@@ -295,7 +363,7 @@ void AuditFilterBar::setFilter(const client::AuditFilter &filter)
     if (filter.until)
         m_until->setDateTime(QDateTime::fromMSecsSinceEpoch(filter.until->micros / 1000));
     followPeriod();
-    showProblem();
+    Q_EMIT changed();
 }
 
 } // namespace sb::console

@@ -1,14 +1,12 @@
-// Filters of the audit trail. People, agents, actions and secrets are chosen by name. A filter
-// applies after a pause in typing. A value that no event can have is marked and does not filter.
+// The search of the audit trail: a field with a chip for each filter, and the period.
 #pragma once
 
-#include "console/forms/choice_field.h"
-#include "shared/api/discovered_secret.h"
-#include "shared/client/audit_event_api.h"
+#include "console/parts/chip_field.h"
+#include "console/session/session.h"
+#include "shared/client/call_slot.h"
 
+#include <QComboBox>
 #include <QDateTimeEdit>
-#include <QLabel>
-#include <QLineEdit>
 
 namespace sb::console {
 
@@ -17,51 +15,57 @@ class AuditFilterBar : public QWidget
     Q_OBJECT
 
 public:
-    explicit AuditFilterBar(QWidget *parent = nullptr);
+    /// `session` must outlive this.
+    AuditFilterBar(Session &session, QWidget *parent);
 
-    /// Adds people and agents to the choice.
-    void addActors(const std::vector<api::AuditActor> &actors);
-    /// Adds secrets to their choice.
-    void addSecrets(const std::vector<api::DiscoveredSecret> &secrets);
+    [[nodiscard]] QLineEdit &line() { return m_field->line(); }
+
+    /// Offers a person or an agent. `name` is empty if only the address is known.
+    void addActor(const api::AuditActor &actor, const QString &name = {});
 
     [[nodiscard]] client::AuditFilter filter() const;
+    /// What a row must contain besides. The server cannot search for that.
+    [[nodiscard]] QString words() const;
+    /// Replaces all chips, and emits `changed`.
     void setFilter(const client::AuditFilter &filter);
 
-    /// Describes the current filters, e.g. `Who: ann@example.org, Last 7 days`. Empty without
-    /// filters.
+    /// Returns e.g. `ann@example.org, Last 7 days`. Empty without filters.
     [[nodiscard]] QString summary() const;
 
-    /// Returns the displayed text about values that do not filter.
-    [[nodiscard]] QString problem() const { return m_problem->text(); }
-
-    enum class Field { Actor, Action, Resource, Correlation };
+    enum class Field { Secret, Actor, Action, Resource, Correlation, Words };
 
     /// Adds a filter to the current ones and emits `changed`.
     void narrow(Field field, const QString &value);
 
 Q_SIGNALS:
     void changed();
-    /// There are too many secrets to offer all, so the page searches for this text.
-    void secretTyped(const QString &text);
+    /// Some suggestions are missing.
+    void failed(const client::ApiError &error);
 
 private:
-    void place(QWidget *field, int width, const QString &objectName, const QString &name,
-               const QString &what);
+    [[nodiscard]] ChipChoice choiceOf(Field field, const QString &value) const;
+    [[nodiscard]] ChipChoice chipOf(Field field) const;
+    [[nodiscard]] ChipChoices offer(const QString &typed) const;
+    void choose(const ChipChoice &choice);
+    void fetchActors();
+    void fetchNames();
+    void fetchSecrets(const QString &search);
+    void followCalls();
     void makePeriod();
     void followPeriod();
-    void showProblem();
-    void announce();
 
-    ChoiceField *m_actor;
-    ChoiceField *m_action;
-    ChoiceField *m_secret;
-    /// Request ID, object, or both.
-    QLineEdit *m_object;
-    QComboBox *m_period;
-    QDateTimeEdit *m_since;
-    QDateTimeEdit *m_until;
-    QLabel *m_problem;
+    Session &m_session;
+    ChipField *m_field;
+    QComboBox *m_period = new QComboBox(this);
+    QDateTimeEdit *m_since = new QDateTimeEdit(this);
+    QDateTimeEdit *m_until = new QDateTimeEdit(this);
+    QMap<QString, ChipChoice> m_actors;
+    /// Those of the last search, because there are too many to load all.
+    ChipChoices m_secrets;
+    bool m_areActorsKnown = false;
     QTimer m_typing;
+    client::CallSlot m_actorCall{this};
+    client::CallSlot m_secretCall{this};
 };
 
 } // namespace sb::console

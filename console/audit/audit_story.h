@@ -19,7 +19,7 @@ using AuditEventLinks =
 /// A folded event shows only its changes, unless `hasAllFacts` is set. `toggle` switches that.
 [[nodiscard]] Story auditStory(const AuditRow &row, const AuditLink &link, bool hasAllFacts,
                                const Callback &toggle, const AuditEventLinks &linksOf = {});
-/// For Ctrl+F and Ctrl+C. They have all events of a row.
+/// For the search of words, and for Ctrl+C. They have all events of a row.
 [[nodiscard]] std::vector<Column<AuditRow>> auditRowColumns();
 
 /// Returns the id of the access request that the event is about, or an empty text.

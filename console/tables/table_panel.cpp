@@ -123,7 +123,9 @@ void TablePanel::find()
         if (const auto *panel = qobject_cast<const TablePanel *>(each))
             wanted = panel;
     }
-    wanted->m_tools->show();
+    // A page with a search of its own passes the focus on to that.
+    if (!wanted->m_quickFilter->focusProxy())
+        wanted->m_tools->show();
     wanted->m_quickFilter->setFocus(Qt::ShortcutFocusReason);
     wanted->m_quickFilter->selectAll();
 }

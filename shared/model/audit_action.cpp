@@ -149,7 +149,7 @@ constexpr AuditAction namedActions[] = {
     {u"wrap.list", u"List values"},
     {u"wrap.rearm", u"Fetch value after interruption"},
     {u"wrap.refetch", u"Fetch value again"},
-    {u"wrap.retrieve", u"See or fetch value (saw, revealed, fetched)"},
+    {u"wrap.retrieve", u"Read a value"},
 };
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "console/requests/inbox_page.h"
 #include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
@@ -88,6 +89,18 @@ QByteArray contentOf(const QString &path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
+/// Returns the lines of the CSV file, with its heading.
+QStringList exportOf(console::AuditPage *page)
+{
+    const QTemporaryDir directory;
+    const QString path = directory.filePath(u"audit.csv"_s);
+    const QSignalSpy exported(page, &console::AuditPage::exported);
+    page->exportTo(path);
+    if (!ConsoleFixture::waitFor([&] { return exported.count() == 1; }))
+        qFatal("the export does not end");
+    return QString::fromUtf8(contentOf(path)).split(u"\r\n"_s, Qt::SkipEmptyParts);
+}
+
 } // namespace
 
 class TestAuditPage : public QObject
@@ -104,36 +117,28 @@ private Q_SLOTS:
         // The auditor may not list users.
         console::AuditPage *page = openPage(fixture);
         const QAbstractItemModel &shown = *page->panel().view().model();
-        auto *who = ConsoleFixture::child<console::ChoiceField>(page, u"actor"_s);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return who->findText(u"developer@example.org"_s) >= 0; }));
-        // A part of the name is enough, and needs no Enter.
-        who->setEditText(u"Devel"_s);
+        test::addChip(page, u"Devel"_s);
         const int expected = fixture.broker.count(
             "audit_events WHERE actor = 'user:" +
             fixture.broker.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'");
         QVERIFY(expected > 0);
         QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() == expected; }));
-        auto *action = ConsoleFixture::child<console::ChoiceField>(page, u"action"_s);
-        action->setEditText(u"create request"_s);
+        test::addChip(page, u"create request"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == 1; }));
         // The name of the API works too.
-        action->setEditText(u"agent.mint"_s);
+        test::addChip(page, u"agent.mint"_s);
+        QCOMPARE(test::chipsIn(page), u"developer@example.org|Create agent"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
         auto *message = page->panel().findChild<console::EmptyState *>();
         QVERIFY(message->findChild<QPushButton *>()->isVisible());
         QTest::mouseClick(message->findChild<QPushButton *>(), Qt::LeftButton);
         QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() > expected; }));
-        QCOMPARE(who->currentText(), QString());
-        for (const QString &word : {u"saw"_s, u"see"_s}) {
-            action->setValue({});
-            action->setEditText(word);
-            QVERIFY(ConsoleFixture::waitFor([&] { return action->value() == u"wrap.retrieve"_s; }));
+        for (const QString &word : {u"saw"_s, u"see"_s, u"read"_s}) {
+            QCOMPARE(test::chipsIn(page), QString());
+            test::addChip(page, word);
+            QCOMPARE(test::chipsIn(page), u"Read a value"_s);
+            page->findChildren<QToolButton *>(u"removeChip"_s).back()->click();
         }
-        const QString entry = action->itemText(action->findData(action->value()));
-        action->showPopup();
-        QVERIFY(action->view()->window()->width() > action->fontMetrics().horizontalAdvance(entry));
-        action->hidePopup();
         // The style of rows applies without a change of the theme.
         QCOMPARE(page->panel().view().frameWidth(), 0);
     }
@@ -182,8 +187,10 @@ private Q_SLOTS:
         page->takeFocus();
         QTRY_VERIFY(page->panel().view().hasFocus());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_F, Qt::ControlModifier);
-        QTest::keyClicks(QApplication::focusWidget(), u"edited two"_s);
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QCOMPARE(QApplication::focusWidget()->objectName(), u"auditSearch"_s);
+        QVERIFY(!page->panel().quickFilter().isVisible());
+        test::addChip(page, u"edited two"_s);
+        test::pressInChips(page, Qt::Key_Return);
         QTRY_COMPARE(test::factIn(page, u"Approvals needed"_s), u"1 → 2"_s);
     }
 
@@ -265,7 +272,8 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitPatch();
         auto *bar = openPage(fixture)->findChild<console::AuditFilterBar *>();
         for (const QString &start : {u"https://x.example/requests/"_s, u"sbroker://request/"_s}) {
-            ConsoleFixture::child<QLineEdit>(bar, u"object"_s)->setText(start + id);
+            bar->setFilter({});
+            test::addChip(bar, start + id);
             QCOMPARE(bar->filter(), client::AuditFilter{.correlationId = id});
         }
     }
@@ -311,34 +319,44 @@ private Q_SLOTS:
         QVERIFY(test::factIn(page, u"Requester"_s).contains(u"developer@example.org"_s));
     }
 
-    void anImpossibleValueIsMarkedAndFiltersNothing_data()
+    void whoHasReadASecretIsExportedInWords()
     {
-        QTest::addColumn<QString>("field");
-        QTest::addColumn<QString>("text");
-        QTest::newRow("nobody") << u"actor"_s << u"nobody-of-that-name"_s;
-        QTest::newRow("several people") << u"actor"_s << u"example.org"_s;
-        QTest::newRow("no action") << u"action"_s << u"aprove"_s;
-        QTest::newRow("no object") << u"object"_s << u"shop"_s;
-        QTest::newRow("half an id") << u"object"_s << u"1f0c"_s;
-    }
-
-    void anImpossibleValueIsMarkedAndFiltersNothing()
-    {
-        QFETCH(QString, field);
-        QFETCH(QString, text);
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
+        fixture.broker.sql(R"(UPDATE secrets SET status = 'present';
+            UPDATE users SET display_name = '=1+1' WHERE email LIKE 'developer@%';
+            INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
+            SELECT kind || ':' || requester_id, 'wrap.retrieve', 'wrap:' || w.id, 'success', r.id, '{"key_name": "K"}'
+            FROM access_requests r, secret_wraps w, unnest('{user,agent}'::text[]) kind)");
         console::AuditPage *page = openPage(fixture);
-        auto *bar = page->findChild<console::AuditFilterBar *>();
-        auto *who = ConsoleFixture::child<console::ChoiceField>(page, u"actor"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return who->count() > 3; }));
-        QWidget *widget = ConsoleFixture::child<QWidget>(page, field);
-        widget->setFocus();
-        QTest::keyClicks(widget, text);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !bar->problem().isEmpty(); }));
-        QCOMPARE(widget->property("tone").toString(), u"bad"_s);
-        QCOMPARE(page->panel().shownState(), u"table"_s);
-        QCOMPARE(bar->filter(), client::AuditFilter());
+        test::addChip(page, u"app/db"_s);
+        test::addChip(page, u"read"_s);
+        QTRY_COMPARE(actionsIn(page), QStringList{u"wrap.retrieve"_s});
+        const QStringList lines = exportOf(page);
+        QCOMPARE(lines.size(), 2);
+        QVERIFY(lines[0].endsWith(u",Correlation ID,ID,Event"));
+        QVERIFY2(lines[1].endsWith(u",'=1+1 (developer@example.org) saw K of app/db."),
+                 qPrintable(lines[1]));
+    }
+
+    void theExportFollowsASearchForText()
+    {
+        ConsoleFixture fixture;
+        addEvents(fixture, 30, "md5('call')::uuid");
+        fixture.broker.sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, call_uuid)
+            VALUES ('system', 'test.many', 'test:needle', 'success', gen_random_uuid(), md5('call')::uuid))");
+        // The first page of the export ends within that call.
+        addEvents(fixture, 985);
+        console::AuditPage *page = openPage(fixture);
+        test::addChip(page, u"needle"_s);
+        QCOMPARE(test::chipsIn(page), u"Contains “needle”"_s);
+        QTRY_COMPARE(page->panel().filter().rowCount(), 1);
+        QCOMPARE(exportOf(page).size(), 1 + 31);
+        test::addChip(page, u"aprove"_s);
+        QCOMPARE(exportOf(page).size(), 1);
+        test::clickOn(&page->panel(), u"emptyStateAction"_s);
+        QCOMPARE(test::chipsIn(page), QString());
     }
 
     void fromAnEventToAllOfItsCorrelation()
@@ -353,7 +371,7 @@ private Q_SLOTS:
         page->panel().view().selectSourceRow(0);
         // A narrow footer has the link in its menu.
         ConsoleFixture::child<QPushButton>(page, u"correlated"_s)->click();
-        QCOMPARE(ConsoleFixture::child<QLineEdit>(page, u"object"_s)->text(), id);
+        QCOMPARE(page->findChild<console::AuditFilterBar *>()->filter().correlationId, id);
         const int expected =
             fixture.broker.count("audit_events WHERE correlation_id = '" + id.toLatin1() + "'");
         QVERIFY(expected > 1);
@@ -378,8 +396,7 @@ private Q_SLOTS:
                 action->trigger();
         }
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
-        QCOMPARE(ConsoleFixture::child<QComboBox>(page, u"action"_s)->currentText(),
-                 u"Create request"_s);
+        QCOMPARE(test::chipsIn(page), u"Create request"_s);
     }
 
     void theChosenEventStaysWhenManyCome()
@@ -451,10 +468,15 @@ private Q_SLOTS:
         fixture.restartConsole();
         console::AuditPage *page = openPage(fixture);
         optionOf(page, u"denials"_s)->trigger();
-        QCOMPARE(ConsoleFixture::child<QComboBox>(page, u"action"_s)->currentText(), u"Sign in"_s);
+        QCOMPARE(test::chipsIn(page), u"Sign in"_s);
         QVERIFY(optionOf(page, u"denials"_s)->isChecked());
         optionOf(page, u"&Remove search “denials”"_s)->trigger();
         QVERIFY(!optionOf(page, u"denials"_s));
+        optionOf(page, u"&Save search…"_s)->trigger();
+        auto *form = fixture.dialog<console::FormDialog>();
+        test::typeInto(form, u"name"_s, u"again"_s);
+        test::clickOn(form, u"send"_s);
+        QVERIFY(optionOf(page, u"again"_s)->isChecked());
     }
 };
 
