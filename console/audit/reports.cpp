@@ -6,12 +6,14 @@
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
 #include "console/widgets/banner.h"
+#include "shared/api/rule_text.h"
 #include "shared/client/report_api.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/model/permission.h"
 
 #include <QHideEvent>
+#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -35,6 +37,27 @@ QString reportedAccount(const AccessReportRow &row)
 QString reportedFactor(const AccessReportRow &row)
 {
     return row.secondFactor ? tr("Yes") : tr("No");
+}
+
+/// Puts `cluster_name=eu, secret_ref_prefix=shop/` into words.
+QString reportedScope(const AccessReportRow &row)
+{
+    static const QRegularExpression beforeKey(u", (?=[a-z_]+=)"_s);
+    if (row.scope == "everywhere"_L1)
+        return tr("Everywhere");
+    api::Scope scope;
+    QString project;
+    for (const QString &bound : row.scope.split(beforeKey)) {
+        const QString key = bound.section(u'=', 0, 0);
+        const QString value = bound.section(u'=', 1);
+        const bool isProject = key == "project"_L1 || key == "project_id"_L1;
+        if (isProject)
+            project = value;
+        // A value that itself looks like a list must lose nothing.
+        if (value.isEmpty() || !scope.emplace(isProject ? u"project_id"_s : key, value).second)
+            return row.scope;
+    }
+    return api::whereText(scope, project);
 }
 
 QString grantOriginText(const AccessReportRow &row)
@@ -76,7 +99,7 @@ std::vector<Fact> grantReportFacts(const AccessReportRow &row)
     for (const QString &permission : row.permissions)
         abilities.append(model::abilityOf(permission));
     return {{tr("May"), abilities.join(u", "_s)},
-            {tr("Scope"), row.scope},
+            {tr("Scope"), reportedScope(row)},
             {tr("Name"), row.name},
             {tr("Account"), reportedAccount(row)},
             {tr("Second factor"), reportedFactor(row)},
@@ -185,8 +208,13 @@ protected:
         this->start(std::move(record));
         m_note->setObjectName(u"reportNote"_s);
         m_note->hide();
-        this->column().insertWidget(0, m_note);
-        this->column().insertLayout(0, m_filters);
+        auto *above = new QWidget(this);
+        auto *lines = new QVBoxLayout(above);
+        lines->setContentsMargins(0, spacing::half, 0, 0);
+        lines->setSpacing(spacing::one);
+        lines->addLayout(m_filters);
+        lines->addWidget(m_note);
+        this->panel().addAboveRows(*above);
         m_filters->addStretch();
         m_project->setMinimumContentsLength(16);
         place(*m_project, u"project"_s, tr("Project"), tr("Shows only what concerns this project"));
@@ -342,8 +370,13 @@ std::vector<Column<AccessReportRow>> accessReportColumns()
 {
     using Row = AccessReportRow;
     return {nameColumn(u"email"_s, tr("User"), 200, &Row::email),
-            textColumn(u"role"_s, tr("Role"), 120, &Row::role),
-            textColumn(u"scope"_s, tr("Scope"), 176, &Row::scope),
+            textColumn(u"role"_s, tr("Role"), 200, &Row::role),
+            {.id = u"scope"_s,
+             .title = tr("Scope"),
+             .text = reportedScope,
+             .width = 260,
+             .isName = true,
+             .exact = &Row::scope},
             textColumn(u"account"_s, tr("Account"), 136, reportedAccount),
             textColumn(u"second_factor"_s, tr("Second factor"), 112, reportedFactor),
             timeColumn(u"last_login"_s, tr("Last sign-in"), 128, &Row::lastLoginAt, tr("Never")),
@@ -355,10 +388,10 @@ std::vector<Column<AccessReportRow>> accessReportColumns()
 std::vector<Column<RequestReportRow>> requestReportColumns()
 {
     using Row = RequestReportRow;
-    Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 176, &Row::secret);
+    Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 200, &Row::secret);
     secret.text = &Row::shownName;
     secret.cut = Qt::ElideLeft;
-    return {timeColumn(u"created"_s, tr("Created"), 120, &Row::createdAt),
+    return {timeColumn(u"created"_s, tr("Created"), 160, &Row::createdAt),
             textColumn(u"requester"_s, tr("Requester"), 168, &Row::requester),
             textColumn(u"type"_s, tr("Action"), 72, reportedAction),
             secret,

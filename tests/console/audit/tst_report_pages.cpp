@@ -2,6 +2,7 @@
 #include "console/audit/audit.h"
 #include "console/widgets/banner.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/settle.h"
 
 #include <QTest>
@@ -35,11 +36,15 @@ private Q_SLOTS:
     void anAuditorSeesWhoCanDoWhat()
     {
         ConsoleFixture fixture;
+        fixture.broker.grant(fixture.broker.addUser(u"nina"_s), u"developer"_s,
+                             R"({"cluster_name":"eu","secret_ref_prefix":"a, b/"})");
         fixture.signIn(u"auditor"_s);
         console::ObjectPage *page = openReport(fixture, 0);
         QVERIFY(getsRows(page, fixture.broker.count("user_roles")));
         test::chooseRow(page, u"approver@example.org"_s);
         QVERIFY(test::factIn(page, u"May"_s).contains(u"approve requests"));
+        test::chooseRow(page, u"nina@"_s);
+        QCOMPARE(test::factIn(page, u"Scope"_s), u"Folder a, b/ in store eu"_s);
         // Its own event, like any other, makes the window refresh the page.
         const auto exports = [&] {
             return fixture.broker.count("audit_events WHERE action = 'report.access'");
@@ -83,18 +88,16 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitRead();
         fixture.broker.approve(id);
-        // The secret is not among those that the field offers at first.
+        // The secret is not on the first page of all secrets.
         fixture.broker.sql(
             "UPDATE secrets SET status = 'present'; INSERT INTO secrets (cluster_name, "
             "provider_type, secret_ref, status) "
             "SELECT '', 'file', 'aaa/' || n, 'present' FROM generate_series(1, 150) n");
         fixture.signIn(u"auditor"_s);
         auto *page = fixture.page<console::AuditPage>(u"audit"_s);
-        auto *secret = ConsoleFixture::child<console::ChoiceField>(page, u"secret"_s);
-        QTest::keyClicks(secret, u"app/d"_s);
+        test::addChip(page, u"app/d"_s);
         // The submission, and the vote with its job.
         const int events = 2;
-        QVERIFY(ConsoleFixture::waitFor([&] { return !secret->value().isEmpty(); }));
         QVERIFY(getsRows(page, events));
         console::SavedSearches searches(fixture.store());
         searches.save(u"db"_s, page->findChild<console::AuditFilterBar *>()->filter());
@@ -103,7 +106,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() > events; }));
         page->search(searches.all().at(u"db"_s));
         QVERIFY(getsRows(page, events));
-        QCOMPARE(secret->currentText(), u"app/db"_s);
+        QCOMPARE(test::chipsIn(page), u"app/db"_s);
     }
 
     void aWorkflowGetsAndLosesItsPattern()
