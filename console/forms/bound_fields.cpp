@@ -212,6 +212,9 @@ ScopeEditor *BoundFields::bounds(const QString &key, const QString &label,
          .read = [=](std::any &object) { part.set(object, editor->value()); },
          .tell = tell,
          .problem = problem});
+    if (!text.whenEmpty.isEmpty())
+        editor->showFields();
+    QObject::connect(editor, &ScopeEditor::fieldsShown, &m_dialog, [this] { m_dialog.makeRoom(); });
     QObject::connect(&names, &NameDirectory::changed, editor, offer);
     offer();
     names.refresh(NameDirectory::Kind::Projects);

@@ -47,8 +47,12 @@ Outlook unknownOutlook(const QString &why)
 
 void addAccessWarnings(Outlook &outlook, const QJsonValue &access)
 {
+    // These lines come first, because a long note must be scrolled.
+    qsizetype at = 0;
+    if (const QString result = access[u"text"].toString(); !result.isEmpty())
+        outlook.lines.insert(at++, tr("After saving: %1").arg(oneLine(api::withGrantEnds(result))));
     for (const QJsonValue &warning : access[u"warnings"].toArray()) {
-        outlook.lines.append(oneLine(warning.toString()));
+        outlook.lines.insert(at++, oneLine(warning.toString()));
         if (outlook.tone == Tone::Info)
             outlook.tone = Tone::Warning;
     }

@@ -1,11 +1,15 @@
 #include "console/forms/name_field.h"
 
 #include "console/forms/only_match.h"
+#include "console/style/sentence.h"
 #include "console/style/text_style.h"
 #include "shared/core/uuid_text.h"
 
+#include <QAbstractItemView>
 #include <QCompleter>
 #include <QLineEdit>
+#include <QStandardItemModel>
+#include <QStyledItemDelegate>
 
 namespace sb::console {
 
@@ -14,31 +18,75 @@ namespace {
 /// Item data: the plain name, without the characters that isolate right-to-left text.
 constexpr int nameRole = Qt::UserRole + 1;
 
+class DetailedEntries final : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        QStyledItemDelegate::initStyleOption(option, index);
+        option->text = index.data(Qt::AccessibleTextRole).toString();
+    }
+};
+
+/// Searches the details, too, but writes only the name into the field.
+class NameCompleter final : public QCompleter
+{
+public:
+    using QCompleter::QCompleter;
+
+    [[nodiscard]] QString pathFromIndex(const QModelIndex &index) const override
+    {
+        return index.data().toString();
+    }
+};
+
 } // namespace
+
+void listWithDetails(QAbstractItemView &list)
+{
+    list.setObjectName(QStringLiteral("suggestions"));
+    list.setItemDelegate(new DetailedEntries(&list));
+}
 
 NameField::NameField(const QString &placeholder, const QString &name, QWidget *parent)
     : QComboBox(parent)
 {
     setEditable(true);
     setInsertPolicy(QComboBox::NoInsert);
+    // Long names must not widen the field.
+    setSizeAdjustPolicy(AdjustToMinimumContentsLengthWithIcon);
+    setCompleter(new NameCompleter(model(), this));
+    completer()->setCompletionRole(Qt::AccessibleTextRole);
+    completer()->setCaseSensitivity(Qt::CaseInsensitive);
     completer()->setFilterMode(Qt::MatchContains);
-    completer()->setCompletionMode(QCompleter::PopupCompletion);
+    listWithDetails(*completer()->popup());
+    listWithDetails(*view());
     lineEdit()->setPlaceholderText(placeholder);
     lineEdit()->setAccessibleName(name);
     takeOnlyMatch(*this);
 }
 
-void NameField::offer(const std::vector<NameDirectory::Entry> &entries)
+void NameField::offer(const std::vector<NameDirectory::Entry> &entries,
+                      const QHash<QUuid, QString> &details)
 {
     const QString typed = currentText();
     const std::optional<QUuid> before = value();
     // Names arrive at any time. That is no input, which would remove the error at the field.
     QSignalBlocker quiet(this);
     clear();
+    QList<QStandardItem *> rows;
     for (const auto &[id, name] : entries) {
-        addItem(oneLine(name), id);
-        setItemData(count() - 1, name, nameRole);
+        auto *row = rows.emplace_back(new QStandardItem(oneLine(name)));
+        row->setData(id, Qt::UserRole);
+        row->setData(name, nameRole);
+        row->setAccessibleText(Sentence(oneLine(name)).addItem(oneLine(details.value(id))).text);
     }
+    // All at once, because the completer searches again after each change.
+    if (!rows.isEmpty())
+        static_cast<QStandardItemModel *>(model())->invisibleRootItem()->appendRows(rows);
     setCurrentIndex(findText(typed));
     if (currentIndex() < 0)
         setEditText(typed);

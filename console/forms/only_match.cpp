@@ -2,6 +2,7 @@
 
 #include "console/widgets/button_key.h"
 
+#include <QCompleter>
 #include <QKeyEvent>
 #include <QLineEdit>
 
@@ -17,8 +18,8 @@ bool completeText(QComboBox &list)
         return false;
     // ann@example.org is another person than joann@example.org.
     const Qt::MatchFlags how = typed.contains(u'@') ? Qt::MatchStartsWith : Qt::MatchContains;
-    const QModelIndexList found =
-        list.model()->match(list.model()->index(0, 0), Qt::DisplayRole, typed, 2, how);
+    const QModelIndexList found = list.model()->match(
+        list.model()->index(0, 0), list.completer()->completionRole(), typed, 2, how);
     if (found.size() != 1)
         return false;
     const QString before = list.currentText();

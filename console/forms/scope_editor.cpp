@@ -5,11 +5,15 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/store_type.h"
+#include "console/widgets/icon_label.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/rule_text.h"
 #include "shared/core/uuid_text.h"
 
+#include <QBoxLayout>
 #include <QCompleter>
+#include <QEvent>
 #include <QLineEdit>
 
 namespace sb::console {
@@ -78,8 +82,7 @@ QStringList ScopeEditor::selectorKeys()
     return scopeKeys() << u"type"_s;
 }
 
-ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent)
-    : QWidget(parent), m_form(new QFormLayout(this))
+ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent) : QWidget(parent)
 {
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setVerticalSpacing(spacing::half);
@@ -99,8 +102,73 @@ ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent)
     connect(this, &ScopeEditor::edited, this, &ScopeEditor::explainMount);
     connect(this, &ScopeEditor::edited, this, &ScopeEditor::explainPrefix);
     explainPrefix();
-    if (!m_lines.empty())
-        setFocusProxy(m_lines.front().field);
+    makeSummary();
+}
+
+void ScopeEditor::makeSummary()
+{
+    auto *symbol = new IconLabel(16, m_summary);
+    symbol->showIcon(u"project"_s, Tone::Muted);
+    symbol->setFixedHeight(scaled(20));
+    m_words->setIsName(true);
+    auto *line = new QHBoxLayout(m_summary);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(spacing::one);
+    line->addWidget(symbol, 0, Qt::AlignTop);
+    line->addWidget(m_words, 1);
+    line->addWidget(m_change, 0, Qt::AlignTop);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_summary);
+    column->addWidget(m_fields);
+    m_fields->hide();
+    m_change->show({.name = u"changeScope"_s,
+                    .text = tr("Change"),
+                    .run = [this] { showFields(); },
+                    .what = tr("Shows a field for each limit")},
+                   {});
+    m_change->setAccessibleName(tr("Change the scope"));
+    setFocusProxy(m_change);
+    connect(this, &ScopeEditor::edited, this, &ScopeEditor::showSummary);
+    showSummary();
+}
+
+void ScopeEditor::showSummary()
+{
+    const api::Scope bounds = value();
+    const QComboBox *project = field(u"project_id"_s);
+    Sentence words(bounds.empty() ? tr("Everywhere")
+                                  : oneLine(api::whereText(bounds, project ? project->currentText()
+                                                                           : QString())));
+    m_words->show(words.addItem(m_remark, Stress::Muted));
+    m_change->setAccessibleDescription(words.text);
+}
+
+void ScopeEditor::setRemark(const QString &remark)
+{
+    m_remark = remark;
+    showSummary();
+}
+
+void ScopeEditor::showFields()
+{
+    if (m_summary->isHidden())
+        return;
+    const bool hadFocus = window()->focusWidget() == m_change;
+    m_fields->show();
+    setFocusProxy(m_lines.empty() ? nullptr : m_lines.front().field);
+    if (hadFocus)
+        setFocus();
+    m_summary->hide();
+    m_change->hide();
+    Q_EMIT fieldsShown();
+}
+
+bool ScopeEditor::event(QEvent *event)
+{
+    if (event->type() == QEvent::DynamicPropertyChange && property("tone") == u"bad"_s)
+        showFields();
+    return QWidget::event(event);
 }
 
 void ScopeEditor::addLine(const QString &key)
@@ -119,11 +187,17 @@ void ScopeEditor::addLine(const QString &key)
     explain(*field, withoutBound(key));
     connect(field, &QComboBox::editTextChanged, this, &ScopeEditor::edited);
     showArrow(*field);
-    insertField(m_form->rowCount(), wordOfBound(key), field);
+    insertRow(m_form->rowCount(), wordOfBound(key), field);
     m_lines.push_back({.key = key, .field = field});
 }
 
 void ScopeEditor::insertField(int row, const QString &label, QWidget *field)
+{
+    insertRow(row, label, field);
+    showFields();
+}
+
+void ScopeEditor::insertRow(int row, const QString &label, QWidget *field)
 {
     auto *name = new QLabel(label, this);
     name->setBuddy(field);
@@ -192,6 +266,7 @@ void ScopeEditor::setChoices(const QString &key,
         combo->setEditText(own == kept.end() ? QString() : own->second);
     showArrow(*combo);
     blocker.unblock();
+    showSummary();
     if (value() != kept || problem() != problemBefore)
         Q_EMIT edited();
 }

@@ -1,8 +1,10 @@
-// Editor for the scope of a grant or the selector of a policy, with one field per key. An empty
-// field sets no limit.
+// Editor for the scope of a grant or the selector of a policy. It is one line until “Change” shows
+// a field for each key. An empty field sets no limit.
 #pragma once
 
+#include "console/parts/action.h"
 #include "console/texts/scope_text.h"
+#include "console/widgets/text_block.h"
 
 #include <utility>
 #include <vector>
@@ -35,7 +37,15 @@ public:
     /// project. Empty if there is none.
     [[nodiscard]] QString problem() const;
 
-    /// Adds a field that is no bound as the row at that index.
+    /// Replaces the line with the fields. An error at the editor does that, too.
+    void showFields();
+    /// Grey words at the end of the line.
+    void setRemark(const QString &remark);
+
+    /// A form may move it beside the label.
+    [[nodiscard]] QWidget &changeLink() { return *m_change; }
+
+    /// Adds a field that is no bound as the row at that index, and shows the fields.
     void insertField(int row, const QString &label, QWidget *field);
 
     /// Returns nullptr when there is no field for the key.
@@ -43,6 +53,10 @@ public:
 
 Q_SIGNALS:
     void edited();
+    void fieldsShown();
+
+protected:
+    bool event(QEvent *event) override;
 
 private:
     struct Line
@@ -51,13 +65,21 @@ private:
         QComboBox *field = nullptr;
     };
 
+    void makeSummary();
+    void showSummary();
     void addLine(const QString &key);
+    void insertRow(int row, const QString &label, QWidget *field);
     /// Shows in the field what happens if it stays empty.
     static void explain(QComboBox &field, const QString &whenEmpty);
     void explainMount();
     void explainPrefix();
 
-    QFormLayout *m_form;
+    QWidget *m_summary = new QWidget(this);
+    TextBlock *m_words = new TextBlock(tr("Scope"), m_summary);
+    ActionButton *m_change = new ActionButton(m_summary);
+    QString m_remark;
+    QWidget *m_fields = new QWidget(this);
+    QFormLayout *m_form = new QFormLayout(m_fields);
     std::vector<Line> m_lines;
     bool m_isOfGrant = false;
 };

@@ -23,6 +23,9 @@ namespace sb::console {
 [[nodiscard]] std::vector<Action> grantLinks(Session &session, ObjectPage &page,
                                              const api::GroupRole &grant);
 
+[[nodiscard]] QDialog *changeGrantEnd(Session &session, const api::UserRole &grant,
+                                      const NameDirectory &names, QWidget *parent);
+
 /// Loads a whole list for the detail.
 template <typename T, typename List>
 Loaded<client::Page<T>> loadAll(ObjectPage &page, const QString &key, const List &list)

@@ -1,7 +1,5 @@
 // Roles of users, and of groups of the identity provider.
 #include "console/forms/list_dialog.h"
-#include "console/forms/name_field.h"
-#include "console/forms/record_form.h"
 #include "console/identity/people.h"
 #include "console/pages/access_notice.h"
 #include "console/tables/columns.h"
@@ -9,7 +7,6 @@
 #include "shared/api/grant_end.h"
 #include "shared/api/rule_text.h"
 #include "shared/client/server_features.h"
-#include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -97,68 +94,6 @@ Confirmation revocation(const GroupRole &role, const NameDirectory &names)
                 .arg(oneLine(role.group), oneLine(names.nameOf(role.roleId)),
                      grantPlace(role.scope, names)),
         .action = tr("&Revoke role")};
-}
-
-void addGrantEnd(RecordForm<UserRole> &form, const FieldText &text)
-{
-    auto *line = new QLineEdit(&form);
-    line->setPlaceholderText(text.placeholder);
-    const auto isNever = [=] {
-        return line->text().trimmed().compare(tr("never"), Qt::CaseInsensitive) == 0;
-    };
-    const auto typed = [=] {
-        return api::grantEndFromText(line->text(),
-                                     QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
-    };
-    form.add(u"ends_at"_s, tr("Un&til"), line, &QLineEdit::textChanged, text,
-             {.read =
-                  [=](UserRole &grant) {
-                      const auto end = typed();
-                      grant.endsAt = end ? std::optional(*end) : std::nullopt;
-                      grant.neverEnds = isNever() ? std::optional(true) : std::nullopt;
-                  },
-              .tell = [=](const UserRole &) { return line->text().trimmed(); },
-              .problem =
-                  [=] {
-                      const auto end = typed();
-                      return end || isNever() || line->text().trimmed().isEmpty()
-                                 ? QString()
-                                 : end.error().message;
-                  }});
-}
-
-QString grantEndEffect(const UserRole &grant)
-{
-    return grant.endsAt      ? tr("The role lasts until %1.").arg(api::grantEndText(*grant.endsAt))
-           : grant.neverEnds ? tr("The role has no end.")
-                             : QString();
-}
-
-bool endsLastingGrant(const UserRole &typed, const NameDirectory &names)
-{
-    const auto held = names.grantsOf(typed.userId);
-    return typed.endsAt && held && std::ranges::any_of(*held, [&](const UserRole &grant) {
-               return grant.roleId == typed.roleId && grant.scope == typed.scope && !grant.endsAt &&
-                      !grant.fromGroup;
-           });
-}
-
-QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirectory &names,
-                        QWidget *parent)
-{
-    // Granting again moves the end.
-    auto *form = new RecordForm<UserRole>(
-        u"grantEndDialog"_s,
-        tr("Set the end of “%1” for %2")
-            .arg(oneLine(names.nameOf(grant.roleId)), oneLine(holderAddress(grant, names))),
-        tr("&Set end"), {.userId = grant.userId, .roleId = grant.roleId, .scope = grant.scope},
-        parent);
-    addGrantEnd(*form, {.tip = tr("The last day, a time or a duration, by your clock"),
-                        .placeholder = tr("2027-01-10, 14d or never"),
-                        .whenEmpty = tr("Enter the last day, or “never”.")});
-    form->tellEffect([](const UserRole &typed) { return RuleEffect{grantEndEffect(typed)}; });
-    return tellingAccess(
-        form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)}));
 }
 
 std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDirectory &names)
@@ -370,66 +305,6 @@ QDialog *refreshingAfter(QDialog *dialog, Page &page)
     return dialog;
 }
 
-QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::Entry &user,
-                   const NameDirectory::Entry &role, QWidget *parent, const api::Scope &scope)
-{
-    auto *form = new RecordForm<UserRole>(u"grantRoleDialog"_s, tr("Grant role"), tr("&Grant role"),
-                                          {.scope = scope}, parent);
-    const auto search = [&](const QString &key, const QString &label, QUuid UserRole::*id,
-                            Kind kind, const FieldText &text) {
-        auto *field = new NameField(text.placeholder, QString(label).remove(u'&'), form);
-        const auto offer = [=, &names] { field->offer(names.entries(kind)); };
-        QObject::connect(&names, &NameDirectory::changed, field, offer);
-        offer();
-        return form->add(
-            key, label, field, &QComboBox::editTextChanged, text,
-            {.read = [=](UserRole &grant) { grant.*id = field->value().value_or(QUuid()); },
-             .tell = [=, &names](const UserRole &grant) { return names.nameOf(grant.*id); }});
-    };
-    NameField *whom = search(u"user_id"_s, tr("&User"), &UserRole::userId, Kind::Users,
-                             {.tip = tr("Choose a user or type a part of the address"),
-                              .placeholder = tr("E-mail or ID"),
-                              .whenEmpty = tr("No user has this name. Choose one from the list.")});
-    NameField *what = search(u"role_id"_s, tr("&Role"), &UserRole::roleId, Kind::Roles,
-                             {.tip = tr("Choose a role or type a part of its name"),
-                              .placeholder = tr("Role name"),
-                              .whenEmpty = tr("No role has this name. Choose one from the list.")});
-    form->bounds(u"scope"_s, tr("S&cope"), &UserRole::scope, ScopeEditor::scopeKeys(), names);
-    addGrantEnd(*form,
-                {.tip = tr("The last day, a time or a duration, by your clock"),
-                 .placeholder = tr("Optional: 2027-01-10 or 14d. Leave empty to set no end")});
-    form->tellEffect([&names, user](const UserRole &typed) {
-        const QString who = typed.userId == user.first ? user.second : names.nameOf(typed.userId);
-        RuleEffect effect = grantEffect(who.isEmpty() ? tr("The user") : oneLine(who),
-                                        names.role(typed.roleId), typed.scope, std::cref(names));
-        effect.text = QString(effect.text + u' ' + grantEndEffect(typed)).trimmed();
-        if (endsLastingGrant(typed, names)) {
-            effect.text +=
-                u' ' + tr("The user already has this role without an end, and would lose it then.");
-            effect.tone = Tone::Warning;
-        }
-        return effect;
-    });
-    form->preview(
-        session,
-        [](const UserRole &typed) {
-            return typed.userId.isNull() || typed.roleId.isNull()
-                       ? TrialCalls()
-                       : TrialCalls{client::trial::creating(typed)};
-        },
-        [](UserRole &typed, const api::PathCheck &mistake) { correctPlace(typed.scope, mistake); });
-    names.refresh(Kind::Users);
-    names.refresh(Kind::Roles);
-    names.refresh(Kind::Grants);
-    QObject::connect(form, &QDialog::accepted, &names, [&names] { names.reload(Kind::Grants); });
-    what->choose(role);
-    whom->choose(user);
-    if (!user.first.isNull())
-        what->setFocus();
-    return tellingAccess(
-        form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)}));
-}
-
 QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
 {
     for (const api::ApproverGroup &group : api::groupsOf(workflow)) {
@@ -449,40 +324,6 @@ QDialog *grantApproverRole(Session &session, NameDirectory &names, api::Scope se
     // A grant holds for both types of request.
     selector.erase(u"type"_s);
     return grantRole(session, names, {}, {role, names.nameOf(role)}, parent, selector);
-}
-
-QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &roleId,
-                        QWidget *parent)
-{
-    auto *form = new RecordForm<GroupRole>(u"grantGroupRoleDialog"_s, tr("Grant role to a group"),
-                                           tr("Gr&ant role"), {.roleId = roleId}, parent);
-    // The server compares the name byte by byte, and nobody types a blank at its end on purpose.
-    form->line(u"group_name"_s, tr("&Group"), &GroupRole::group,
-               {.hint = tr("As the identity provider writes it. Upper and lower case differ."),
-                .whenEmpty = tr("Enter the name of a group.")});
-    form->reference(u"role_id"_s, tr("&Role"), &GroupRole::roleId, names, Kind::Roles,
-                    {.tip = tr("The text below the form says what it allows"),
-                     .placeholder = tr("Choose a role"),
-                     .whenEmpty = tr("Choose a role.")});
-    form->bounds(u"scope"_s, tr("S&cope"), &GroupRole::scope, ScopeEditor::scopeKeys(), names);
-    form->tellEffect([&names](const GroupRole &typed) {
-        RuleEffect effect = grantEffect(tr("Everybody in the group"), names.role(typed.roleId),
-                                        typed.scope, std::cref(names));
-        effect.text += u' ' + tr("Members get it by their next sign-in.");
-        return effect;
-    });
-    form->preview(
-        session,
-        [](const GroupRole &typed) {
-            return typed.group.isEmpty() || typed.roleId.isNull()
-                       ? TrialCalls()
-                       : TrialCalls{client::trial::creating(typed)};
-        },
-        [](GroupRole &typed, const api::PathCheck &mistake) {
-            correctPlace(typed.scope, mistake);
-        });
-    return tellingAccess(form->start(
-        {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)}));
 }
 
 } // namespace sb::console

@@ -111,7 +111,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
              .place = ActionPlace::Button}),
         {.name = u"grantRole"_s,
          .text = tr("&Add person…"),
-         .what = tr("Grants the role everywhere, or within a scope"),
+         .what = tr("Grants the role, at first in the scope that its holders share"),
          .dialog =
              [&](const Role &role, QWidget *parent) {
                  return grantRole(session, names, {}, {role.id, role.name}, parent);
@@ -167,7 +167,7 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
     const bool isNew = role.id.isNull();
     auto *form = new RecordForm<Role>(
         u"editRoleDialog"_s, isNew ? tr("Create role") : tr("Edit role “%1”").arg(role.name),
-        isNew ? tr("&Create role") : tr("&Save"), role, parent);
+        isNew ? tr("&Create role") : tr("&Save role"), role, parent);
     if (isNew) {
         form->line(
             u"name"_s, tr("&Name"), &Role::name,
@@ -175,11 +175,11 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
     }
     form->line(u"description"_s, tr("&Description"), &Role::description,
                {.tip = tr("Optional. Tells administrators what the role is for")});
-    form->permissions(
-        u"permissions"_s, tr("&Permissions"), &Role::permissions, session.user().permissions,
-        {.hint = isNew ? tr("You can only select permissions that you have yourself.")
-                       : tr("Changes apply at once to all users with this role. You can only "
-                            "select permissions that you have yourself.")});
+    form->permissions(u"permissions"_s, tr("&Permissions"), &Role::permissions,
+                      session.user().permissions,
+                      {.tip = tr("You can only select permissions that you have yourself")});
+    form->addEffect(Tone::Info, isNew ? tr("Nobody has the role until you add a person or a group.")
+                                      : tr("Changes apply at once to everybody with this role."));
     return form->start({.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
                         .create = callOf(session, &BrokerApis::roles, &client::RoleApi::create),
                         .replace = callOf(session, &BrokerApis::roles, &client::RoleApi::replace)});

@@ -1,14 +1,20 @@
 // Gives a folder its own approvers in one step.
+#include "console/forms/change_preview.h"
+#include "console/forms/choice_detail.h"
 #include "console/forms/chosen_value.h"
-#include "console/forms/form_fields.h"
+#include "console/forms/form_dialog.h"
+#include "console/forms/name_field.h"
 #include "console/pages/records.h"
+#include "console/parts/chip_field.h"
+#include "console/session/error_text.h"
 #include "shared/api/protection.h"
 #include "shared/api/rule_text.h"
 #include "shared/api/secret_name.h"
 #include "shared/model/permission.h"
 
-#include <QListWidget>
+#include <QCheckBox>
 #include <QRegularExpression>
+#include <QSpinBox>
 
 namespace sb::console {
 
@@ -22,8 +28,9 @@ Outlook protectionOutlook(const api::Protection &protection)
     Outlook outlook = outlookOf(protection.effect);
     outlook.lines = QStringList{oneLine(protection.text)};
     // Target, policy and grants all have the same path.
-    if (!protection.effect.paths.empty())
-        outlook.lines.append(oneLine(protection.effect.paths.front().text));
+    if (const auto &paths = protection.effect.paths;
+        !paths.empty() && paths.front().state != api::PathState::Covers)
+        outlook.lines.append(oneLine(paths.front().text));
     for (const api::Objection &objection : protection.objections) {
         outlook.lines.append(oneLine(objection.text));
         outlook.tone = Tone::Warning;
@@ -67,46 +74,90 @@ bool looksLikeProduction(QString folder)
     return api::endOfProduction(folder.remove(opposite)) > 0;
 }
 
-class ProtectDialog final : public FormFields<ProtectionInput, FormDialog>
+ChipChoice approvingPerson(const QString &address, const QString &name = {})
+{
+    return {
+        .kind = tr("Person"), .value = address, .text = address, .name = name, .icon = u"user"_s};
+}
+
+/// Nobody can check the name of a group, so a mistyped person must never become one.
+ChipChoice approvingGroup(const QString &name)
+{
+    return {.kind = tr("Group"),
+            .value = name,
+            .text = tr("Group “%1”").arg(name),
+            .icon = u"group"_s,
+            .isDoubtful = true};
+}
+
+/// Empty unless each word is an address.
+QStringList approverAddressesIn(const QString &text)
+{
+    static const QRegularExpression separator(uR"([\s,;]+)"_s);
+    const QStringList words = text.split(separator, Qt::SkipEmptyParts);
+    return words.filter(u"@"_s).size() == words.size() ? words : QStringList();
+}
+
+ChipChoices approverChoices(const ChipChoices &known, const QString &typed)
+{
+    ChipChoices found = choicesMatching(known, typed);
+    // The dry run tells whether these users exist.
+    if (found.isEmpty() && !approverAddressesIn(typed).isEmpty())
+        found.append(approvingPerson(typed));
+    const ChipChoice group = approvingGroup(typed);
+    if (!typed.isEmpty() &&
+        std::ranges::none_of(found, std::bind_front(&ChipChoice::isSameAs, &group)))
+        found.append(group);
+    return found;
+}
+
+class ProtectDialog final : public FormDialog
 {
 public:
     ProtectDialog(Session &session, const QString &folder, QWidget *parent)
-        : FormFields(tr("Protect a folder"), tr("&Protect folder"), Enter::Sends, parent),
-          m_session(session), m_folder(new QComboBox(this))
+        : FormDialog(tr("Protect a folder"), tr("&Protect folder"), Enter::Sends, parent),
+          m_session(session),
+          m_approvers(new ChipField(
+              [this](const QString &text) { return approverChoices(m_people + m_groups, text); },
+              tr("Person or group"), this))
     {
         setObjectName(u"protectDialog"_s);
         addFolder();
         addApprovers();
-        // The name of a group may have spaces.
-        line(u"approver_groups"_s, tr("Or &groups"),
-             {[](const ProtectionInput &input) { return input.approverGroups.join(u", "_s); },
-              [](ProtectionInput &input, const QString &text) {
-                  input.approverGroups.clear();
-                  for (const QString &group : text.split(u','))
-                      input.approverGroups.append(group.trimmed());
-                  input.approverGroups.removeAll(QString());
-              }},
-             {.tip = tr("As your identity provider writes them, with commas between them"),
-              .placeholder = tr("Optional")});
-        number(u"approvals"_s, tr("App&rovals"), &ProtectionInput::approvals, 1, api::maxApprovers,
-               {.tip = tr("Number of different people who must approve a request")});
-        addType();
+        auto *purpose = new Banner(this);
+        purpose->show(Tone::Info,
+                      tr("Each change and read in the folder will need these approvals."));
+        addBelowForm(*purpose);
         m_outlook = &addPreview(session);
+        connect(m_outlook, &ChangePreview::answered, this,
+                [this, purpose] { purpose->setVisible(m_outlook->isHidden()); });
         m_outlook->offerCorrection([this](const api::PathCheck &mistake) {
             m_folder->setEditText(correctedFolder(typed().folder, mistake));
         });
-        fillFields({.folder = folder, .production = looksLikeProduction(folder)});
-        fields().observe([this](const std::any &) { tryInput(typed()); });
+        // A second line of chips takes no room from the note.
+        m_approvers->parentWidget()->layout()->addItem(
+            new QSpacerItem(0, scaled(60), QSizePolicy::Fixed, QSizePolicy::Minimum));
+        reserveRoom(160);
+        m_folder->setEditText(folder);
+        if (!folder.isEmpty())
+            m_approvers->setFocus();
+        fetchFolders();
+        fetchApprovers();
     }
 
 protected:
     void send() override
     {
-        if (!isValid())
-            return;
         ProtectionInput input = typed();
-        if (input.approvers.isEmpty() && input.approverGroups.isEmpty())
-            return showFault(u"/approvers"_s, tr("Name at least one approver or group."));
+        if (input.folder.isEmpty())
+            return showFault(u"/folder"_s, tr("Choose a folder."));
+        if (const QString rest = m_approvers->line().text().trimmed(); !rest.isEmpty())
+            return showFault(
+                u"/approvers"_s,
+                tr("Choose a person or a group for “%1” from the list, or delete that text.")
+                    .arg(oneLine(rest)));
+        if (m_approvers->chips().isEmpty())
+            return showFault(u"/approvers"_s, tr("Name at least one person or group."));
         // The server refuses if it has other objections by now.
         input.weaken = m_accepted.contains("weaken"_L1);
         input.anyway = m_accepted.contains("anyway"_L1);
@@ -115,107 +166,158 @@ protected:
     }
 
 private:
+    [[nodiscard]] ProtectionInput typed() const
+    {
+        ProtectionInput input{.folder = chosenValue(*m_folder),
+                              .approvals = m_approvals->value(),
+                              .production = m_production->isChecked()};
+        for (const ChipChoice &chip : m_approvers->chips())
+            (chip.isSameAs(approvingGroup(chip.value)) ? input.approverGroups : input.approvers)
+                .append(chip.value);
+        return input;
+    }
+
+    /// `main` gets the free width, and the focus of the label.
+    void addLine(const QString &pointer, const QString &label, const QList<QWidget *> &parts,
+                 QWidget *main)
+    {
+        auto *line = new QWidget(this);
+        auto *row = new QHBoxLayout(line);
+        row->setContentsMargins(0, 0, 0, 0);
+        row->setSpacing(spacing::one);
+        for (QWidget *part : parts) {
+            part->setMinimumHeight(m_approvers->height());
+            row->addWidget(part, part == main ? 1 : 0, Qt::AlignTop);
+        }
+        line->setFocusProxy(main);
+        addField(pointer, label, line);
+    }
+
     void addFolder()
     {
+        m_folder->setObjectName(u"folder"_s);
+        m_folder->setToolTip(tr("The rule covers all secrets in it, also future ones"));
         m_folder->setEditable(true);
         m_folder->setInsertPolicy(QComboBox::NoInsert);
+        m_folder->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         m_folder->setCompleter(nullptr);
         m_folder->lineEdit()->setPlaceholderText(
             tr("Choose a folder, or type one such as shop/prod/"));
-        add(u"folder"_s, tr("&Folder"), m_folder, &QComboBox::editTextChanged,
-            {.tip = tr("The rule covers all secrets in it, also future ones"),
-             .whenEmpty = tr("Choose a folder.")},
-            {.fill = [this](const ProtectionInput &input) { m_folder->setEditText(input.folder); },
-             .read = [this](ProtectionInput &input) { input.folder = chosenValue(*m_folder); },
-             .tell = &ProtectionInput::folder});
+        listWithDetails(*m_folder->view());
+        showChoiceDetail(*m_folder, [this](const QVariant &) {
+            return m_folder->currentData(Qt::AccessibleTextRole)
+                .toString()
+                .mid(m_folder->currentText().size() + 1);
+        });
+        m_production->setObjectName(u"production"_s);
+        m_production->setToolTip(tr("Marks the requests of this folder as production"));
+        addLine(u"/folder"_s, tr("&Folder"), {m_folder, m_production}, m_folder);
+        // The mark follows the name of the folder until the user sets it.
+        const auto following = connect(m_folder, &QComboBox::editTextChanged, this, [this] {
+            m_production->setChecked(looksLikeProduction(chosenValue(*m_folder)));
+        });
+        connect(m_production, &QCheckBox::clicked, this, [following] { disconnect(following); });
+        connect(m_production, &QCheckBox::toggled, this, &ProtectDialog::tryInput);
+        connect(m_folder, &QComboBox::editTextChanged, this, &ProtectDialog::tryInput);
+    }
+
+    void fetchFolders()
+    {
         m_session.apis().rules.folders(
             QString(), this, [this](const client::ApiResult<api::FolderList> &answer) {
                 if (!answer)
                     return showProblem(problemText(answer.error()));
                 const QSignalBlocker quiet(m_folder);
                 const QString text = m_folder->currentText();
-                for (const api::SecretFolder &each : answer->items)
-                    m_folder->addItem(
-                        u"%1 (%2)"_s.arg(oneLine(each.folder),
-                                         counted(each.secrets, tr("secret"), tr("secrets"))),
-                        nameToProtect(each));
-                m_folder->setCurrentIndex(-1);
+                for (const api::SecretFolder &each : answer->items) {
+                    m_folder->addItem(oneLine(each.folder), nameToProtect(each));
+                    m_folder->setItemData(
+                        m_folder->count() - 1,
+                        tr("%1 · %2 in %3")
+                            .arg(oneLine(each.folder),
+                                 counted(each.secrets, tr("secret"), tr("secrets")),
+                                 oneLine(each.clusterName.isEmpty() ? each.providerType
+                                                                    : each.clusterName)),
+                        Qt::AccessibleTextRole);
+                }
+                m_folder->setCurrentIndex(m_folder->findText(text));
                 m_folder->setEditText(text);
+                tryInput();
             });
     }
 
     void addApprovers()
     {
-        const bool hasList = m_session.may(model::permissions::userEdit);
-        QLineEdit *line = words(
-            u"approvers"_s, tr("&Approvers"), &ProtectionInput::approvers,
-            {.tip = tr("They replace the approvers that you have named for this folder before"),
-             .placeholder = hasList ? tr("Tick people below, or type their addresses")
-                                    : tr("Addresses of users")});
-        if (!hasList)
+        m_approvals->setObjectName(u"approvals"_s);
+        m_approvals->setAccessibleName(tr("Approvals"));
+        m_approvals->setToolTip(tr("Number of different people who must approve a request"));
+        m_approvals->setRange(1, api::maxApprovers);
+        m_approvals->setFixedWidth(scaled(44));
+        QLineEdit &line = m_approvers->line();
+        line.setObjectName(u"approvers"_s);
+        line.setAccessibleName(tr("Who approves"));
+        line.setToolTip(tr("They replace the approvers that you have named for this folder before. "
+                           "Write a group as your identity provider does"));
+        addLine(u"/approvers"_s, tr("&Who approves"),
+                {m_approvals, makeLabel(TextRole::Muted, tr("of"), this), m_approvers},
+                m_approvers);
+        connect(m_approvals, &QSpinBox::valueChanged, this, &ProtectDialog::tryInput);
+        connect(m_approvers, &ChipField::removed, this, &ProtectDialog::tryInput);
+        connect(m_approvers, &ChipField::chosen, this, &ProtectDialog::addApprover);
+    }
+
+    void addApprover(const ChipChoice &choice)
+    {
+        const QStringList pasted = approverAddressesIn(choice.value);
+        if (pasted.size() > 1 && choice.isSameAs(approvingPerson(choice.value))) {
+            for (const QString &address : pasted)
+                addApprover(approvingPerson(address));
             return;
-        auto *list = new QListWidget(this);
-        list->setObjectName(u"people"_s);
-        list->setToolTip(tr("Space ticks a person. Invite new people first"));
-        list->setFixedHeight(fontMetrics().height() * 7);
-        list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        addRow(tr("P&eople"), list);
-        const auto tickTyped = [this, list] {
-            const QSignalBlocker quiet(list);
-            const QStringList named = typed().approvers;
-            for (int at = 0; at < list->count(); ++at)
-                list->item(at)->setCheckState(
-                    named.contains(list->item(at)->data(Qt::UserRole).toString(),
-                                   Qt::CaseInsensitive)
-                        ? Qt::Checked
-                        : Qt::Unchecked);
-        };
-        connect(line, &QLineEdit::textChanged, list, tickTyped);
-        connect(list, &QListWidget::itemChanged, this, [this, line](const QListWidgetItem *item) {
-            const QString address = item->data(Qt::UserRole).toString();
-            QStringList named = typed().approvers;
-            named.removeIf([&](const QString &each) {
-                return each.compare(address, Qt::CaseInsensitive) == 0;
+        }
+        ChipChoices chips = m_approvers->chips();
+        chips.removeIf(std::bind_front(&ChipChoice::isSameAs, &choice));
+        m_approvers->setChips(chips << choice);
+        clearProblem();
+        tryInput();
+    }
+
+    /// Without the lists, addresses and groups can still be typed.
+    void fetchApprovers()
+    {
+        if (!m_session.may(model::permissions::userEdit))
+            return;
+        m_approvers->setLoading(true);
+        fetchWhole<api::User>(
+            callOf(m_session, &BrokerApis::users, &client::UserApi::list), this,
+            [this](const client::ApiResult<client::Page<api::User>> &answer) {
+                if (!answer)
+                    showProblem(problemText(answer.error()));
+                for (const api::User &user : answer ? answer->items : std::vector<api::User>()) {
+                    if (user.enabled && !user.isService())
+                        m_people.append(approvingPerson(user.email, user.displayName));
+                }
+                std::ranges::sort(m_people, {}, &ChipChoice::text);
+                m_approvers->setLoading(false);
             });
-            if (item->checkState() == Qt::Checked)
-                named.append(address);
-            line->setText(named.join(u' '));
-        });
-        // People beyond the first page can be typed.
-        m_session.apis().users.list({.limit = 1000}, this, [=, this](const auto &answer) {
-            if (!answer)
-                return showProblem(problemText(answer.error()));
-            for (const api::User &user : answer->items) {
-                if (!user.enabled || user.isService())
-                    continue;
-                auto *item = new QListWidgetItem(oneLine(
-                    user.displayName.isEmpty() ? user.email
-                                               : u"%1 (%2)"_s.arg(user.displayName, user.email)));
-                item->setData(Qt::UserRole, user.email);
-                list->addItem(item);
-            }
-            list->sortItems();
-            tickTyped();
-        });
+        fetchWhole<api::GroupRole>(
+            callOf(m_session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), this,
+            [this](const client::ApiResult<client::Page<api::GroupRole>> &answer) {
+                if (!answer)
+                    return showProblem(problemText(answer.error()));
+                QMap<QString, ChipChoice> groups;
+                for (const api::GroupRole &grant : answer->items)
+                    groups.insert(grant.group, approvingGroup(grant.group));
+                m_groups = groups.values();
+            });
     }
 
-    /// The type follows the name of the folder until the user sets it.
-    void addType()
+    void tryInput()
     {
-        QCheckBox *box = check(u"production"_s, tr("&Type"), tr("Mark its requests as production"),
-                               &ProtectionInput::production);
-        const auto following = connect(m_folder, &QComboBox::editTextChanged, box, [this, box] {
-            box->setChecked(looksLikeProduction(chosenValue(*m_folder)));
-        });
-        connect(box, &QCheckBox::clicked, box, [following] { disconnect(following); });
-    }
-
-    void tryInput(ProtectionInput input)
-    {
+        ProtectionInput input = typed();
         input.dryRun = true;
         QJsonArray key;
         if (!input.folder.isEmpty() && !(input.approvers + input.approverGroups).isEmpty())
-            key << input.folder << input.approvers.join(u' ') << input.approverGroups.join(u',')
+            key << input.folder << input.approvers.join(u' ') << input.approverGroups.join(u'\n')
                 << input.approvals << input.production;
         m_outlook->follow(
             key, [this, input](QObject *context, const client::PeopleCallback<Outlook> &done) {
@@ -249,7 +351,13 @@ private:
     }
 
     Session &m_session;
-    QComboBox *m_folder;
+    QComboBox *m_folder = new QComboBox(this);
+    QCheckBox *m_production = new QCheckBox(tr("P&roduction"), this);
+    QSpinBox *m_approvals = new QSpinBox(this);
+    ChipField *m_approvers;
+    ChipChoices m_people;
+    /// Those that have a role.
+    ChipChoices m_groups;
     ChangePreview *m_outlook = nullptr;
     /// `weaken` and `anyway`, as far as the objections need them.
     QStringList m_accepted;

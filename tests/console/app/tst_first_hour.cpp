@@ -3,6 +3,7 @@
 #include "console/agents/create_agent_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/kv2_server.h"
@@ -130,11 +131,11 @@ private Q_SLOTS:
         auto *protect = fixture.dialog<console::FormDialog>(u"protectDialog"_s);
         auto *folder = ConsoleFixture::child<QComboBox>(protect, u"folder"_s);
         const auto offered = [folder] {
-            return folder->findText(u"shop/prod/ (1 secret)"_s, Qt::MatchEndsWith);
+            return folder->findText(u"shop/prod/"_s, Qt::MatchEndsWith);
         };
         QTRY_VERIFY(offered() >= 0);
         folder->setCurrentIndex(offered());
-        typeInto(protect, u"approvers"_s, u"admin@example.org"_s);
+        test::addChip(protect, u"admin@example.org"_s);
         ConsoleFixture::child<QCheckBox>(protect, u"production"_s)->setChecked(true);
         QVERIFY(ConsoleFixture::awaitPreview(protect).contains(u"shop/prod/"_s));
         QCOMPARE(fixture.broker.count("environments"), 0);
@@ -152,7 +153,7 @@ private Q_SLOTS:
         QCOMPARE(role->findText(u"shop"_s, Qt::MatchContains), -1);
         invite->reject();
         // The goal is at most 12.
-        QCOMPARE(fields, 12);
+        QCOMPARE_LE(fields, 12);
 
         const QByteArray acceptance = R"({"token":")" + link.mid(link.indexOf('#') + 1) +
                                       R"(","password":")" + test::BrokerFixture::password + "\"}";

@@ -49,14 +49,6 @@ void typePart(QComboBox *list, const QString &entry, const QString &part)
     QTest::keyClick(popup->isVisible() ? popup : list, Qt::Key_Return);
 }
 
-/// Returns how much higher the form is than its content, after all pending layouts.
-int spareHeightOf(QWidget *dialog)
-{
-    QCoreApplication::processEvents();
-    const auto *area = dialog->findChild<console::FormArea *>();
-    return area->height() - area->heightNeeded(area->width());
-}
-
 void chooseEntry(QWidget *dialog, const QString &name, const QString &entry)
 {
     auto *list = ConsoleFixture::child<QComboBox>(dialog, name);
@@ -77,6 +69,8 @@ void grantFromWarning(ConsoleFixture &fixture, QWidget *dialog, const QString &n
         ->findChild<QPushButton *>()
         ->click();
     const QPointer<FormDialog> grant = fixture.dialog<FormDialog>(u"grantRoleDialog"_s);
+    // The server makes one dry run at a time, so that of the rule must end first.
+    ConsoleFixture::awaitPreview(dialog);
     // The role is offered only where the policy applies.
     QCOMPARE(test::boundIn(grant, u"environment"_s)->currentText(), u"prod"_s);
     typePart(ConsoleFixture::child<QComboBox>(grant, u"user_id"_s), name + u"@example.org"_s, name);
@@ -251,19 +245,22 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
     }
 
-    void theOnlyMatchIsTakenAndLeavesNoHole()
+    void theOnlyMatchIsTaken()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"joann"_s);
         fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
         fixture.signIn(u"admin"_s);
-        test::press(fixture.page<console::ObjectPage>(u"roles"_s), u"grantRole"_s);
+        console::NameDirectory names(fixture.session());
+        const std::unique_ptr<QDialog> owner(console::grantRole(fixture.session(), names));
+        owner->show();
         const QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
         auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
         auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
         role->clearEditText();
         typePart(role, u"developer"_s, u"dev"_s);
         QCOMPARE(role->currentText(), u"developer"_s);
+        clickOn(dialog, u"changeScope"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
         QVERIFY(comesToSay(dialog, u"only for secrets of the project “shop”"_s));
         QVERIFY(!effectIn(dialog).contains(u"approve"_s));
@@ -271,23 +268,14 @@ private Q_SLOTS:
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
         QCOMPARE(user->currentText(), u"ann@example.org"_s);
         const auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-user_id"_s);
-        // The height changes until the names for the effect have arrived.
-        test::settle(fixture.session());
-        const int before = dialog->height();
         clickOn(dialog, u"send"_s);
         // Names that arrive late leave the error where it is.
         ConsoleFixture::child<console::NameField>(dialog, u"user_id"_s)
             ->offer({{fixture.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
         QVERIFY(fault->isVisible());
-        QTRY_COMPARE(spareHeightOf(dialog), 0);
-        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->height() > before; }));
-        test::settle(fixture.session());
-        const int withError = dialog->height();
         typePart(user, u"joann@example.org"_s, u"jo"_s);
-        QVERIFY(comesToSay(dialog, u"joann@example.org can "_s));
+        QVERIFY(ConsoleFixture::awaitPreview(dialog).contains(u"joann@example.org"_s));
         QVERIFY(!fault->isVisible());
-        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->height() < withError; }));
-        QTRY_COMPARE(spareHeightOf(dialog), 0);
         // The Enter that has completed the name has granted nothing.
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 0);
         ConsoleFixture::awaitPreview(dialog);

@@ -119,9 +119,8 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"group-roles"_s);
         test::chooseRow(page, u"decides requests"_s);
         test::press(page, u"grantGroupRole"_s);
-        const QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
-        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
-        QTRY_COMPARE(role->currentText(), u"approver"_s);
+        const QPointer<console::FormDialog> dialog = fixture.dialog<console::FormDialog>();
+        QTRY_COMPARE(dialog->windowTitle(), u"Add a group to “approver”"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-group_name"_s)->isVisible());
         test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);

@@ -164,8 +164,8 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"roles"_s);
         chooseRow(page, hebrew);
         clickOn(page, u"grantRole"_s);
-        QPointer<console::EditDialogBase> dialog =
-            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+        QPointer<console::FormDialog> dialog =
+            fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
         auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return user->findText(u"nora@example.org"_s) >= 0; }));
@@ -173,15 +173,12 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-user_id"_s)->isVisible());
         user->setEditText(u"nora@example.org"_s);
-        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return role->findText(u"developer"_s) >= 0; }));
-        // Typed without the characters that isolate right-to-left text in the list.
-        role->setEditText(hebrew);
         QComboBox *project = test::boundIn(dialog, u"project_id"_s);
         project->setEditText(u"no such project"_s);
         clickOn(dialog, u"send"_s);
         const auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-scope"_s);
         QVERIFY2(fault->text().contains(u"does not exist"_s), qPrintable(fault->text()));
+        QVERIFY(project->isVisible());
         // What the role covers in KV mounts depends on the rest of the scope.
         const auto mounts = [&] {
             return test::boundIn(dialog, u"kv_mount"_s)->lineEdit()->placeholderText();
@@ -216,18 +213,19 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.addUser(u"nora"_s);
         fixture.addRole(u"Auditor"_s, R"(["secret.list"])");
+        // It is typed without the characters that isolate right-to-left text in the list.
+        const QString hebrew = u"\u05d1\u05d5\u05d3\u05e7"_s;
+        fixture.addRole(hebrew, R"(["secret.list"])");
         fixture.signIn(u"admin"_s);
-        for (const QString &name : {u"Auditor"_s, u"auditor"_s}) {
-            test::press(fixture.page<console::ObjectPage>(u"roles"_s), u"grantRole"_s);
-            QPointer<console::EditDialogBase> dialog =
-                fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-            auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
+        for (const QString &name : {u"Auditor"_s, u"auditor"_s, hebrew}) {
+            chooseRow(page, u"nora@"_s);
+            test::press(page, u"grantRole"_s);
+            QPointer<console::FormDialog> dialog =
+                fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
             auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
-            QVERIFY(ConsoleFixture::waitFor([&] {
-                return user->findText(u"nora@example.org"_s) >= 0 && role->findText(name) >= 0;
-            }));
-            user->setEditText(u"nora@example.org"_s);
-            role->setCurrentIndex(role->findText(name));
+            QTRY_VERIFY(role->count() > 0);
+            role->setEditText(name);
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
             QCOMPARE(fixture.broker.count(
@@ -331,15 +329,11 @@ private Q_SLOTS:
                    page->panel().filter().table().searchText(row).contains(u"robot@example.org"_s);
         }));
         clickOn(page, u"grantRole"_s);
-        const QPointer<console::EditDialogBase> grant =
-            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-        auto *user = ConsoleFixture::child<QComboBox>(grant, u"user_id"_s);
+        const QPointer<console::FormDialog> grant =
+            fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
         auto *role = ConsoleFixture::child<QComboBox>(grant, u"role_id"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return user->findText(u"robot@example.org"_s) >= 0 &&
-                   role->findText(u"developer"_s) >= 0;
-        }));
-        QCOMPARE(user->currentText(), u"robot@example.org"_s);
+        QTRY_VERIFY(role->findText(u"developer"_s) >= 0);
+        QCOMPARE(grant->windowTitle(), u"Grant a role to robot@example.org"_s);
         role->setCurrentIndex(role->findText(u"developer"_s));
         clickOn(grant, u"send"_s);
         waitUntilClosed(grant.data());

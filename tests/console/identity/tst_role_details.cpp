@@ -227,10 +227,13 @@ private Q_SLOTS:
                              R"({"environment":"prod"})");
         fixture.signIn(u"admin"_s);
         press(openRow(fixture, u"users"_s, u"lea@"_s), u"grantRole"_s);
-        auto *form = fixture.dialog<console::EditDialogBase>();
+        auto *form = fixture.dialog<console::FormDialog>();
         auto *role = ConsoleFixture::child<QComboBox>(form, u"role_id"_s);
         QTRY_VERIFY(role->findText(u"leads"_s) >= 0);
         role->setCurrentIndex(role->findText(u"leads"_s));
+        QTRY_COMPARE(test::boundIn(form, u"environment"_s)->currentText(), u"prod"_s);
+        test::boundIn(form, u"environment"_s)->clearEditText();
+        ConsoleFixture::awaitPreview(form);
         const auto *preview = ConsoleFixture::child<console::Banner>(form, u"preview"_s);
         QTRY_VERIFY(preview->text().contains(u"Grants add up"));
         preview->findChild<QPushButton *>()->click();

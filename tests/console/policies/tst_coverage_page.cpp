@@ -4,6 +4,7 @@
 #include "console/pages/records.h"
 #include "console/policies/rule_list.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/scripted_broker.h"
@@ -11,7 +12,6 @@
 #include "tests/console/support/story_reader.h"
 
 #include <QFileDialog>
-#include <QListWidget>
 #include <QMessageBox>
 #include <QSpinBox>
 #include <QTest>
@@ -196,7 +196,7 @@ private Q_SLOTS:
         form->show();
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Did you mean"_s));
         acceptCorrection(form.get());
-        QVERIFY(ConsoleFixture::awaitPreview(form.get()).startsWith(u"Covers 2 secrets"_s));
+        QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Covers 2 secrets"_s));
     }
 
     void eachWeakeningIsSaidFirst()
@@ -360,7 +360,7 @@ private Q_SLOTS:
         test::boundIn(form.get(), u"secret_ref_prefix"_s)->setEditText(u"crm/prid/"_s);
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Did you mean"_s));
         acceptCorrection(form.get());
-        QVERIFY(ConsoleFixture::awaitPreview(form.get()).startsWith(u"Covers 2 secrets"_s));
+        QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Covers 2 secrets"_s));
     }
 
     void everythingInTheListIsTheWholeStore()
@@ -375,13 +375,13 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(offered() >= 0);
         folder->setCurrentIndex(offered());
-        test::typeInto(form.get(), u"approvers"_s, u"approver@example.org"_s);
+        test::addChip(form.get(), u"approver@example.org"_s);
         const QString said = ConsoleFixture::awaitPreview(form.get());
         QVERIFY2(said.contains(u"in eu-1: need 1 of"_s) && said.contains(u"in every mount"_s),
                  qPrintable(said));
     }
 
-    void approversAreTickedAndProductionIsPreset()
+    void approversAreChosenAndProductionIsPreset()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -395,12 +395,8 @@ private Q_SLOTS:
             folder->setEditText(name);
             QCOMPARE(production->isChecked(), name == "shop/prod/"_L1);
         }
-        auto *people = ConsoleFixture::child<QListWidget>(form.get(), u"people"_s);
-        QTRY_VERIFY(people->count() > 0);
-        people->setCurrentItem(people->findItems(u"approver@"_s, Qt::MatchContains).at(0));
-        QTest::keyClick(people, Qt::Key_Space);
-        QCOMPARE(ConsoleFixture::child<QLineEdit>(form.get(), u"approvers"_s)->text(),
-                 u"approver@example.org"_s);
+        test::addChip(form.get(), u"approver@"_s);
+        QCOMPARE(test::chipsIn(form.get()), u"approver@example.org"_s);
         // The folder needs two approvals so far.
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"WEAKER"_s));
         QCOMPARE(ConsoleFixture::child<QPushButton>(form.get(), u"send"_s)->text(),
@@ -418,7 +414,7 @@ private Q_SLOTS:
         const std::unique_ptr<QDialog> form(
             console::protectFolder(shop.session(), u"eu-1:crm/prod/"_s));
         form->show();
-        test::typeInto(form.get(), u"approvers"_s, u"approver@example.org"_s);
+        test::addChip(form.get(), u"approver@example.org"_s);
         ConsoleFixture::child<QSpinBox>(form.get(), u"approvals"_s)->setValue(5);
         auto *send = ConsoleFixture::child<QPushButton>(form.get(), u"send"_s);
         send->click();

@@ -331,12 +331,11 @@ public:
         test::press(roles, u"allHolders"_s);
         shootAndClose<console::PlainDialog>(u"role-holders"_s);
         test::clickOn(roles, u"grantRole"_s);
-        auto *grant = m_fixture.dialog<console::EditDialogBase>();
+        auto *grant = m_fixture.dialog<console::FormDialog>();
         ConsoleFixture::child<QComboBox>(grant, u"user_id"_s)->setEditText(u"li@example.org"_s);
-        ConsoleFixture::child<QComboBox>(grant, u"role_id"_s)->setEditText(u"developer"_s);
         test::boundIn(grant, u"project_id"_s)->setCurrentIndex(0);
-        shootAndClose<console::EditDialogBase>(u"grant-role"_s);
-        open<console::EditDialogBase>(roles, u"grantGroupRole"_s, u"grant-group-role"_s);
+        shootAndClose<console::FormDialog>(u"grant-role"_s);
+        open<console::FormDialog>(roles, u"grantGroupRole"_s, u"grant-group-role"_s);
         m_fixture.session().signOut();
     }
 

@@ -5,6 +5,7 @@
 #include "console/pages/records.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
@@ -181,7 +182,7 @@ private:
         open(console::protectFolder(session, {}, &m_fixture.window()));
         auto *protect = m_fixture.dialog<QDialog>(u"protectDialog"_s);
         ConsoleFixture::child<QComboBox>(protect, u"folder"_s)->setEditText(u"eu-2:orders/"_s);
-        typeInto(protect, u"approvers"_s, u"ann@example.org"_s);
+        addChip(protect, u"ann@example.org"_s);
         ConsoleFixture::awaitPreview(protect);
         shootAndClose(u"protectDialog"_s, u"protect-folder"_s);
         open(console::invitePeople(session, &m_fixture.window()));

@@ -92,8 +92,8 @@ private Q_SLOTS:
         const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         // A keyboard shortcut could press this button behind the first dialog.
         ConsoleFixture::child<QPushButton>(roles, u"grantRole"_s)->click();
-        const QPointer<console::EditDialogBase> grant =
-            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+        const QPointer<console::FormDialog> grant =
+            fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
         fixture.session().lock();
         fixture.signIn(u"developer"_s);
         QVERIFY(confirm.isNull());

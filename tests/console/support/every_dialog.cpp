@@ -5,6 +5,7 @@
 #include "console/agents/revoke_agent_dialog.h"
 #include "console/app/command_palette.h"
 #include "console/app/settings_dialog.h"
+#include "console/audit/audit.h"
 #include "console/forms/confirm_dialog.h"
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
@@ -156,6 +157,13 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
     dialogs.emplace_back(console::moveRule(session, names, {{}, rule}, 1, -1, nullptr));
     add<console::PolicySimulator>(dialogs, session, names, nullptr);
     dialogs.emplace_back(console::editWatch(session, project, environment));
+    dialogs.emplace_back(console::grantRole(
+        session, names, {},
+        {QUuid(fixture.broker.value("SELECT id FROM roles WHERE name = 'approver'")),
+         u"approver"_s}));
+    dialogs.emplace_back(console::changeGrantEnd(session, {}, names, nullptr));
+    dialogs.emplace_back(
+        console::saveAuditSearch(console::SavedSearches(fixture.store()), {}, {}, nullptr));
     dialogs.emplace_back(console::editSecretWatch(session, {.id = QUuid(data.secret)}));
     add<console::SetPasswordDialog>(dialogs, session, robot);
     add<console::CreateAgentDialog>(dialogs, session);

@@ -1,0 +1,196 @@
+// The forms that protect a folder, and that add a person or a group to a role.
+
+#include "console/pages/records.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/sample_company.h"
+#include "tests/console/support/settle.h"
+#include "tests/console/support/story_reader.h"
+
+#include <QAbstractItemView>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::clickOn;
+using test::ConsoleFixture;
+
+class TestAccessForms : public QObject
+{
+    Q_OBJECT
+
+    console::FormDialog *open(const QString &pageId, const QString &row, const QString &button)
+    {
+        auto *page = m_fixture->page<console::ObjectPage>(pageId);
+        test::chooseRow(page, row);
+        test::press(page, button);
+        return settled();
+    }
+
+    console::FormDialog *protect(const QString &folder)
+    {
+        console::protectFolder(m_fixture->session(), folder, &m_fixture->window())->open();
+        return settled();
+    }
+
+    console::FormDialog *settled()
+    {
+        auto *form = m_fixture->dialog<console::FormDialog>();
+        test::settle(m_fixture->session());
+        return form;
+    }
+
+    static QComboBox *listOf(QWidget *form, const QString &name)
+    {
+        return ConsoleFixture::child<QComboBox>(form, name);
+    }
+
+    static void save(const QPointer<QDialog> &form)
+    {
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form);
+    }
+
+    /// `what` is SQL about the user's grant `g` of the folder's role.
+    QString granted(const QByteArray &user, const QByteArray &what)
+    {
+        return m_fixture->broker.value(
+            "SELECT coalesce(max((" + what +
+            ")::text), 'none') FROM user_roles g JOIN roles r ON r.id = role_id JOIN users u ON "
+            "u.id = user_id WHERE r.name = 'crm/prod approvers' AND u.email = '" +
+            user + "@example.org'");
+    }
+
+    std::unique_ptr<ConsoleFixture> m_fixture;
+    const QString m_role = u"crm/prod approvers"_s;
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<ConsoleFixture>();
+        const test::SampleCompany company(m_fixture->broker);
+        m_fixture->signIn(u"admin"_s);
+        QVERIFY(granted("ben", "scope").contains(u"crm/prod/"));
+    }
+
+    void cleanup()
+    {
+        qDeleteAll(
+            m_fixture->window().findChildren<console::FormDialog *>(Qt::FindDirectChildrenOnly));
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void aPersonJoinsAFolderForTwoWeeks()
+    {
+        auto *form = open(u"roles"_s, m_role, u"grantRole"_s);
+        QVERIFY(!test::boundIn(form, u"environment"_s)->isVisible());
+        const QSize size = form->size();
+        QComboBox *person = listOf(form, u"user_id"_s);
+        QTest::keyClicks(person, u"novak"_s);
+        QTest::keyClick(person->completer()->popup(), Qt::Key_Down);
+        QTest::keyClick(person->completer()->popup(), Qt::Key_Return);
+        QCOMPARE(person->currentText(), u"dora@example.org"_s);
+        test::typeInto(form, u"ends_at"_s, u"two weeks"_s);
+        const QString said = ConsoleFixture::awaitPreview(form);
+        QVERIFY2(said.contains(u"After saving: “dora@example.org”") && said.contains(u" until ") &&
+                     !said.contains(u'{'),
+                 qPrintable(said));
+        QCOMPARE(form->size(), size);
+        save(form);
+        QCOMPARE(granted("dora", "scope"), granted("ben", "scope"));
+        QCOMPARE(granted("dora", "round(extract(epoch FROM ends_at - now()) / 86400)"), u"14"_s);
+        QVERIFY(m_fixture->window().currentPage()->notice().contains(u"now holds"));
+    }
+
+    void aGroupGetsTheSameScope()
+    {
+        auto *form = open(u"roles"_s, m_role, u"grantGroupRole"_s);
+        test::typeInto(form, u"group_name"_s, u"crm leads"_s);
+        save(form);
+        QCOMPARE(m_fixture->broker.value(
+                     "SELECT scope::text FROM group_roles WHERE group_name = 'crm leads'"),
+                 granted("ben", "scope"));
+    }
+
+    void theScopeFollowsTheRoleUntilItIsChanged()
+    {
+        auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
+        QComboBox *path = test::boundIn(form, u"secret_ref_prefix"_s);
+        const auto pathFor = [&](const QString &role) {
+            listOf(form, u"role_id"_s)->setEditText(role);
+            test::settle(m_fixture->session());
+            return path->currentText();
+        };
+        QCOMPARE(pathFor(m_role), u"crm/prod/"_s);
+        QCOMPARE(pathFor(u"auditor"_s), QString());
+        QCOMPARE(pathFor(m_role), u"crm/prod/"_s);
+        clickOn(form, u"changeScope"_s);
+        QVERIFY(path->isVisible());
+        path->setEditText(u"crm/"_s);
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"is meant for approvals"));
+        QVERIFY(test::effectIn(form).contains(u"wider"));
+        QCOMPARE(pathFor(u"auditor"_s), u"crm/"_s);
+    }
+
+    void aHastyPressGrantsNothingEverywhere()
+    {
+        auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
+        listOf(form, u"role_id"_s)->setEditText(m_role);
+        ConsoleFixture::child<QPushButton>(form, u"send"_s)->click();
+        test::settle(m_fixture->session());
+        QCOMPARE(granted("emil", "scope"), u"none"_s);
+        save(form);
+        QCOMPARE(granted("emil", "scope"), granted("ben", "scope"));
+    }
+
+    void aMistypedPersonBecomesNoGroup()
+    {
+        auto *form = protect(u"analytics/prod/"_s);
+        const auto *field = form->findChild<console::ChipField *>();
+        const QPoint place = field->mapToGlobal(QPoint());
+        const QSize size = form->size();
+        test::addChip(form, u"okafor"_s);
+        ConsoleFixture::awaitPreview(form);
+        QCOMPARE(form->size(), size);
+        test::typeInto(form, u"approvers"_s, u"calra"_s);
+        test::pressInChips(form, Qt::Key_Return);
+        test::pressInChips(form, Qt::Key_Escape);
+        QCOMPARE(test::chipsIn(form), u"ben@example.org"_s);
+        clickOn(form, u"send"_s);
+        QVERIFY(
+            ConsoleFixture::child<QLabel>(form, u"fault-approvers"_s)->text().contains(u"“calra”"));
+        // It is the end of another address.
+        test::addChip(form, u"arla@example.org"_s);
+        QCOMPARE(test::chipsIn(form), u"ben@example.org|arla@example.org"_s);
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"arla@example.org"));
+        test::pressInChips(form, Qt::Key_Backspace);
+        test::typeInto(form, u"approvers"_s, u"Data, Berlin"_s);
+        test::pressInChips(form, Qt::Key_Down);
+        test::pressInChips(form, Qt::Key_Return);
+        QCOMPARE(test::chipsIn(form), u"ben@example.org|Group “Data, Berlin”"_s);
+        ConsoleFixture::awaitPreview(form);
+        QCOMPARE(field->mapToGlobal(QPoint()), place);
+        save(form);
+        QCOMPARE(m_fixture->broker.count("group_roles WHERE group_name = 'Data, Berlin'"), 1);
+    }
+
+    void thousandsOfPeopleAreFoundOrPasted()
+    {
+        m_fixture->broker.sql("INSERT INTO users (email, display_name) SELECT 'staff' || n || "
+                              "'@example.org', 'Person ' || n FROM generate_series(1, 2100) n");
+        auto *form = protect(u"shop/staging/"_s);
+        const QSize size = form->size();
+        test::addChip(form, u"person 999"_s);
+        test::addChip(form, u"person 2100"_s);
+        test::addChip(form, u"ben@example.org, carla@example.org; ben@example.org"_s);
+        ConsoleFixture::awaitPreview(form);
+        QCOMPARE(test::chipsIn(form),
+                 u"staff999@example.org|staff2100@example.org|carla@example.org|ben@example.org"_s);
+        QCOMPARE(form->size(), size);
+    }
+};
+
+QTEST_MAIN(TestAccessForms)
+#include "tst_access_forms.moc"
