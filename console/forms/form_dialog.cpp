@@ -222,9 +222,11 @@ void FormDialog::addBesideLabel(QWidget &field, const QList<QWidget *> &widgets)
     line->setSpacing(spacing::one);
     labelled->addLayout(line);
     labelled->addWidget(&field);
+    line->setContentsMargins(0, spacing::half, 0, 0);
+    label->setContentsMargins(0, 0, 0, 0);
     line->addWidget(label, 1);
     for (QWidget *widget : widgets)
-        line->addWidget(widget, 0, Qt::AlignBottom);
+        line->addWidget(widget, 0, Qt::AlignVCenter);
 }
 
 Fold &FormDialog::fold(const QString &tip, const QString &title)

@@ -1,5 +1,6 @@
 #include "console/forms/list_dialog.h"
 
+#include "console/forms/form_frame.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/widgets/button_box.h"
@@ -12,9 +13,34 @@
 
 namespace sb::console {
 
-void fillListDialog(PlainDialog &dialog, TablePanel &panel,
-                    const std::vector<QPushButton *> &buttons, QPushButton *danger,
-                    const ListDialogText &text, const QSize &size)
+namespace {
+
+class ParagraphsDialog final : public FormFrame
+{
+public:
+    ParagraphsDialog(const QString &title, const QStringList &paragraphs, QWidget *parent)
+        : FormFrame(title, parent)
+    {
+        setObjectName(QStringLiteral("paragraphsDialog"));
+        auto *text = new TextBlock(title, this);
+        text->show(paragraphs.join(u"\n\n"));
+        column().addWidget(text);
+        // So that the keys scroll.
+        area().setFocusPolicy(Qt::TabFocus);
+        buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
+    }
+};
+
+} // namespace
+
+QDialog *showParagraphs(const QString &title, const QStringList &paragraphs, QWidget *parent)
+{
+    return new ParagraphsDialog(title, paragraphs, parent);
+}
+
+QVBoxLayout &fillListDialog(PlainDialog &dialog, TablePanel &panel,
+                            const std::vector<QPushButton *> &buttons, QPushButton *danger,
+                            const ListDialogText &text, const QSize &size)
 {
     dialog.setWindowTitle(text.title);
     auto *box = new ButtonBox(QDialogButtonBox::Close, &dialog);
@@ -24,12 +50,16 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     close->setAutoDefault(false);
     for (QPushButton *button : buttons)
         box->addButton(button, QDialogButtonBox::ActionRole);
-    auto *column = new QVBoxLayout(&dialog);
-    column->setContentsMargins(spacing::three, spacing::two, spacing::three, spacing::two);
-    column->setSpacing(spacing::two);
+    auto *outer = new QVBoxLayout(&dialog);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->setSpacing(0);
+    auto *column = new QVBoxLayout;
+    outer->addLayout(column, 1);
+    dialog.addFooter(*outer, *box);
+    column->setContentsMargins(spacing::three, spacing::two, spacing::three, 0);
+    column->setSpacing(spacing::one);
     column->addWidget(makeLabel(TextRole::Heading, text.title, &dialog));
     column->addWidget(&panel, 1);
-    column->addWidget(box);
     auto *notices = new NoticeBar(&dialog);
     column->addWidget(notices);
     QObject::connect(&panel, &TablePanel::noticeRaised, notices, [notices](const QString &result) {
@@ -37,11 +67,12 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     });
     QObject::connect(box, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     dialog.resize(sizeOnScreen(dialog, size));
-    if (!danger)
-        return;
-    auto *key = new QShortcut(QKeySequence::Delete, &panel.view());
-    key->setContext(Qt::WidgetShortcut);
-    QObject::connect(key, &QShortcut::activated, danger, &QPushButton::click);
+    if (danger) {
+        auto *key = new QShortcut(QKeySequence::Delete, &panel.view());
+        key->setContext(Qt::WidgetShortcut);
+        QObject::connect(key, &QShortcut::activated, danger, &QPushButton::click);
+    }
+    return *column;
 }
 
 } // namespace sb::console

@@ -13,10 +13,14 @@ struct ListDialogText
     QString close = {};
 };
 
-/// Fills the empty `dialog`. Its last line tells how an export has ended. The Delete key in the
-/// list presses `danger`, if there is one.
-void fillListDialog(PlainDialog &dialog, TablePanel &panel,
-                    const std::vector<QPushButton *> &buttons, QPushButton *danger,
-                    const ListDialogText &text, const QSize &size);
+/// Fills the empty `dialog`. The Delete key in the list presses `danger`, if there is one. Returns
+/// the column with the heading, the list, and a line that tells how an export has ended.
+QVBoxLayout &fillListDialog(PlainDialog &dialog, TablePanel &panel,
+                            const std::vector<QPushButton *> &buttons, QPushButton *danger,
+                            const ListDialogText &text, const QSize &size);
+
+/// Returns a window that only shows the paragraphs.
+[[nodiscard]] QDialog *showParagraphs(const QString &title, const QStringList &paragraphs,
+                                      QWidget *parent);
 
 } // namespace sb::console

@@ -14,12 +14,13 @@ class PlainDialog : public QDialog
 public:
     using QDialog::QDialog;
 
+    /// Ends `column`, which has no margins, with a bar for the buttons.
+    void addFooter(QBoxLayout &column, QWidget &buttons);
+
 protected:
     /// Returns the width of all forms, or more if the content cannot be so narrow. `side` is the
     /// width of a second column.
     [[nodiscard]] int usualWidth(int side = 0) const;
-    /// Ends `column`, which has no margins, with a bar for the buttons.
-    void addFooter(QBoxLayout &column, QWidget &buttons);
 
     bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent *event) override;

@@ -77,11 +77,6 @@ QStringList ScopeEditor::scopeKeys()
             u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s};
 }
 
-QStringList ScopeEditor::selectorKeys()
-{
-    return scopeKeys() << u"type"_s;
-}
-
 ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent) : QWidget(parent)
 {
     m_form->setContentsMargins(0, 0, 0, 0);
@@ -189,12 +184,6 @@ void ScopeEditor::addLine(const QString &key)
     showArrow(*field);
     insertRow(m_form->rowCount(), wordOfBound(key), field);
     m_lines.push_back({.key = key, .field = field});
-}
-
-void ScopeEditor::insertField(int row, const QString &label, QWidget *field)
-{
-    insertRow(row, label, field);
-    showFields();
 }
 
 void ScopeEditor::insertRow(int row, const QString &label, QWidget *field)

@@ -24,8 +24,6 @@ public:
 
     /// Keys of a grant's scope: all selector keys except the request type.
     [[nodiscard]] static QStringList scopeKeys();
-    /// Keys of a policy's selector.
-    [[nodiscard]] static QStringList selectorKeys();
 
     /// Sets the suggestions for a key as pairs of displayed text and value.
     void setChoices(const QString &key, const std::vector<std::pair<QString, QString>> &choices);
@@ -44,9 +42,6 @@ public:
 
     /// A form may move it beside the label.
     [[nodiscard]] QWidget &changeLink() { return *m_change; }
-
-    /// Adds a field that is no bound as the row at that index, and shows the fields.
-    void insertField(int row, const QString &label, QWidget *field);
 
     /// Returns nullptr when there is no field for the key.
     [[nodiscard]] QComboBox *field(const QString &key) const;

@@ -265,13 +265,12 @@ QDialog *showKnownValues(const PageContext &context, const api::User &user, QWid
         .actions = knownValueActions(context.session, name, rows, dialog, result)};
     auto *panel =
         new RecordPanel<KnownValue>(u"knownRows"_s, tr("Known values"), std::move(record), dialog);
-    fillListDialog(
+    QVBoxLayout &column = fillListDialog(
         *dialog, *panel, panel->buttons(), nullptr,
         {.title = tr("Values that %1 knows").arg(name), .close = tr("Closes this list (Esc)")},
         {1120, 520});
-    auto *column = static_cast<QVBoxLayout *>(dialog->layout());
-    column->insertWidget(1, summary);
-    column->insertWidget(3, result);
+    column.insertWidget(1, summary);
+    column.insertWidget(3, result);
     panel->view().allowSeveral();
     panel->reload();
     return dialog;

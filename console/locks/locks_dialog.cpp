@@ -52,8 +52,9 @@ LocksDialog::LocksDialog(QWidget *parent)
     m_panel->setRowName(tr("place"), tr("places"));
     m_panel->setEmptyText({.title = tr("No lock file"),
                            .detail = tr("You need one only if your secrets are locked.")});
-    fillListDialog(*this, *m_panel, {copy, add, m_remove}, m_remove,
-                   {.title = tr("Locks"), .close = tr("Closes this window (Esc)")}, {900, 440});
+    QVBoxLayout &column =
+        fillListDialog(*this, *m_panel, {copy, add, m_remove}, m_remove,
+                       {.title = tr("Locks"), .close = tr("Closes this window (Esc)")}, {900, 440});
     QLabel *hint = makeLabel(TextRole::Muted,
                              tr("The server can neither read nor change the secrets in these "
                                 "places. Get lock files from Git or their operator, never from "
@@ -61,9 +62,8 @@ LocksDialog::LocksDialog(QWidget *parent)
                              this);
     hint->setWordWrap(true);
     m_result->setObjectName(u"result"_s);
-    auto *column = static_cast<QVBoxLayout *>(layout());
-    column->insertWidget(1, hint);
-    column->insertWidget(column->indexOf(m_panel) + 1, m_result);
+    column.insertWidget(1, hint);
+    column.insertWidget(column.indexOf(m_panel) + 1, m_result);
     connect(&m_panel->view(), &TableView::currentSourceRowChanged, this,
             [this](int row) { m_remove->setEnabled(row >= 0); });
     connect(m_panel, &TablePanel::refreshWanted, this, &LocksDialog::reload);

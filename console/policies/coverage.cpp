@@ -5,12 +5,10 @@
 #include "console/policies/rule_list.h"
 #include "console/tables/columns.h"
 #include "console/texts/rule_words.h"
-#include "console/widgets/button_box.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 #include <QFileDialog>
-#include <QPlainTextEdit>
 #include <QSaveFile>
 
 namespace sb::console {
@@ -175,21 +173,8 @@ private:
 
     void showAllGaps()
     {
-        auto *dialog = new PlainDialog(window());
+        QDialog *dialog = showParagraphs(tr("What is not covered"), m_gapLines, window());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setObjectName(u"gapsDialog"_s);
-        dialog->setWindowTitle(tr("What is not covered"));
-        auto *text = new QPlainTextEdit(m_gapLines.join(u"\n\n"_s), dialog);
-        text->setReadOnly(true);
-        text->setAccessibleName(dialog->windowTitle());
-        text->setAccessibleDescription(
-            tr("Rules that cover nothing, and stores that are not listed"));
-        auto *close = new ButtonBox(QDialogButtonBox::Close, dialog);
-        connect(close, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-        auto *parts = new QVBoxLayout(dialog);
-        parts->addWidget(text);
-        parts->addWidget(close);
-        dialog->resize(640, 400);
         dialog->open();
     }
 
