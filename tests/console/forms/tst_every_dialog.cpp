@@ -2,6 +2,8 @@
 // each.
 #include "console/forms/fold.h"
 #include "console/forms/form_area.h"
+#include "console/login/login_dialog.h"
+#include "tests/architecture/source_tree.h"
 #include "tests/console/support/every_dialog.h"
 #include "tests/console/support/screen.h"
 #include "tests/console/support/settle.h"
@@ -125,6 +127,18 @@ QStringList errorsOf(test::ConsoleFixture &fixture, QDialog &dialog)
     return errors;
 }
 
+/// Returns the object names of dialogs that the console's code has.
+QSet<QString> dialogsInSources()
+{
+    static const QRegularExpression name(u"\"([a-z]\\w+Dialog)\""_s);
+    QSet<QString> names;
+    for (const QString &path : test::sourcePaths({u"console"_s}, {u"cpp"_s})) {
+        for (const auto &match : name.globalMatch(test::sourceText(path)))
+            names.insert(match.captured(1));
+    }
+    return names;
+}
+
 } // namespace
 
 class TestEveryDialog : public QObject
@@ -143,7 +157,14 @@ private Q_SLOTS:
         const QString pictures = qEnvironmentVariable("SB_TEST_PICTURES");
         QStringList errors;
         int number = 0;
-        for (const auto &dialog : test::everyDialog(fixture, names, data)) {
+        QSet<QString> unseen = dialogsInSources();
+        QVERIFY(!unseen.isEmpty());
+        console::CredentialStore credentials;
+        auto dialogs = test::everyDialog(fixture, names, data);
+        dialogs.push_back(std::make_unique<console::LoginDialog>(fixture.session(), fixture.store(),
+                                                                 credentials, QString()));
+        for (const auto &dialog : dialogs) {
+            unseen.remove(dialog->objectName());
             const QString name = u"%1-%2"_s.arg(++number, 2, 10, '0'_L1).arg(dialog->objectName());
             dialog->show();
             QVERIFY(QTest::qWaitForWindowActive(dialog.get(), test::deadlineMs));
@@ -154,6 +175,8 @@ private Q_SLOTS:
                 errors.append(name + u": "_s + error);
             dialog->hide();
         }
+        for (const QString &name : std::as_const(unseen))
+            errors.append(name + u" is missing in everyDialog"_s);
         QVERIFY2(errors.isEmpty(), qPrintable(errors.join(u'\n')));
     }
 };

@@ -88,7 +88,6 @@ void Photographer::shoot(QWidget &widget, const QString &name)
     inBothThemes(name, [&widget] { return widget.grab(); });
     m_prepare();
     examine(widget, name);
-    m_seen.insert(widget.objectName());
     if (&widget == &m_fixture.window() && m_fixture.session().isSignedIn())
         m_seen.insert(m_fixture.window().currentPage()->info().id);
 }

@@ -33,7 +33,7 @@ public:
     /// off the screen.
     [[nodiscard]] const QStringList &faults() const { return m_faults; }
 
-    /// Pages and dialog classes that are in a picture.
+    /// Pages that are in a picture.
     [[nodiscard]] const QSet<QString> &seen() const { return m_seen; }
 
 private:

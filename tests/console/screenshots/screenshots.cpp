@@ -30,7 +30,6 @@
 #include "tests/console/screenshots/secret_tour.h"
 #include "tests/console/screenshots/weeks_of_use.h"
 #include "tests/console/support/admin_clicks.h"
-#include "tests/console/support/every_dialog.h"
 #include "tests/console/support/own_factor.h"
 #include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
@@ -395,21 +394,15 @@ public:
         shoot(u"inbox-failed"_s);
     }
 
-    /// Returns what does not fit, and pages and dialogs without a picture.
+    /// Returns what does not fit, and pages without a picture. tst_every_dialog has all dialogs.
     [[nodiscard]] QStringList faults(bool isWholeTour)
     {
         QStringList faults = m_photographer.faults();
         if (!isWholeTour)
             return faults;
-        console::NameDirectory names(m_fixture.session());
-        QStringList wanted;
-        for (const auto &dialog : test::everyDialog(m_fixture, names, m_data))
-            wanted.append(dialog->objectName());
-        for (const console::PageEntry &entry : console::allPages())
-            wanted.append(entry.info.id);
-        for (const QString &each : wanted) {
-            if (!m_photographer.seen().contains(each))
-                faults.append(u"There is no picture of %1."_s.arg(each));
+        for (const console::PageEntry &entry : console::allPages()) {
+            if (!m_photographer.seen().contains(entry.info.id))
+                faults.append(u"There is no picture of %1."_s.arg(entry.info.id));
         }
         return faults;
     }

@@ -7,13 +7,14 @@
 #include "console/app/settings_dialog.h"
 #include "console/audit/audit.h"
 #include "console/forms/confirm_dialog.h"
+#include "console/forms/list_dialog.h"
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
 #include "console/identity/set_password_dialog.h"
 #include "console/identity/trusts.h"
-#include "console/inventory/stores.h"
 #include "console/inventory/secret_history_dialog.h"
 #include "console/inventory/secret_story.h"
+#include "console/inventory/stores.h"
 #include "console/locks/locks_dialog.h"
 #include "console/login/change_password_dialog.h"
 #include "console/login/reauthentication_dialog.h"
@@ -125,8 +126,12 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
         dialogs,
         console::Confirmation{.title = u"Really?"_s, .action = u"Do it"_s, .name = u"it"_s},
         console::ConfirmDialog::Action());
-    const api::Project project;
-    const api::Environment environment{.id = QUuid::createUuid()};
+    const api::Project project{.id = QUuid::createUuid(), .name = u"portal"_s};
+    const api::Environment environment{.id = QUuid::createUuid(), .name = u"test"_s};
+    fixture.broker.sql(
+        u"WITH p AS (INSERT INTO projects (id, name) VALUES ('%1', 'portal')) INSERT INTO environments (id, project_id, name, type) VALUES ('%2', '%1', 'test', 'dev')"_s
+            .arg(project.id.toString(), environment.id.toString())
+            .toUtf8());
     for (QDialog *dialog :
          {console::grantRole(session, names), console::grantGroupRole(session, names),
           console::editPolicy(session, names, {}),
@@ -176,6 +181,9 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
     add<console::RevokeAgentDialog>(dialogs, session, api::Agent{.name = u"eu-1"_s},
                                     QStringList{u"“eu”"_s});
     dialogs.emplace_back(console::renameStore(session, {.name = u"eu"_s}));
+    dialogs.emplace_back(console::showGroupRoles(session, names, nullptr));
+    dialogs.emplace_back(console::showParagraphs(u"What is not covered"_s,
+                                                 {u"One gap."_s, u"Another gap."_s}, nullptr));
     return dialogs;
 }
 
