@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         auto *form = protect(u"analytics/prod/"_s);
         const auto *field = form->findChild<console::ChipField *>();
-        const QPoint place = field->mapToGlobal(QPoint());
+        const QPoint place = field->mapTo(form, QPoint());
         const QSize size = form->size();
         test::addChip(form, u"okafor"_s);
         ConsoleFixture::awaitPreview(form);
@@ -171,7 +171,7 @@ private Q_SLOTS:
         test::pressInChips(form, Qt::Key_Return);
         QCOMPARE(test::chipsIn(form), u"ben@example.org|Group “Data, Berlin”"_s);
         ConsoleFixture::awaitPreview(form);
-        QCOMPARE(field->mapToGlobal(QPoint()), place);
+        QCOMPARE(field->mapTo(form, QPoint()), place);
         save(form);
         QCOMPARE(m_fixture->broker.count("group_roles WHERE group_name = 'Data, Berlin'"), 1);
     }
