@@ -45,13 +45,17 @@ protected:
                          tr("Do this on the agent's machine. You cannot see the secret again."),
                      .afterLock =
                          tr("The secret was wiped. If you have not stored it, replace it again.")});
-                addIdentity(m_agent.id, m_agent.name, *answer);
-                addStep(Sentence(tr("Check that agent.env has this line")),
+                SecretReveal &file = addIdentity(m_agent.id, m_agent.name, *answer);
+                addStep(Sentence(tr("Check that agent.env has this line"))
+                            .addItem(tr("Remove SB_AGENT_ID, SB_AGENT_SECRET and "
+                                        "SB_AGENT_SECRET_FILE, or the agent ignores the file."),
+                                     Stress::Muted),
                         u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
                 addStep(Sentence(tr("Restart the agent"))
                             .addItem(tr("The user secret-broker-agent must own identity.json."),
                                      Stress::Muted),
                         u"systemctl restart sb-agent"_s);
+                offerAlone(file, tr("secret"), u"SB_AGENT_SECRET"_s, *answer);
             });
     }
 
@@ -88,6 +92,42 @@ SecretReveal &AgentSecretDialog::addIdentity(const QUuid &id, const QString &nam
 void AgentSecretDialog::addStep(const Sentence &title, const QString &text)
 {
     addItem({.kind = OnceItem::Kind::Plain, .name = title.text, .title = title, .cover = text});
+}
+
+void AgentSecretDialog::offerAlone(SecretReveal &file, const QString &name, const QString &variable,
+                                   const core::SecretBytes &secret)
+{
+    // A lock has wiped the file already.
+    if (!file.hasValue())
+        return;
+    const QString text = tr("Only the %1").arg(name);
+    const QString purpose = tr("For %1, %1_FILE or Kubernetes").arg(variable);
+    auto *row = new SecretReveal({.kind = OnceItem::Kind::File,
+                                  .name = name,
+                                  .title = Sentence(text).addItem(purpose, Stress::Muted),
+                                  .cover = QString::fromUtf8(secretDots),
+                                  .copyTime = file.item().copyTime,
+                                  .isExcerpt = true},
+                                 this);
+    row->setObjectName(u"bareSecret"_s);
+    QByteArray bytes = core::viewOf(secret).toByteArray();
+    row->setValue(core::SecretBytes::takeFrom(bytes));
+    addItem(*row);
+    row->hide();
+    connect(row, &SecretReveal::kept, &file, [&file] {
+        if (file.isUntouched())
+            file.markAsKept(tr("kept"));
+    });
+    const auto showRow = [this, row] {
+        row->show();
+        makeRoom();
+        row->findChild<QPushButton *>(u"copy"_s)->setFocus();
+    };
+    auto *link = new ActionButton(this);
+    addToFooter(*link);
+    link->show({.name = u"showBareSecret"_s, .text = text, .run = showRow, .what = purpose},
+               purpose);
+    connect(row, &SecretReveal::forgotten, link, &QWidget::hide);
 }
 
 QDialog *replaceAgentSecret(Session &session, const api::Agent &agent, QWidget *parent)

@@ -18,6 +18,9 @@ protected:
     SecretReveal &addIdentity(const QUuid &id, const QString &name,
                               const core::SecretBytes &secret);
     void addStep(const Sentence &title, const QString &text);
+    /// Adds a link to the footer, which shows a row with only the secret of `file`. Call it last.
+    void offerAlone(SecretReveal &file, const QString &name, const QString &variable,
+                    const core::SecretBytes &secret);
 };
 
 [[nodiscard]] QDialog *replaceAgentSecret(Session &session, const api::Agent &agent,

@@ -227,22 +227,27 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
                                 "agent and create a new one.")});
     const QString settings =
         configurationOf(agent, client::baseOf(session().profile().server), hasOwnAuthority());
+    SecretReveal *file = nullptr;
     if (agent.hasToken) {
         QByteArray text = withEnrollmentToken(settings + u'\n', core::viewOf(secret));
-        awaitAgent(id, agent.name,
-                   addFile(u"agent.env"_s,
-                           QString::fromUtf8(withEnrollmentToken(settings, secretDots)),
-                           core::SecretBytes::takeFrom(text), configurationOnClipboard));
+        file =
+            &addFile(u"agent.env"_s, QString::fromUtf8(withEnrollmentToken(settings, secretDots)),
+                     core::SecretBytes::takeFrom(text), configurationOnClipboard);
     } else {
-        awaitAgent(id, agent.name, addIdentity(id, agent.name, secret));
+        file = &addIdentity(id, agent.name, secret);
         addFile(u"agent.env"_s, settings);
     }
+    awaitAgent(id, agent.name, *file);
     if (agent.providers.contains(u"file"_s))
         addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Stress::Mono),
                 dropInFor(agent.stores.at(u"file"_s)));
     addStep(
         Sentence(tr("Start it")).addItem(preparationsFor(agent, hasOwnAuthority()), Stress::Muted),
         u"systemctl enable --now sb-agent"_s);
+    if (agent.hasToken)
+        offerAlone(*file, tr("token"), u"SB_ENROLLMENT_TOKEN"_s, secret);
+    else
+        offerAlone(*file, tr("secret"), u"SB_AGENT_SECRET"_s, secret);
 }
 
 void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretReveal &secret)

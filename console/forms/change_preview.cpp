@@ -189,7 +189,8 @@ void ChangePreview::follow(const TrialCalls &calls)
     for (const api::DryRunCall &call : calls)
         input << call.path << call.body;
     follow(input, [this, calls](QObject *context, const client::PeopleCallback<Outlook> &done) {
-        constexpr int attempts = 6;
+        // The server gives the calls of a dry run 5 seconds, and then works out their effect.
+        constexpr int attempts = std::chrono::seconds(10) / outlookPause;
         tryWhenFree(m_session, calls, attempts, context, done);
     });
 }

@@ -143,10 +143,13 @@ void SecretReveal::setValue(core::SecretBytes value)
 
 void SecretReveal::use(Use wanted)
 {
-    if (wanted == Use::Copy)
+    if (wanted == Use::Copy) {
         Q_EMIT copyWanted();
+        // If the value comes late or never, the user must not paste another one in its place.
+        if (!m_hasValue)
+            SecretClipboard::ofProgram().clearNow();
+    }
     if (m_item.kind == OnceItem::Kind::Plain) {
-        SecretClipboard::ofProgram().clearNow();
         QGuiApplication::clipboard()->setText(m_item.cover);
         markAsKept(tr("copied"));
     } else if (!m_hasValue) {
@@ -205,7 +208,7 @@ void SecretReveal::markAsKept(const QString &word)
 
 bool SecretReveal::isUntouched() const
 {
-    return !m_lines->value().isEmpty() && m_kept->text().isEmpty();
+    return !m_item.isExcerpt && !m_lines->value().isEmpty() && m_kept->text().isEmpty();
 }
 
 void SecretReveal::setAbsence(const QString &state, bool canFetch)

@@ -36,6 +36,8 @@ struct OnceItem
     QString cover = {};
     /// A copy stays on the clipboard for at least this time.
     std::chrono::milliseconds copyTime = {};
+    /// Another row contains this value, so closing asks only about that row.
+    bool isExcerpt = false;
 
     [[nodiscard]] bool isStep() const { return kind == Kind::File || kind == Kind::Plain; }
 };

@@ -283,7 +283,7 @@ void SubmitRequestDialog::showPreview()
     const bool isAlone = m_several->isEmpty();
     const bool isProduction = isAlone && preview.isProduction;
     showHeading(isProduction);
-    const bool hasDeed = isAlone && !m_secret.path().isEmpty();
+    const bool hasDeed = isAlone ? !m_secret.path().isEmpty() : m_read->isChecked();
     showEffectIn(
         *m_effect, isProduction, hasDeed ? deedOfDraft(draftToPreview(), known) : QString(),
         {m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")

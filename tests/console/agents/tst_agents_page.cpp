@@ -108,6 +108,14 @@ private Q_SLOTS:
                      100,
                  2);
         QCOMPARE(fixture.broker.asAgent(agent, "POST", u"/heartbeat"_s, "{}").status, 401);
+
+        auto *bare = ConsoleFixture::child<console::SecretReveal>(dialog, u"bareSecret"_s);
+        QVERIFY(bare->isHidden());
+        ConsoleFixture::child<QPushButton>(dialog, u"showBareSecret"_s)->click();
+        QVERIFY(bare->isVisible());
+        ConsoleFixture::child<QPushButton>(bare, u"copy"_s)->click();
+        QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), secret);
+        QVERIFY(dialog->close());
     }
 
     void anAgentRunsWithTheConfigurationAsItIsCopied()

@@ -603,7 +603,15 @@ private Q_SLOTS:
     void repeatRevealIsRefused()
     {
         const QString id = fixture().readOf(newRef());
-        Q_EMIT fixture().open(id).revealAgainWanted(fixture().request(id));
+        // Only a server that lies offers it. After a failed read, no value waits.
+        api::AccessRequest lie = fixture().request(id);
+        lie.status = api::RequestStatus::Failed;
+        lie.mayRevealAgain = true;
+        lie.accessIsRunning = true;
+        lie.accessEndsAt = core::SystemClock().now() + std::chrono::hours(1);
+        console::RequestDetail &detail = fixture().open(id);
+        detail.take(lie);
+        test::ConsoleFixture::child<QPushButton>(&detail, u"reveal"_s)->click();
         SB_SAYS(fixture().requests().notice(), u"A repeat reveal is not possible"_s);
     }
 

@@ -135,7 +135,10 @@ private Q_SLOTS:
         QVERIFY(buttonOf(dialog, u"A"_s));
         test::settle(fixture.session());
         const QSize size = dialog->size();
+        console::SecretClipboard::ofProgram().copy(
+            core::SecretBytes::copyOf(std::string_view("other")));
         test::clickOn(&secretIn(dialog), u"copy"_s);
+        QVERIFY(QGuiApplication::clipboard()->text() != u"other"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [] { return QGuiApplication::clipboard()->text() == u"shop"_s; }));
         QVERIFY(!secretIn(dialog).lines().isShown());

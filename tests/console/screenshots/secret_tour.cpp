@@ -176,8 +176,7 @@ private:
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             dialog->open();
         };
-        open(new console::CreateAgentDialog(session, &m_fixture.window(),
-                                            console::CreateAgentDialog::Purpose::OneStore));
+        open(new console::CreateAgentDialog(session, &m_fixture.window()));
         shootAndClose(u"connectStoreDialog"_s, u"connect-store"_s);
         open(console::protectFolder(session, {}, &m_fixture.window()));
         auto *protect = m_fixture.dialog<QDialog>(u"protectDialog"_s);

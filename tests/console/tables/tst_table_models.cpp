@@ -103,7 +103,7 @@ void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows,
         QVERIFY(!model.lookOf(column).id.isEmpty());
         QVERIFY(!model.headerData(column, Qt::Horizontal).toString().isEmpty());
     }
-    QVERIFY2(names >= 1, qPrintable(lived.last() + u" needs a column that names the row"_s));
+    QVERIFY2(names == 1, qPrintable(lived.last() + u" needs one column that names the row"_s));
     model.setRows({rows.begin() + 1, rows.end()});
     model.collect({rows.front()});
     model.appendCollected();
