@@ -1,6 +1,7 @@
 // What a change or a read needs in each folder, and the rules that cover nothing.
 #include "shared/api/coverage.h"
 
+#include "console/forms/list_dialog.h"
 #include "console/policies/coverage_columns.h"
 #include "console/policies/rule_list.h"
 #include "console/tables/columns.h"

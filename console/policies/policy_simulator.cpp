@@ -145,7 +145,7 @@ void PolicySimulator::send()
     const QString name = m_secret->text().trimmed();
     if (name.isEmpty())
         return showFault(u"/target_secret_ref"_s, tr("Enter the path of a secret."));
-    if (m_isPlaceOfName || m_place.hasPlace())
+    if (m_isPlaceOfName || (m_place.hasPlace() && api::isPlainPath(name)))
         return simulate();
     m_session.apis().inventory.resolveName(name, call(), [this, name](const auto &secret) {
         if (secret)
@@ -159,12 +159,21 @@ void PolicySimulator::send()
 void PolicySimulator::takeResolved(const api::Location &where)
 {
     // The test finds the store of a plain path by the same rules.
-    if (m_secret->text().trimmed() == where.effectiveRef)
-        return m_place.fill({.provider = where.providerType});
+    if (m_secret->text().trimmed() == where.effectiveRef) {
+        if (!m_place.hasPlace())
+            m_place.fill({.provider = where.providerType});
+        return;
+    }
     m_secret->setText(where.effectiveRef);
     m_isPlaceOfName = true;
-    m_place.fill(testedPlace(where.providerType, where.clusterName.value_or(QString()),
-                             where.kvMount.value_or(QString())));
+    PlaceFields::Place place =
+        testedPlace(where.providerType, where.clusterName.value_or(QString()),
+                    where.kvMount.value_or(QString()));
+    // A name says nothing about these two.
+    place.project = m_place.texts().project;
+    place.environment = m_place.texts().environment;
+    m_place.forgetTyped();
+    m_place.fill(place);
 }
 
 void PolicySimulator::simulate()

@@ -8,6 +8,7 @@
 #include "console/parts/chip_field.h"
 #include "console/session/error_text.h"
 #include "console/texts/rule_words.h"
+#include "console/texts/store_type.h"
 #include "shared/api/protection.h"
 #include "shared/api/rule_text.h"
 #include "shared/api/secret_name.h"
@@ -239,8 +240,9 @@ private:
                         tr("%1 · %2 in %3")
                             .arg(oneLine(each.folder),
                                  counted(each.secrets, tr("secret"), tr("secrets")),
-                                 oneLine(each.clusterName.isEmpty() ? each.providerType
-                                                                    : each.clusterName)),
+                                 oneLine(each.clusterName.isEmpty()
+                                             ? storeTypeName(each.providerType)
+                                             : each.clusterName)),
                         Qt::AccessibleTextRole);
                 }
                 m_folder->setCurrentIndex(m_folder->findText(text));

@@ -220,7 +220,14 @@ void RuleDialog::addMore()
         label->buddy()->setMinimumHeight(scaled(32));
     }
     continueIn(outer);
-    m_sharing = add(u"shared"_s, {}, new SharingChoice(this), &SharingChoice::edited, {}, {});
+    const auto lostDefault = [this] {
+        return m_sharing->needsCopy() && m_workflow.value.isDefault && !typed().isDefault
+                   ? tr("“Default” cannot change for only this rule. Tick it again, or change all "
+                        "rules that share these settings.")
+                   : QString();
+    };
+    m_sharing = add(u"shared"_s, {}, new SharingChoice(this), &SharingChoice::edited, {},
+                    {.problem = lostDefault});
     onlyIf([this](const RuleDraft &each) {
         return m_sharing->hasOthers() && each.policy.workflowId == m_workflow.value.id;
     });
@@ -231,7 +238,7 @@ void RuleDialog::addPolicySettings()
     line(u"name"_s, tr("&Name"), inPolicy(&Policy::name),
          {.tip = tr("Requests show it as the reason for their approvals"),
           .placeholder = tr("Leave empty to name it after its place")});
-    // “Move” and “Disable” change these two.
+    // “Move” changes the priority, and “Disable” the status of a saved rule.
     addUnshown(
         tr("Priority"),
         {.fill =
@@ -247,7 +254,11 @@ void RuleDialog::addPolicySettings()
     const auto status = [](const RuleDraft &each) {
         return each.policy.enabled ? tr("Enabled") : tr("Disabled");
     };
-    addUnshown(tr("Status"), {.tell = status});
+    if (m_policyId == QUuid())
+        check(u"enabled"_s, tr("Status"), tr("Rule enabled"), inPolicy(&Policy::enabled),
+              {.tip = tr("A disabled rule has no effect until you enable it")});
+    else
+        addUnshown(tr("Status"), {.tell = status});
 }
 
 void RuleDialog::addWorkflowChoice()

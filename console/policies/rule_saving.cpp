@@ -215,12 +215,17 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
         if (!workflow)
             return done(client::apiFailure(workflow));
         const bool isFirst = m_workflow.entityTag.isEmpty();
+        const QUuid former = m_workflow.value.id;
         m_workflow = *workflow;
         const RuleDraft stored{workflow->value, policy.value};
         done(Version{.entityTag = policy.entityTag, .object = stored});
         if (!isFirst) {
+            auto draft = std::any_cast<RuleDraft>(fields().typed(stored));
+            // The typed settings are for this rule, also if it has got another workflow.
+            if (m_mayEditWorkflow && draft.policy.workflowId == former)
+                draft.policy.workflowId = id;
             // After a conflict, the same input has another effect.
-            fields().fill(fields().typed(stored));
+            fillFields(draft);
             m_trial->renew();
         } else if (m_mayEditWorkflow) {
             tickUsualChannels();

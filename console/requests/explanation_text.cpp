@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 QString approversText(const api::Explanation &explanation)
 {
     if (explanation.quorum)
-        return api::groupLines(*explanation.quorum, true).join(u'\n');
+        return approvalInRuleWords(api::groupLines(*explanation.quorum, true).join(u'\n'));
     QStringList names;
     // If the workflow asks for a role, that one counts.
     const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;

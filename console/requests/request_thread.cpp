@@ -40,7 +40,7 @@ TimelineEntry openStep(const QString &title, const QStringList &people)
 QString neededText(int count, const QString &role)
 {
     return role.isEmpty() ? tr("Needs %1").arg(counted(count, tr("approval"), tr("approvals")))
-                          : tr("Needs %1 from %2").arg(QString::number(count), role);
+                          : tr("Needs %1 of %2").arg(QString::number(count), role);
 }
 
 TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)

@@ -5,6 +5,7 @@
 #include "console/texts/permission_text.h"
 #include "console/texts/rule_sentence.h"
 #include "console/texts/rule_words.h"
+#include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/name_prefix.h"
@@ -35,7 +36,7 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
     if (key == "secret_ref_prefix"_L1)
         return tr("that start with “%1”").arg(oneLine(value));
     if (key == "provider_type"_L1)
-        return tr("with the provider “%1”").arg(oneLine(value));
+        return tr("with the provider “%1”").arg(oneLine(storeTypeName(value)));
     if (key == "kv_mount"_L1)
         return tr("in the KV mount “%1”").arg(oneLine(value));
     if (key == "cluster_name"_L1)
@@ -245,7 +246,7 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
     QStringList able;
     QStringList unable;
     for (const QString &key : role->permissions)
-        (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
+        (hasEffectIn(scope, key) ? able : unable).append(inRuleWords(model::abilityOf(key)));
     // Such a role can still be the approver role of a workflow.
     if (able.isEmpty())
         return {unable.isEmpty() ? tr("The role “%1” has no permissions.").arg(oneLine(role->name))

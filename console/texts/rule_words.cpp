@@ -60,6 +60,14 @@ QString inRuleWords(const QString &sentence)
     return text;
 }
 
+QString approvalInRuleWords(QString text)
+{
+    static const QRegularExpression extras(
+        uR"(“[^”]*”(*SKIP)(*FAIL)|\d+ approvals: | \(workflow “[^”]*”\)(?=\.$))"_s);
+    static const QRegularExpression share(uR"(“[^”]*”(*SKIP)(*FAIL)|(?<=\d) from (?=“))"_s);
+    return text.remove(extras).replace(share, u" of "_s);
+}
+
 QString coveredText(const api::PathCheck &path, bool isPartial)
 {
     const QString place =

@@ -20,6 +20,7 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace sb::console {
 
@@ -327,6 +328,7 @@ void DecideBatchDialog::lookNext()
     row->isDue = false;
     m_session.requests().get(row->request.id, m_look, [this, row](const auto &answer) {
         const QString effect = m_effect->text();
+        const bool isFirstLook = row->state == State::Loading;
         const bool warns = answer && hasNewWarning(row->request, *answer);
         if (call().isRunning())
             row->isDue = true;
@@ -340,7 +342,11 @@ void DecideBatchDialog::lookNext()
         showEffect();
         if (warns || m_effect->text() != effect) {
             makeRoom();
-            bringIntoSight(warns ? *row->warnings->parentWidget() : *m_effect);
+            // The user reads a list that has just loaded from its top.
+            const auto warned = isFirstLook ? std::find_if(m_rows.begin(), row,
+                                                           std::mem_fn(&Row::isTickedAndWarned))
+                                            : row;
+            bringIntoSight(warns ? *warned->warnings->parentWidget() : *m_effect);
         }
         lookNext();
     });

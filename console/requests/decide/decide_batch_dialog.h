@@ -51,6 +51,8 @@ private:
         bool isConfirmed = false;
 
         [[nodiscard]] bool isTicked() const { return state <= State::Open && tick->isChecked(); }
+
+        [[nodiscard]] bool isTickedAndWarned() const { return isTicked() && !warnings->isHidden(); }
     };
 
     [[nodiscard]] bool isApproval() const { return m_decision == api::Decision::Approve; }

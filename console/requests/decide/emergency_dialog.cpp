@@ -35,7 +35,11 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text);
     addBesideLabel(*m_text,
                    {hintAbove(*m_text, tr("All who see the request read it. Put no value here."))});
-    connect(m_order, &OrderView::grown, this, &EmergencyDialog::makeRoom);
+    connect(m_order, &OrderView::grown, this, [this] {
+        m_settling.start(settlingTime);
+        offerButton();
+        makeRoom();
+    });
     m_settling.setSingleShot(true);
     m_settling.callOnTimeout(this, &EmergencyDialog::offerButton);
     connect(&call(), &client::CallSlot::runningChanged, this, &EmergencyDialog::offerButton);

@@ -40,7 +40,7 @@ private:
     client::CallSlot m_look{this};
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
     QTimer m_lookPause;
-    /// Holds the button back after a new warning.
+    /// Holds the button back after a new warning or order.
     QTimer m_settling;
     /// An approval waits for the first fetch, because the page's facts can be five minutes old.
     bool m_awaitsRequest = !m_isReview;

@@ -265,7 +265,7 @@ QJsonObject PlaceFields::keptOptions() const
 
 QStringList PlaceFields::parts() const
 {
-    QStringList words{provider(), m_cluster->text().trimmed()};
+    QStringList words{storeTypeName(provider()), m_cluster->text().trimmed()};
     for (const OptionField &option : m_options)
         words.append(option.field->isEnabled() ? option.field->text().trimmed() : QString());
     const QJsonObject tags = keptOptions().value("tagFilter"_L1).toObject();

@@ -368,7 +368,7 @@ private Q_SLOTS:
             auto *form = fixture.dialog<console::SubmitRequestDialog>();
             QCOMPARE(ConsoleFixture::child<QLineEdit>(form, u"secret"_s)->text(), database);
             QCOMPARE(ConsoleFixture::child<QLabel>(form, u"place"_s)->text(),
-                     u"vault · eu-1 · kv"_s);
+                     u"Vault · eu-1 · kv"_s);
             QCOMPARE(ConsoleFixture::child<QPlainTextEdit>(form, u"names"_s)->isVisible(),
                      button == u"read"_s);
             QCOMPARE(form->keys().generated().size(), button == u"rotate"_s ? 1 : 0);

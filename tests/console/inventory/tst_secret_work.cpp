@@ -166,7 +166,7 @@ private Q_SLOTS:
         auto *form = fixture.dialog<console::ChangeSeveralDialog>();
         QTRY_VERIFY(
             test::effectIn(form).contains(u"For shop/1, shop/2: This request needs 1 approval"_s));
-        QVERIFY(!test::effectIn(form).contains(u"strict"_s));
+        QVERIFY(!test::effectIn(form).contains(u"2 approvals"_s));
         const auto own = form->findChildren<QLabel *>(u"ownEffect"_s);
         QVERIFY(own[0]->text().contains(u"needs 2 approvals"_s));
         QVERIFY(own[1]->isHidden() && own[2]->isHidden());

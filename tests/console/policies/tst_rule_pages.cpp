@@ -492,7 +492,7 @@ private Q_SLOTS:
         QTest::keyClicks(&simulator.secret(), u"shop/database"_s);
         QTRY_COMPARE(simulator.findChild<QLineEdit *>(u"cluster"_s)->text(), u"eu-1"_s);
         clickOn(&simulator, u"send"_s);
-        QTRY_COMPARE(test::factIn(&simulator, u"Tested in"_s), u"vault · eu-1 · kv"_s);
+        QTRY_COMPARE(test::factIn(&simulator, u"Tested in"_s), u"Vault · eu-1 · kv"_s);
     }
 
     void theSimulatorFindsTheStoreOfANewPath()

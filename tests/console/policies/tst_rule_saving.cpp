@@ -145,6 +145,26 @@ private Q_SLOTS:
             1);
     }
 
+    void theInputFollowsARuleThatHasGotItsOwnWorkflow()
+    {
+        RuledCrm crm;
+        crm.addRule("shop", 90);
+        const auto form = crm.open(u"editPolicy"_s);
+        setApprovals(form, 4);
+        ConsoleFixture::awaitPreview(form);
+        crm.broker.sql("INSERT INTO workflow_definitions (name, min_approvers) VALUES ('own', 3)");
+        crm.editElsewhere(
+            u"/api/v1/policies/"_s +
+                crm.broker.value("SELECT id FROM policy_rules WHERE name = 'crm'"),
+            u"workflow_id"_s,
+            crm.broker.value("SELECT id FROM workflow_definitions WHERE name = 'own'"));
+        clickOn(form, u"send"_s);
+        QTRY_VERIFY(!form->conflict().isEmpty());
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form.data());
+        QCOMPARE(crm.rules(), u"crm/ own 4, shop/ careful 2"_s);
+    }
+
     void aConflictSavesNoHalf()
     {
         RuledCrm crm;

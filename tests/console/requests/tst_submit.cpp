@@ -282,7 +282,7 @@ private Q_SLOTS:
         QCOMPARE(secret->text(), u"shop/database"_s);
         const auto *place = ConsoleFixture::child<QLabel>(dialog, u"place"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return place->text() == u"vault · eu-1 · kv · Web shop · prod"_s; }));
+            [&] { return place->text() == u"Vault · eu-1 · kv · Web shop · prod"_s; }));
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
         dialog->keys().take(oneValue("v"));
         const QPointer<SubmitRequestDialog> sent = dialog;
@@ -526,9 +526,9 @@ private Q_SLOTS:
             const auto *place = ConsoleFixture::child<QLabel>(&dialog, u"place"_s);
             QVERIFY2(place->text().endsWith(u"staging"_s), qPrintable(place->text()));
             QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
-            QCOMPARE(place->text(), u"file"_s);
+            QCOMPARE(place->text(), u"Files"_s);
             QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"cluster"_s), u"eu"_s);
-            QCOMPARE(place->text(), u"file · eu"_s);
+            QCOMPARE(place->text(), u"Files · eu"_s);
         }
     }
 
