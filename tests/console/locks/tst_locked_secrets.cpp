@@ -608,7 +608,7 @@ private Q_SLOTS:
         lie.status = api::RequestStatus::Failed;
         lie.mayRevealAgain = true;
         lie.accessIsRunning = true;
-        lie.accessEndsAt = core::SystemClock().now() + std::chrono::hours(1);
+        lie.accessEndsAt = core::SystemClock().now().plusSeconds(3600);
         console::RequestDetail &detail = fixture().open(id);
         detail.take(lie);
         test::ConsoleFixture::child<QPushButton>(&detail, u"reveal"_s)->click();

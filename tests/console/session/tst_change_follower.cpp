@@ -33,7 +33,7 @@ struct FollowingView
     }
 
     int loads = 0;
-    console::client::CallSlot call{nullptr};
+    client::CallSlot call{nullptr};
     console::ChangeFollower changes;
 };
 
