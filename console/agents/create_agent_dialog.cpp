@@ -46,7 +46,8 @@ StoreField storeFieldOf(const api::ProviderType &type)
     if (type.name == u"gcp-sm")
         return {tr("&Google project"), tr("The ID of the project that has the secrets")};
     if (type.name == u"file")
-        return {tr("&Directory"), tr("Has the JSON files, on the agent's machine"), u"/"_s};
+        return {tr("&Directory"), tr("Has one .json file per secret, on the agent's machine"),
+                u"/"_s};
     return {type.agentSetting.toString().section(u'=', 0, 0), tr("Setting of the agent")};
 }
 
@@ -166,7 +167,10 @@ void CreateAgentDialog::addStores()
             return agent.providers.contains(provider);
         };
         auto *field = new QLineEdit(this);
-        field->setPlaceholderText(tr("For example %1").arg(example));
+        field->setPlaceholderText(
+            provider == "file"_L1
+                ? tr("For example %1, with one .json file per secret").arg(example)
+                : tr("For example %1").arg(example));
         const auto problem = [=] {
             return storeFieldProblem(provider, field->text().trimmed(), store.beginning, example);
         };

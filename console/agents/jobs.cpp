@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include <QComboBox>
+#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -199,7 +200,12 @@ QString jobMessage(const Job &job)
 {
     if (!job.error.isEmpty())
         return job.error;
-    return job.result ? (job.result->text + u' ' + job.note).trimmed() : job.note;
+    if (!job.result)
+        return job.note;
+    // The server and the agent both count the secrets. The same number is said once.
+    static const QRegularExpression twice(uR"(^(Found (\d+) secrets?\b.*?) \2 secrets? found\.)"_s);
+    QString message = job.result->text + u' ' + job.note;
+    return message.replace(twice, uR"(\1)"_s).trimmed();
 }
 
 CardLine lineOfJob(const Job &job, const Callback &open)

@@ -61,7 +61,7 @@ QString rolePurpose(const Role &role, const NameDirectory &names)
 ListRow roleRow(const Role &role, const NameDirectory &names)
 {
     return {.kind = RowKind::TwoLines,
-            .group = role.isSystem ? tr("Built in") : tr("Your roles"),
+            .group = role.isSystem ? tr("Built in") : tr("Custom roles"),
             .title = oneLine(role.name),
             .aside = !role.holderCount ? QString()
                      : *role.holderCount == 0

@@ -138,6 +138,12 @@ private:
                 working == m_facts.stores->items.end()
                     ? QString()
                     : u"%1: %2"_s.arg(nameInOverview(*working), oneLine(working->healthText)));
+        // An empty store often means a wrong directory or mount.
+        if (std::ranges::all_of(m_facts.stores->items,
+                                [](const api::Store &store) { return store.secretCount == 0; })) {
+            lines.back().tone = Tone::Info;
+            lines.back().icon = u"store"_s;
+        }
         addStep({.name = u"invitePeople"_s,
                  .icon = u"user"_s,
                  .title = tr("Invite people"),

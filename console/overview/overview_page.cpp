@@ -284,11 +284,13 @@ private:
                           tr("Shows which rule decides where")};
         const int all = sum->own + sum->byDefault + sum->likeProduction + sum->refused;
         m_own->setText(tr("%1 of %2").arg(QLocale().toString(sum->own), QLocale().toString(all)));
-        m_rules->show(
-            {{sum->own, tr("own rule"), Tone::Info},
-             {sum->byDefault, tr("default rule"), Tone::Muted},
-             {sum->likeProduction, tr("default rule, but look like production"), Tone::Bad},
-             {sum->refused, tr("cannot be requested"), Tone::Neutral}});
+        m_rules->show({{sum->own, tr("own rule"), Tone::Info},
+                       {sum->byDefault, tr("default rule"), Tone::Muted},
+                       {sum->likeProduction,
+                        sum->likeProduction == 1 ? tr("default rule, but looks like production")
+                                                 : tr("default rule, but look like production"),
+                        Tone::Bad},
+                       {sum->refused, tr("cannot be requested"), Tone::Neutral}});
         section.widget = all > 0 ? m_share : nullptr;
         if (m_loader.facts().coverage->isPartial)
             section.text = tr("Only the secrets that you may see count.");

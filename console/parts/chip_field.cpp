@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// 0 is the closest, and 2 the farthest.
+/// 0 is the closest, and 3 a match that only the hidden aliases have.
 std::optional<std::size_t> distanceOfChoice(const ChipChoice &choice, const QString &typed)
 {
     constexpr auto anyCase = Qt::CaseInsensitive;
@@ -30,13 +30,16 @@ std::optional<std::size_t> distanceOfChoice(const ChipChoice &choice, const QStr
         return 1;
     const QString shown = u" %1 %2"_s.arg(choice.name, choice.text);
     const QString all = u"%1 %2"_s.arg(shown, choice.aliases);
+    std::size_t distance = 2;
     for (const QString &word : typed.split(u' ')) {
         // ann@example.org is another person than joann@example.org.
         const bool isInside = word.indexOf(u'@') <= 0 && shown.contains(word, anyCase);
         if (!isInside && !all.contains(QString(u' ' + word), anyCase))
             return std::nullopt;
+        if (!shown.contains(word, anyCase))
+            distance = 3;
     }
-    return 2;
+    return distance;
 }
 
 ListRow rowOfChoice(const ChipChoice &choice, const QString &typed)
@@ -59,7 +62,7 @@ ListRow rowOfChoice(const ChipChoice &choice, const QString &typed)
 ChipChoices choicesMatching(const ChipChoices &all, const QString &typed)
 {
     constexpr qsizetype most = 300;
-    std::array<ChipChoices, 3> found;
+    std::array<ChipChoices, 4> found;
     for (ChipChoice choice : all) {
         // A name that looks like an address must not be taken for somebody else's.
         if (choice.name.contains(u'@'))
@@ -67,7 +70,7 @@ ChipChoices choicesMatching(const ChipChoices &all, const QString &typed)
         if (const auto distance = distanceOfChoice(choice, typed))
             found.at(*distance).append(choice);
     }
-    return (found[0] + found[1] + found[2]).mid(0, most);
+    return (found[0] + found[1] + found[2] + found[3]).mid(0, most);
 }
 
 ChipField::ChipField(Offer offer, const QString &placeholder, QWidget *parent)

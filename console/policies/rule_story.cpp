@@ -85,6 +85,10 @@ Section channelsOf(const api::Workflow &workflow)
         section.lines.push_back({.lead = wordOfChannelKind(channel.section(u':', 0, 0)),
                                  .leadRole = TextRole::Body,
                                  .text = oneLine(channel.section(u':', 1))});
+    if (!section.lines.empty() &&
+        std::ranges::all_of(workflow.notificationChannels,
+                            [](const QString &each) { return each.startsWith("email:"_L1); }))
+        section.text = tr("E-mails arrive only if this server is set up to send them.");
     return section;
 }
 
@@ -276,6 +280,10 @@ Section RuleTeller::approversOf(const Rule &rule) const
                                             : Sentence(count).add(tr("all who can approve"))},
                           people, groups.size() > 1 ? role : QString()));
     }
+    if (session.may(model::permissions::roleEdit) &&
+        std::ranges::any_of(groups,
+                            [](const api::ApproverGroup &each) { return !each.roleId.isNull(); }))
+        section.aside = tr("Open a role to add people");
     if (workflow.emergencyRoleId)
         section.boxes.push_back(
             withApprovers({.joint = tr("or"),

@@ -139,6 +139,9 @@ private Q_SLOTS:
             QCOMPARE(test::chipsIn(page), u"Read a value"_s);
             page->findChildren<QToolButton *>(u"removeChip"_s).back()->click();
         }
+        // A match in the visible text comes before one in the name of the API.
+        test::addChip(page, u"database"_s);
+        QVERIFY(test::chipsIn(page).contains(u"database"_s));
         // The style of rows applies without a change of the theme.
         QCOMPARE(page->panel().view().frameWidth(), 0);
     }
