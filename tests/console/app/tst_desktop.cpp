@@ -43,7 +43,12 @@ class TestDesktop : public QObject
 {
     Q_OBJECT
 
+    const QTemporaryDir m_runtime;
+
 private Q_SLOTS:
+
+    /// Qt warns on a machine without a desktop, which lacks this folder.
+    void initTestCase() { qputenv("XDG_RUNTIME_DIR", m_runtime.path().toUtf8()); }
 
     void linksNameARequestAndNothingElse()
     {

@@ -5,6 +5,7 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
@@ -442,7 +443,10 @@ private Q_SLOTS:
                                       std::pair(u"audit"_s, u"asked an agent for the keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
             auto *list = fixture.page<console::TablePage>(id);
-            test::typeInto(list, u"quickFilter"_s, database + u' ' + row);
+            if (id == "audit"_L1)
+                test::addChip(list, database + u' ' + row);
+            else
+                test::typeInto(list, u"quickFilter"_s, database + u' ' + row);
             QTRY_COMPARE(list->panel().filter().rowCount(), 1);
             list->panel().enterList();
             clickOn(list, u"showSecret"_s);

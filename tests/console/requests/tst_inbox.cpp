@@ -530,8 +530,8 @@ private Q_SLOTS:
         QCOMPARE(access->currentIndex(), access->count() - 1);
         // The next secret may have another workflow.
         clickOn(&form, u"anotherSecret"_s);
-        QTRY_VERIFY(!effect->isVisible());
-        QCOMPARE(access->seconds().value_or(0), 604'800);
+        QTRY_COMPARE(effect->text(), u"Reads all keys."_s);
+        QTRY_COMPARE(access->seconds().value_or(0), 604'800);
     }
 
     void theFormFollowsATypedEnvironment()
