@@ -70,6 +70,8 @@ private:
     [[nodiscard]] TrialCalls callsOf(const RuleDraft &draft) const;
     void doubt(const RuleDraft &draft, QObject *context,
                const client::PeopleCallback<Doubt<std::any>> &done);
+    void offerPlaceAbove(const api::LintFinding &finding, QObject *context,
+                         const client::PeopleCallback<Doubt<std::any>> &done);
 
     /// Returns true if a rule shares the workflow that did not before.
     bool noteSharers(const Rules &rules);

@@ -171,22 +171,28 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                                                                         : finding->summary))});
         if (!finding || !finding->otherPolicyId)
             return done(Found{.text = inRuleWords(finding.value_or(api::LintFinding()).detail)});
-        const auto offerMove = [=,
-                                this](const client::ApiResult<client::Versioned<Policy>> &other) {
-            if (!other)
-                return done(client::apiFailure(other));
-            const auto raise = [this, higher = other->value.priority + 1](std::any &object) {
-                m_priority = std::any_cast<RuleDraft &>(object).policy.priority = higher;
-            };
-            done(Found{.text = finding->summary.isEmpty()
-                                   ? inRuleWords(finding->detail)
-                                   : tr("%1 The rule %2 comes first.")
-                                         .arg(finding->summary, core::quoted(other->value.name)),
-                       .action = tr("Move above"),
-                       .remedy = raise});
-        };
-        calls().policy(*finding->otherPolicyId, context, offerMove);
+        offerPlaceAbove(*finding, context, done);
     });
+}
+
+void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,
+                                 const client::PeopleCallback<Doubt<std::any>> &done)
+{
+    const auto offerMove = [=, this](const client::ApiResult<client::Versioned<Policy>> &other) {
+        if (!other)
+            return done(client::apiFailure(other));
+        const auto raise = [this, higher = other->value.priority + 1](std::any &object) {
+            m_priority = std::any_cast<RuleDraft &>(object).policy.priority = higher;
+        };
+        done(Doubt<std::any>{.text =
+                                 finding.summary.isEmpty()
+                                     ? inRuleWords(finding.detail)
+                                     : tr("%1 The rule %2 comes first.")
+                                           .arg(finding.summary, core::quoted(other->value.name)),
+                             .action = tr("Move above"),
+                             .remedy = raise});
+    };
+    calls().policy(finding.otherPolicyId.value(), context, offerMove);
 }
 
 void RuleDialog::fetch(QObject *context, const client::PeopleCallback<Version> &done)
