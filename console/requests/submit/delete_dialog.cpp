@@ -71,6 +71,9 @@ bool DeleteSecretDialog::refusesLocked()
 
 void DeleteSecretDialog::refuse(const QString &why)
 {
+    // Otherwise the focus goes to Cancel, where the next Space would close the refusal unread.
+    if (isVisible())
+        setFocus();
     hideForm();
     sendButton().hide();
     showProblem(why);
