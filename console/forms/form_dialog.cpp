@@ -41,6 +41,53 @@ void enableWidgets(QLayoutItem &item, bool areEnabled)
         enableWidgets(*layout->itemAt(at), areEnabled);
 }
 
+constexpr QLatin1StringView hiddenRowsName("hiddenRows");
+
+/// Qt 6.4.2 writes outside its arrays when it measures a form with a hidden row and wrapping text.
+/// So hidden rows wait in a second layout, which is never measured.
+QFormLayout &hiddenRowsOf(QFormLayout &form)
+{
+    auto *hidden = form.findChild<QFormLayout *>(hiddenRowsName, Qt::FindDirectChildrenOnly);
+    if (!hidden) {
+        hidden = new QFormLayout;
+        hidden->setObjectName(hiddenRowsName);
+        hidden->setParent(&form);
+    }
+    return *hidden;
+}
+
+/// The row keeps its number, and leaves an empty one behind.
+void moveFormRow(QFormLayout &from, QFormLayout &to, int row)
+{
+    for (const auto role :
+         {QFormLayout::SpanningRole, QFormLayout::LabelRole, QFormLayout::FieldRole}) {
+        QLayoutItem *item = from.itemAt(row, role);
+        if (!item)
+            continue;
+        from.removeItem(item);
+        if (item->layout())
+            to.setLayout(row, role, item->layout());
+        else
+            to.setItem(row, role, item);
+    }
+    to.invalidate();
+}
+
+/// `rows` is a form, or its hidden rows.
+void showRowOf(QFormLayout &rows, int row, bool isVisible)
+{
+    const bool wasVisible = rows.objectName() != hiddenRowsName;
+    if (isVisible == wasVisible || !rows.itemAt(row, QFormLayout::FieldRole))
+        return;
+    if (isVisible) {
+        rows.setRowVisible(row, true);
+        moveFormRow(rows, *static_cast<QFormLayout *>(rows.parent()), row);
+    } else {
+        moveFormRow(rows, hiddenRowsOf(rows), row);
+        hiddenRowsOf(rows).setRowVisible(row, false);
+    }
+}
+
 } // namespace
 
 FormDialog::FormDialog(const QString &title, const QString &sendText, Enter enter, QWidget *parent)
@@ -54,6 +101,7 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
     m_send->setToolTip(enter == Enter::Sends ? tr("Press Enter in a field to do the same")
                                              : tr("Press Ctrl+Enter in a field to do the same"));
     column().addLayout(m_form);
+    m_forms.push_back(&hiddenRowsOf(*m_form));
     connect(&m_call, &client::CallSlot::slowChanged, &busyBar(), &BusyBar::setBusy);
     connect(&m_call, &client::CallSlot::runningChanged, this, &FormDialog::followCall);
     connect(m_send, &QPushButton::clicked, this, &FormDialog::sendIfSeen);
@@ -185,7 +233,7 @@ void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
     const auto [rows, row] = rowOfField(field);
     if (!rows)
         return;
-    rows->setRowVisible(row, isVisible);
+    showRowOf(*rows, row, isVisible);
     // The layout also shows the label of an error that does not exist.
     for (const Field &each : m_fields) {
         if (each.fault->text().isEmpty())
@@ -258,6 +306,7 @@ void FormDialog::continueIn(QFormLayout &form)
 {
     m_form = &form;
     m_forms.push_back(m_form);
+    m_forms.push_back(&hiddenRowsOf(form));
 }
 
 void FormDialog::setFieldsEnabled(bool areEnabled)
@@ -342,7 +391,7 @@ void FormDialog::hideForm()
 {
     for (QFormLayout *rows : m_forms) {
         for (int row = 0; row < rows->rowCount(); ++row)
-            rows->setRowVisible(row, false);
+            showRowOf(*rows, row, false);
     }
     hideNotes();
 }
