@@ -140,7 +140,7 @@ void FormFrame::fit()
     // Labels with word wrap know their height only after the layout has set their width.
     QTimer::singleShot(0, this, [this] {
         m_isInUse = false;
-        setHeight(heightWithRoom());
+        resizeToContent();
     });
 }
 
@@ -152,19 +152,23 @@ void FormFrame::makeRoom()
 void FormFrame::grow()
 {
     if (!isWindow() || heightWithoutNotes() + notesHeight() > height())
-        setHeight(heightWithRoom());
+        resizeToContent();
 }
 
-void FormFrame::setHeight(int height)
+void FormFrame::resizeToContent()
 {
     if (!isWindow())
         return updateGeometry();
-    const QSize size = sizeOnScreen(*this, {width(), height});
+    // Under X11, a resize also sends the position. That is 0, 0 while the window manager places the
+    // window, which would then stay there, with its title bar off the screen.
+    m_isResizeWaiting = isVisible() && !windowHandle()->isExposed();
+    if (m_isResizeWaiting)
+        return;
+    const QSize size = sizeOnScreen(*this, {width(), heightWithRoom()});
     m_noteRoom = std::min(heightWithRoom() - heightWithoutNotes(), size.height() / 2);
     resize(size);
     placeNotes();
-    // Until the window manager has placed the window, its position is not known.
-    if (!windowHandle() || !windowHandle()->isExposed())
+    if (!isVisible())
         return;
     // Keeps the bottom edge on the screen after growing.
     const QRect room = screen()->availableGeometry();
@@ -201,7 +205,7 @@ void FormFrame::setVisible(bool isVisible)
             // Otherwise the layout would enlarge the window for a note.
             setMinimumHeight(spacing::four * 3);
             resize(minimumWidth(), height());
-            setHeight(heightWithRoom());
+            resizeToContent();
         }
     }
     PlainDialog::setVisible(isVisible);
@@ -222,6 +226,8 @@ bool FormFrame::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::KeyPress || event->type() == QEvent::MouseButtonPress)
         m_isInUse = m_isInUse || isAncestorOf(qobject_cast<QWidget *>(watched));
+    if (event->type() == QEvent::Expose && m_isResizeWaiting && watched == windowHandle())
+        resizeToContent();
     return false;
 }
 

@@ -67,7 +67,7 @@ private:
     [[nodiscard]] int heightWithoutNotes() const;
     [[nodiscard]] int heightWithRoom() const;
     void grow();
-    void setHeight(int height);
+    void resizeToContent();
     void placeNotes();
 
     BusyBar *m_busy;
@@ -85,6 +85,7 @@ private:
     int m_noteRoom = 0;
     /// Until the first key or click, the dialog still grows for what arrives from the server.
     bool m_isInUse = false;
+    bool m_isResizeWaiting = false;
 };
 
 } // namespace sb::console

@@ -101,7 +101,7 @@ void OnceDialog::addItem(SecretReveal &row)
     m_rows.push_back(&row);
     connect(&row, &SecretReveal::roomWanted, this, &OnceDialog::makeRoom);
     connect(&row, &SecretReveal::copyWanted, this, [this] {
-        setProperty("hasCopied", true);
+        m_hasCopied = true;
         // A value that arrives late must not replace this one on the clipboard.
         for (SecretReveal *each : m_rows)
             each->cancel(SecretReveal::Use::Copy);
@@ -120,7 +120,7 @@ void OnceDialog::showStatus()
 {
     const std::chrono::seconds left = SecretClipboard::ofProgram().timeLeft();
     // The time of an earlier copy would suggest that this dialog's secret is copied.
-    const QString clipboard = left.count() > 0 && property("hasCopied").toBool()
+    const QString clipboard = left.count() > 0 && m_hasCopied
                                   ? tr("The clipboard is cleared in %1.").arg(remainingText(left))
                                   : QString();
     m_status->setText(u"%1 %2"_s.arg(clipboard, status()).trimmed());

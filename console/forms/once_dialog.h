@@ -63,6 +63,7 @@ private:
     std::vector<SecretReveal *> m_rows;
     QString m_afterLock;
     bool m_isShowing = false;
+    bool m_hasCopied = false;
 };
 
 } // namespace sb::console

@@ -17,6 +17,7 @@
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTest>
+#include <QWindow>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
@@ -58,6 +59,21 @@ QStringList sizeErrors(const QDialog &dialog)
                 u"must be scrolled by %1 pixels"_s.arg(area->verticalScrollBar()->maximum()));
     }
     return errors;
+}
+
+/// Qt 6.4.2 corrupts memory when it measures such a layout, and only seldom crashes.
+bool hasHiddenRow(const QLayout *layout)
+{
+    const auto *form = qobject_cast<const QFormLayout *>(layout);
+    for (int at = 0; layout && at < layout->count(); ++at) {
+        QLayoutItem *item = layout->itemAt(at);
+        int row = 0;
+        if (form)
+            form->getItemPosition(at, &row, nullptr);
+        if ((form && !form->isRowVisible(row)) || hasHiddenRow(item->layout()))
+            return true;
+    }
+    return false;
 }
 
 bool isChangedByWheel(QWidget &input)
@@ -108,6 +124,8 @@ QStringList inputErrors(QDialog &dialog)
 QStringList errorsOf(test::ConsoleFixture &fixture, QDialog &dialog)
 {
     QStringList errors = sizeErrors(dialog);
+    if (std::ranges::any_of(dialog.findChildren<QWidget *>(), hasHiddenRow, &QWidget::layout))
+        errors.append(u"has a hidden row in its layout"_s);
     for (auto *fold : dialog.findChildren<console::Fold *>())
         fold->button().setChecked(true);
     test::settle(fixture.session());
@@ -146,6 +164,22 @@ class TestEveryDialog : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void growsOnlyOnceItIsOnTheScreen()
+    {
+        console::FormFrame dialog(u"Values"_s, nullptr);
+        dialog.show();
+        const int first = dialog.height();
+        auto *late = new QWidget;
+        late->setFixedHeight(300);
+        dialog.findChild<console::FormArea *>()->column().addWidget(late);
+        late->show();
+        QEvent newContent(QEvent::LayoutRequest);
+        QCoreApplication::sendEvent(&dialog, &newContent);
+        QVERIFY(!dialog.windowHandle()->isExposed());
+        QCOMPARE(dialog.height(), first);
+        QTRY_VERIFY(dialog.height() >= first + 300);
+    }
 
     void fitsAndWorksByKeyboardButNotByWheel()
     {
