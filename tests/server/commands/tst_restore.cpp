@@ -416,8 +416,9 @@ void TestRestore::theLifeCycleGoesOn()
     QCOMPARE(people.waitForStatus(read, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(reveal(people, read), "two");
     // New audit rows follow the restored ones, and the protection of the audit table works again.
+    // With xmin, an open transaction of the agent or of autovacuum would count.
     QCOMPARE(test::sqlValue(owner, "SELECT count(*) FROM audit_events WHERE xid >= "
-                                   "sb_position(pg_snapshot_xmin(pg_current_snapshot()))"),
+                                   "sb_position(pg_snapshot_xmax(pg_current_snapshot()))"),
              u"0"_s);
     QCOMPARE(test::sqlValue(owner, "SELECT string_agg(DISTINCT tgenabled::text, '') FROM "
                                    "pg_trigger WHERE NOT tgisinternal"),
@@ -493,15 +494,20 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
     test::EventReader live(server.url().toString(), token);
     QVERIFY(live.isOpen());
     QCOMPARE(people.call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"new"})").status, 201);
-    const auto minted = live.next();
+    // Other events can come first: a sweeper's, or the login if a transaction has held it back.
+    auto minted = live.next();
+    while (minted && minted->type != "agent.mint")
+        minted = live.next();
     QVERIFY(minted);
-    QCOMPARE(minted->type, "agent.mint"_ba);
 
-    const QString newIds = test::sqlValue(
-        owner, "SELECT string_agg(id::text, ' ' ORDER BY seq) FROM audit_events WHERE '" +
-                   oldIds.toLatin1() + "' NOT LIKE '%' || id || '%'");
-    QTRY_COMPARE(exportedIds(people), oldIds + u' ' + newIds);
-    QCOMPARE(exportedIds(people, u"?cursor="_s + cursor), newIds);
+    const auto newIds = [&] {
+        return test::sqlValue(
+            owner, "SELECT string_agg(id::text, ' ' ORDER BY xid, seq) FROM audit_events WHERE '" +
+                       oldIds.toLatin1() + "' NOT LIKE '%' || id || '%'");
+    };
+    QVERIFY(test::waitUntil([&] { return exportedIds(people) == oldIds + u' ' + newIds(); }));
+    QVERIFY(
+        test::waitUntil([&] { return exportedIds(people, u"?cursor="_s + cursor) == newIds(); }));
 }
 
 void TestRestore::backupsOfTheFirstVersionRestore()
