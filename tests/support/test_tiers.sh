@@ -21,7 +21,7 @@ configure() { :; }
 build() { echo "build $*"; }
 run_ctest() { ctest "$@"; }
 ctest() { # --preset PRESET CTEST-ARGUMENTS…
-    command ctest --test-dir "build/$2" --no-tests=error "${@:3}"
+    command ctest --test-dir "build/$2" --no-tests=error --output-on-failure "${@:3}"
 }
 
 # A sample test adds PRESET:NAME to build/ran. The files build/NAME.* say how it ends.
@@ -31,7 +31,7 @@ echo "${PWD##*/}:$1" >>../ran
 echo "${SB_TEST_ALL:-0}" >long-form
 [ ! -e "../$1.skips" ] || exit 77
 [ ! -e "../$1.fails" ] || exit 1
-[ ! -e "../$1.fails-once" ] || { rm "../$1.fails-once" && exit 1; }
+[ ! -e "../$1.fails-once" ] || { rm "../$1.fails-once" && echo "FAIL!  : $1" && exit 1; }
 SAMPLE
 chmod +x sample
 
@@ -114,9 +114,10 @@ check "plain test_image" 2
 says 'scripts/test: test_image runs only with --all .*'
 check "--full plain" 2
 
-echo "a failed test gets no second try"
+echo "a failed test gets no second try, and its failed check is repeated at the end"
 touch build/plain.fails-once
 check "" 1 quick:{plain,guard}
+output=${output#*The following tests FAILED} says 'FAIL!  : plain'
 
 echo "no test runs after a failed installation or build, or after a finding of the linters. The core needs fewer packages"
 lint() { false; }
