@@ -51,7 +51,7 @@ void RequestForm::addReason()
 void RequestForm::showReasonHint(const QString &hint)
 {
     m_hint->setText(oneLine(hint));
-    m_hint->setVisible(!hint.isEmpty());
+    setFieldVisible(*m_hint, !hint.isEmpty());
     m_reason->setToolTip(hint.isEmpty()
                              ? tr("Why you need this. Approvers and the audit trail see it")
                              : m_hint->text().toHtmlEscaped());

@@ -224,7 +224,7 @@ void SubmitRequestDialog::openChoice()
 {
     m_named.reset();
     m_choiceFields->show();
-    m_advanced->show();
+    setFieldVisible(*m_advanced, true);
     m_values->setHeight(KeyCard::Height::Fixed);
     m_ticks->setHeight(KeyCard::Height::Fixed);
 }
@@ -232,8 +232,9 @@ void SubmitRequestDialog::openChoice()
 void SubmitRequestDialog::showFields()
 {
     const bool isPatch = m_patch->isChecked();
-    for (QWidget *part : m_envLinks + QList<QWidget *>{m_values, m_times})
+    for (QWidget *part : m_envLinks + QList<QWidget *>{m_values})
         part->setVisible(isPatch);
+    setFieldVisible(*m_times, isPatch);
     m_ticks->setVisible(!isPatch);
     m_keys->setFocusProxy(isPatch ? static_cast<QWidget *>(m_values) : m_ticks);
     setFieldVisible(*m_whole, offersWholeValue());
@@ -321,7 +322,7 @@ void SubmitRequestDialog::startAt(const api::SecretDetails &secret,
     m_named = secret;
     m_isRotation = isRotation;
     m_choiceFields->hide();
-    m_advanced->hide();
+    setFieldVisible(*m_advanced, false);
     // For the effect, and for a new key or a warning.
     reserveRoom(140);
     showPreview();

@@ -51,7 +51,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     addReason();
     Fold &time = fold(tr("Shows when the values are written"), tr("Time"));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
-    time.setVisible(!request.deletesSecret);
+    setFieldVisible(time, !request.deletesSecret);
     const auto sumUp = [this, &time] { time.setSummary(tr("· %1").arg(m_later->summary())); };
     connect(&m_later->input(), &QLineEdit::textChanged, this, sumUp);
     sumUp();
