@@ -150,6 +150,27 @@ class MixedServers(DatabaseTest):
         self.stop(self.old)
         self.assertNotIn(after.encode(), b"".join(stream))
 
+    @unittest.skipIf(LAST_RELEASE == BEFORE_THE_LAST_PAUSE, "this upgrade takes a pause")
+    def test_the_last_release_serves_on_after_the_migration(self):
+        self.start_release(built_release())
+        calls = self.prepare_calls()
+        self.migrate(NEW)
+        self.assertEqual(call(self.old, "GET", "/readyz")[0], 200)
+        for who, route, *body in calls:
+            method, path = route.split(" ")
+            status, text = call(self.old, method, f"/api/v1{path}", None, *body, headers=self.headers.get(who))
+            self.assertIn(status, range(200, 300), f"{route}: {text!r}")
+        self.grant("approver", "auditor")
+        request = self.approve(self.submit("after", key_values={"K": "rose"}))
+        self.wait_for_sweepers()
+        self.assertNotRegex(self.metrics(), r'(?m)^sb_sweeper_runs_total\S*"failure"\S* [1-9]')
+
+        self.start(NEW)
+        self.stop(self.old)
+        self.start_agent(NEW, self.agent)
+        self.wait_until_executed(request)
+        self.assertEqual(self.secret("after"), {"K": "rose"})
+
     def sbctl(self, who, words, typed="", succeeds=True):
         environment = {"HOME": self.folder, "XDG_RUNTIME_DIR": f"{self.folder}/{who}", "LANG": "C.UTF-8",
                        "SB_SERVER": f"http://127.0.0.1:{self.port}"}
