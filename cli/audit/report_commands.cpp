@@ -389,10 +389,11 @@ std::vector<Command> reportCommands()
         {.words = {u"report"_s, u"known-values"_s},
          .optionalPositionals = {u"user"_s},
          .options = {form},
-         .help = u"Report which values a user knows that are still in use\n\nWithout a "
-                 u"user, it covers all disabled users. The exit code is 1 while a value is current "
-                 u"or unclear, or if an archive or a restore makes the report incomplete."_s +
-                 whole,
+         .help =
+             u"Report which values a user knows that are still in use\n\nWithout a "
+             u"user, it covers all disabled users. The exit code is 1 while a value is current "
+             u"or unclear, or if an archive or a restored backup makes the report incomplete."_s +
+             whole,
          .examples = {u"sbctl report known-values ada@example.org"_s,
                       u"sbctl report known-values -o csv > known.csv"_s},
          .run = reportKnownValues}};
