@@ -338,13 +338,14 @@ class Judge:
                 and not self.model.waits_for_merge(other)]
 
     def check_order(self, request, secret):
-        for other in self.earlier_changes(request):
+        for other in sorted(self.earlier_changes(request), key=lambda each: each.turn):
             store = other.store or other.first_store
-            # A read does not wait for a job that no agent can take.
-            if request.kind == "read" and other.needs_ability and not self.model.has_able_agent(store):
+            if not store or store.secret(other.mount, other.ref) is not secret:
                 continue
-            self.check(not store or store.secret(other.mount, other.ref) is not secret, "order",
-                       f"{request} of {secret} has overtaken {other}.", request=request, secret=secret, other=other)
+            # A read waits neither for a job that no agent can take, nor for the changes behind that job.
+            if request.kind == "read" and other.needs_ability and not self.model.has_able_agent(store):
+                return
+            self.check(False, "order", f"{request} of {secret} has overtaken {other}.", request=request, secret=secret, other=other)
 
     def check_write(self, request, secret, values, number):
         before = secret.version

@@ -149,6 +149,7 @@ REVEALED_AND_DELETED = [*DISCOVERED, ToggleGrant("prod"), Read("r", "prod", pers
 DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in [
     [*DELETED, Discover("prod"), *UNDONE, Discover("prod"), UndoDelete("v", "d")],
     [*DISCOVERED, Delete("d", "prod"), Approve("d"), ByHand("prod", "create again"), Work()],
+    [*DISCOVERED, Delete("d", "prod"), Approve("d"), ToggleOldAgent("p"), Change("c", "prod"), Approve("c"), Read("r", "prod"), Approve("r"), Work()],
     [*DISCOVERED, Delete("d", "prod"), VoteWithOldClient("d"), Approve("d"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete(),
      UndoDelete("u", "d"), Approve("u"), ToggleOldAgent("p"), Work(), ToggleOldAgent("p"), CrashInDelete()],
     [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), UndoDelete("u", "d")],
