@@ -453,15 +453,18 @@ class Judge:
             if self.is_plainly_changed(secret, "PASSWORD") and not secret.version.request.before:
                 self.check(key in secret.version.values or row["state"] != "current", "known",
                            f"For {person}, {key} is current, although the new {secret} lacks it.", secret=secret, shown=row)
-            if self.is_plainly_changed(secret, key) and not (row.get("note") == "not compared" and self.may_be_repeated(secret, key)):
+            if self.is_plainly_changed(secret, key) and not self.may_stay_unclear(secret, key, row.get("note")):
                 self.check(row["state"] == ("current" if (secret, key) in in_use else "replaced"), "known",
                            f"For {person}, {key} of {secret} is {row['state']} after {secret.version.request}.", secret=secret, shown=row)
 
     @staticmethod
-    def may_be_repeated(secret, key):
-        """Whether the agent of the last change has found no value to compare, or the same value."""
+    def may_stay_unclear(secret, key, note):
+        """A change ends no doubt if its agent has found the same value, or none to compare."""
         before, value = secret.version.request.before, secret.version.values.get(key)
-        return value and (not before or before.values.get(key) in (None, value))
+        found = before.values.get(key) if before else None
+        if note == "changed outside":
+            return value and found == value and any(page.outside_count for page in secret.pages)
+        return note == "not compared" and value and found in (None, value)
 
     @staticmethod
     def lasting_values(secret):

@@ -157,6 +157,7 @@ DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in 
     [*WAITING_AND_DELETED, *CREATED_AGAIN, Approve("r"), Approve("q"), Work()],
     [*WAITING_AND_DELETED, *UNDONE, Approve("r"), Work()],
     [*REVEALED_AND_DELETED, Change("s", "prod", pastes=True), Approve("s"), Work()],
+    [*REVEALED_AND_DELETED, ByHand("prod", "undelete"), Change("s", "prod", pastes=True), Approve("s"), Work()],
     [*REVEALED_AND_DELETED, *CREATED_AGAIN],
     [*DISCOVERED, Change("r", "prod"), Delete("d", "prod"), Approve("d"), Work(), Approve("r"), Work()],
     [*DELETED, UndoDelete("v", "d"), *UNDONE, Delete("e", "prod"), Approve("e"), Work(), Approve("v"), Work()],
