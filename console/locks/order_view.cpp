@@ -12,7 +12,6 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
-using core::failure;
 using core::Result;
 
 OrderView::OrderView(Session &session, QPushButton &button, QWidget *parent)

@@ -9,7 +9,6 @@
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
-using core::ErrorCode;
 using core::failure;
 using core::Result;
 using storage::Transaction;

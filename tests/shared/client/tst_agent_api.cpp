@@ -11,7 +11,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using client::AgentApi;
-using client::ApiCallback;
 using client::ApiError;
 using client::ApiResult;
 using test::ScriptedHttpServer;
