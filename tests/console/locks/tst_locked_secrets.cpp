@@ -19,8 +19,8 @@
 #include "shared/lock/order_text.h"
 #include "tests/console/locks/dialog_parts.h"
 #include "tests/console/locks/locked_fixture.h"
-#include "tests/console/locks/own_session.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/own_session.h"
 #include "tests/console/support/settle.h"
 #include "tests/support/signed_orders.h"
 

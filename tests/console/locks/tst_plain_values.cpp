@@ -7,8 +7,8 @@
 #include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/locks/dialog_parts.h"
 #include "tests/console/locks/locked_fixture.h"
-#include "tests/console/locks/own_session.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/own_session.h"
 #include "tests/console/support/settle.h"
 
 #include <QJsonDocument>

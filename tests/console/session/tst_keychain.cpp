@@ -1,12 +1,12 @@
 // Stored logins with a real gnome-keyring in a private desktop session. A locked keychain must not
 // prevent a login.
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/own_session.h"
 #include "tests/console/support/scripted_broker.h"
 
 #include <QCheckBox>
 #include <QDBusInterface>
 #include <QDBusReply>
-#include <QProcess>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -135,26 +135,7 @@ private Q_SLOTS:
     void inASessionOfItsOwn()
     {
         QFETCH(QString, task);
-        const QTemporaryDir home;
-        QProcess session;
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        for (const QString &name : {u"HOME"_s, u"XDG_DATA_HOME"_s, u"XDG_RUNTIME_DIR"_s,
-                                    u"XDG_CONFIG_HOME"_s, u"XDG_CACHE_HOME"_s})
-            environment.insert(name, home.path());
-        // Otherwise the keychain would open its dialog on the developer's screen.
-        for (const QString &name :
-             {u"DBUS_SESSION_BUS_ADDRESS"_s, u"DISPLAY"_s, u"WAYLAND_DISPLAY"_s})
-            environment.remove(name);
-        session.setProcessEnvironment(environment);
-        session.setProcessChannelMode(QProcess::MergedChannels);
-        const QString self = QCoreApplication::applicationFilePath();
-        const QString script =
-            u"printf pass | gnome-keyring-daemon --unlock --components=secrets >/dev/null && "
-            "\"$0\" \"$1\""_s;
-        session.start(u"dbus-run-session"_s, {u"--"_s, u"sh"_s, u"-c"_s, script, self, task});
-        QVERIFY(session.waitForFinished(test::deadlineMs));
-        QVERIFY2(session.exitCode() == 0,
-                 (QByteArray::number(session.exitCode()) + ": " + session.readAll()).constData());
+        QCOMPARE(test::runInOwnSession({task}, true), 0);
     }
 };
 

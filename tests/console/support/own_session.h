@@ -1,9 +1,13 @@
 // A private desktop session for a test that needs a keychain.
 #pragma once
 
+#include "tests/support/deadline.h"
+
 #include <QCoreApplication>
+#include <QDir>
 #include <QProcess>
 #include <QTemporaryDir>
+#include <QTest>
 
 namespace sb::test {
 
@@ -33,6 +37,9 @@ inline int runInOwnSession(const QStringList &arguments, bool hasKeychain)
         session.start(self, arguments);
     const bool hasEnded =
         session.waitForFinished(-1) && session.exitStatus() == QProcess::NormalExit;
+    // The session's daemons end a moment after its bus, and remove their sockets meanwhile.
+    if (!QTest::qWaitFor([&] { return QDir(home.path()).removeRecursively(); }, deadlineMs))
+        return 1;
     return hasEnded ? session.exitCode() : 1;
 }
 
