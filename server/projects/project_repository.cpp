@@ -43,6 +43,22 @@ std::vector<Project> projects::listAll(Transaction &tx)
     return objectsFrom<Project>(tx.query(listProjects));
 }
 
+std::map<QUuid, QString> projects::namesOf(Transaction &tx, const std::vector<QUuid> &ids)
+{
+    static const QString findNames =
+        u"SELECT id, name FROM projects WHERE id = ANY (string_to_array(?, ',')::uuid[])"_s;
+
+    if (ids.empty())
+        return {};
+    QStringList wanted;
+    for (const QUuid &id : ids)
+        wanted.append(id.toString(QUuid::WithoutBraces));
+    std::map<QUuid, QString> names;
+    for (const Row &row : tx.query(findNames, {wanted.join(u',')}))
+        names.emplace(row.uuid("id"_L1), row.text("name"_L1));
+    return names;
+}
+
 domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::Scope> &scopes,
                                      const domain::PageRequest &page)
 {

@@ -6,6 +6,7 @@
 #include "server/platform/database/transaction.h"
 #include "shared/api/project.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -21,6 +22,8 @@ namespace projects {
 /// Prevents deletion until the transaction ends. Returns false if the project does not exist.
 [[nodiscard]] bool holdForUse(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::vector<api::Project> listAll(Transaction &tx);
+/// Omits the projects that do not exist.
+[[nodiscard]] std::map<QUuid, QString> namesOf(Transaction &tx, const std::vector<QUuid> &ids);
 /// Lists the projects that at least one scope admits, oldest first.
 [[nodiscard]] domain::Page<api::Project>
 page(Transaction &tx, const std::vector<domain::Scope> &scopes, const domain::PageRequest &page);

@@ -46,23 +46,39 @@ std::set<api::Scope> scopesOfGroup(Transaction &tx, const api::GroupRole &grant)
     return scopes;
 }
 
+QUuid projectOf(const api::Scope &scope)
+{
+    const auto named = scope.find(domain::projectKey);
+    return named == scope.end() ? QUuid() : QUuid(named->second);
+}
+
 } // namespace
+
+std::map<api::Scope, QString> AccessResults::placeOfEach(const std::set<api::Scope> &scopes) const
+{
+    const auto ownScopes = domain::scopesOf(m_call.actor);
+    std::vector<QUuid> visible;
+    for (const api::Scope &scope : scopes) {
+        if (const QUuid id = projectOf(scope); !id.isNull() && domain::maySeeProject(ownScopes, id))
+            visible.push_back(id);
+    }
+    auto names = storage::projects::namesOf(m_tx, visible);
+    std::map<api::Scope, QString> places;
+    for (const api::Scope &scope : scopes)
+        places.emplace(scope, domain::grantPlaceText(scope, names[projectOf(scope)]));
+    return places;
+}
 
 QString AccessResults::placeOf(const api::Scope &scope) const
 {
-    const auto named = scope.find(domain::projectKey);
-    const QUuid id = named == scope.end() ? QUuid() : QUuid(named->second);
-    const auto project = !id.isNull() && domain::maySeeProject(domain::scopesOf(m_call.actor), id)
-                             ? storage::projects::find(m_tx, id)
-                             : std::nullopt;
-    return domain::grantPlaceText(scope, project ? project->name : QString());
+    return placeOfEach({scope}).at(scope);
 }
 
 QString AccessResults::placesOf(const std::set<api::Scope> &scopes) const
 {
     QStringList places;
-    for (const api::Scope &scope : scopes)
-        places.append(placeOf(scope));
+    for (const auto &[scope, place] : placeOfEach(scopes))
+        places.append(place);
     return places.join(u", and "_s);
 }
 
@@ -81,8 +97,12 @@ std::vector<domain::PlacedGrant> AccessResults::holdingsOf(const QUuid &userId,
                                                            const std::optional<QUuid> &roleId) const
 {
     auto holdings = storage::holdings::ofUser(m_tx, userId, roleId);
+    std::set<api::Scope> scopes;
+    for (const domain::PlacedGrant &each : holdings)
+        scopes.insert(each.grant.scope);
+    const auto places = placeOfEach(scopes);
     for (domain::PlacedGrant &each : holdings)
-        each.place = placeOf(each.grant.scope);
+        each.place = places.at(each.grant.scope);
     return holdings;
 }
 

@@ -7,6 +7,7 @@
 #include "server/platform/database/transaction.h"
 
 #include <functional>
+#include <map>
 #include <set>
 
 namespace sb::services {
@@ -46,6 +47,9 @@ private:
     /// Returns the warnings about the scope, and adds them to `findings`.
     [[nodiscard]] api::AccessResult review(GivenRole given,
                                            std::vector<api::LintFinding> &findings) const;
+    /// Names only the projects that the caller may see.
+    [[nodiscard]] std::map<api::Scope, QString>
+    placeOfEach(const std::set<api::Scope> &scopes) const;
     [[nodiscard]] QString placeOf(const api::Scope &scope) const;
     [[nodiscard]] QString placesOf(const std::set<api::Scope> &scopes) const;
     [[nodiscard]] QString nameOf(const api::User &user) const;

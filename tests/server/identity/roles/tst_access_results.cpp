@@ -183,6 +183,20 @@ private Q_SLOTS:
         QVERIFY(warningsIn(grant("auditor", inShop)).contains(u"audit.read"));
     }
 
+    void eachGrantNamesItsOwnProject()
+    {
+        logIn();
+        const auto inNewProject = [&](const QByteArray &name) -> QByteArray {
+            return R"(,"scope":{"project_id":")" +
+                   idIn(call("POST", "/projects", R"({"name":")" + name + R"("})")) + R"("})";
+        };
+        grant("approver", inNewProject("billing"));
+        const Reply second = grant("approver", inNewProject("search") + withEnd);
+        QVERIFY2(sentenceIn(second).contains(u"in project search until"), second.body.constData());
+        QVERIFY(sentenceIn(second).contains(u"in project billing"));
+        QVERIFY(warningsIn(second).contains(u"also holds the role “approver” in project billing."));
+    }
+
     void aFoldersRoleWarnsOutsideItsFolder()
     {
         logIn();
