@@ -135,7 +135,7 @@ private Q_SLOTS:
     void inASessionOfItsOwn()
     {
         QFETCH(QString, task);
-        QCOMPARE(test::runInOwnSession({task}, true), 0);
+        QCOMPARE(test::runInOwnSession({task}, true, test::deadlineMs), 0);
     }
 };
 

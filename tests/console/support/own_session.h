@@ -12,10 +12,13 @@
 namespace sb::test {
 
 /// Runs this program again, with a home of its own and no screen for the keychain's dialogs.
-inline int runInOwnSession(const QStringList &arguments, bool hasKeychain)
+inline int runInOwnSession(const QStringList &arguments, bool hasKeychain, int timeoutMs = -1)
 {
     using namespace Qt::StringLiterals;
     const QTemporaryDir home;
+    // Its path would be empty, which QDir takes for the current folder.
+    if (!home.isValid())
+        qFatal("cannot create a home: %s", qPrintable(home.errorString()));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &name : {u"HOME"_s, u"XDG_DATA_HOME"_s, u"XDG_RUNTIME_DIR"_s,
                                 u"XDG_CONFIG_HOME"_s, u"XDG_CACHE_HOME"_s})
@@ -36,7 +39,7 @@ inline int runInOwnSession(const QStringList &arguments, bool hasKeychain)
     else
         session.start(self, arguments);
     const bool hasEnded =
-        session.waitForFinished(-1) && session.exitStatus() == QProcess::NormalExit;
+        session.waitForFinished(timeoutMs) && session.exitStatus() == QProcess::NormalExit;
     // The session's daemons end a moment after its bus, and remove their sockets meanwhile.
     if (!QTest::qWaitFor([&] { return QDir(home.path()).removeRecursively(); }, deadlineMs))
         return 1;
