@@ -162,6 +162,9 @@ DELETES = [(store_type, steps) for store_type in ("vault", "file") for steps in 
     [*DISCOVERED, Change("r", "prod"), Delete("d", "prod"), Approve("d"), Work(), Approve("r"), Work()],
     [*DELETED, UndoDelete("v", "d"), *UNDONE, Delete("e", "prod"), Approve("e"), Work(), Approve("v"), Work()],
 ]]
+# After the undo of a delete that no agent has reported, a discovery brings back the file's age.
+DELETES.append(("file", [*DISCOVERED, Delete("d", "prod"), Approve("d"), CrashInDelete(recreates=True), Discover("prod"), ByHand("prod", "delete"),
+                         Discover("prod"), *UNDONE, Discover("prod")]))
 
 
 @dataclass

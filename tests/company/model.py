@@ -146,7 +146,8 @@ class Secret:
         page, then = self.page, delete.page_before
         self.become(delete.before)
         delete.is_kept, delete.is_undone = False, True
-        if page.version is self.version:
+        # Only the report of a delete makes the server keep the dates for its undo.
+        if page.version is self.version or delete.status != "executed":
             page.ages = self.ages_after("read", False)
         else:
             # Another secret has had the name, or the server has forgotten the store.
