@@ -1,5 +1,6 @@
 #include "console/policies/rule_outcome.h"
 
+#include "console/style/tr.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/rule_words.h"
 
