@@ -1,5 +1,6 @@
 #include "server/audit/named_object_repository.h"
 
+#include "server/platform/database/id_array.h"
 #include "server/projects/secret_name_repository.h"
 
 namespace sb::storage {
@@ -37,10 +38,7 @@ domain::NamedObjects named_objects::find(Transaction &tx, const QSet<QUuid> &ids
               SELECT id, 'secret', '', NULL, '{}', provider_type, nullif(cluster_name, ''), nullif(kv_mount, ''), secret_ref, store_id
               FROM secrets WHERE id = ANY (ARRAY(TABLE wanted)) AND ?::boolean) found)"_s;
 
-    QStringList texts;
-    for (const QUuid &id : ids)
-        texts.append(core::toText(id));
-    const QString wanted = u'{' + texts.join(u',') + u'}';
+    const QString wanted = arrayOf(ids);
     domain::NamedObjects found;
     for (const Row &row : tx.query(findNames, {wanted}))
         found.insert(row.uuid("id"_L1), {.kind = row.text("kind"_L1),

@@ -1,6 +1,7 @@
 #include "server/projects/project_repository.h"
 
 #include "server/platform/database/conditions.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/scope_text.h"
 
@@ -45,16 +46,12 @@ std::vector<Project> projects::listAll(Transaction &tx)
 
 std::map<QUuid, QString> projects::namesOf(Transaction &tx, const std::vector<QUuid> &ids)
 {
-    static const QString findNames =
-        u"SELECT id, name FROM projects WHERE id = ANY (string_to_array(?, ',')::uuid[])"_s;
+    static const QString findNames = u"SELECT id, name FROM projects WHERE id = ANY (?::uuid[])"_s;
 
     if (ids.empty())
         return {};
-    QStringList wanted;
-    for (const QUuid &id : ids)
-        wanted.append(id.toString(QUuid::WithoutBraces));
     std::map<QUuid, QString> names;
-    for (const Row &row : tx.query(findNames, {wanted.join(u',')}))
+    for (const Row &row : tx.query(findNames, {arrayOf(ids)}))
         names.emplace(row.uuid("id"_L1), row.text("name"_L1));
     return names;
 }

@@ -3,6 +3,7 @@
 #include "server/identity/trusts/pipeline_run.h"
 #include "server/platform/common/caller.h"
 #include "server/platform/common/scope_match.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_repository.h"
@@ -63,15 +64,6 @@ const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 /// SQL condition for the requests `r` of the parameter %1. The subquery hides their number from
 /// PostgreSQL, which would otherwise plan the statement anew for each short list.
 const QString isAmongIds = u"r.id = ANY ((SELECT %1::uuid[])::uuid[])"_s;
-
-/// Returns the ids as an array of PostgreSQL.
-QString arrayOf(const auto &ids)
-{
-    QStringList texts;
-    for (const QUuid &id : ids)
-        texts.append(id.toString(QUuid::WithoutBraces));
-    return u'{' + texts.join(u',') + u'}';
-}
 
 template <typename Request> Request requestFrom(const Row &row)
 {

@@ -42,7 +42,7 @@ inline int runInOwnSession(const QStringList &arguments, bool hasKeychain, int t
         session.waitForFinished(timeoutMs) && session.exitStatus() == QProcess::NormalExit;
     // The session's daemons end a moment after its bus, and remove their sockets meanwhile.
     if (!QTest::qWaitFor([&] { return QDir(home.path()).removeRecursively(); }, deadlineMs))
-        return 1;
+        qFatal("cannot remove %s", qPrintable(home.path()));
     return hasEnded ? session.exitCode() : 1;
 }
 
