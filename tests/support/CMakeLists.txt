@@ -17,6 +17,7 @@ sb_add_library(sb_test_peers TEST FOLDERS fakes programs
     PRIVATE OpenSSL::Crypto PkgConfig::oath PkgConfig::sodium)
 add_dependencies(sb_test_peers sb_test_moody_hsm)
 sb_add_test(tst_event_thread LIBS sb_test_peers)
+sb_add_test(tst_scripted_http_server LIBS sb_test_peers)
 
 # A complete server in the process of the test, also with an identity provider, GitOps or notifications.
 sb_add_library(sb_test_broker TEST FOLDERS broker PUBLIC sb_server_commands sb_test_peers sb_test_support)

@@ -128,7 +128,8 @@ private:
             const ScriptedResponse answer = m_owner.m_handler(*request);
             const QPointer<QTcpSocket> target(socket);
             QTimer::singleShot(answer.delay, this, [target, answer] {
-                if (!target || answer.silent)
+                // A closed socket exists until the event loop deletes it.
+                if (!target || !target->isOpen() || answer.silent)
                     return;
                 if (answer.cut)
                     target->abort();
