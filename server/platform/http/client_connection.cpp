@@ -425,10 +425,13 @@ void ClientConnection::handle()
         dispatch(
             m_call.request->route->workerPool,
             [request = m_call.request, &pipeline] { return pipeline(*request); },
-            [this](Response response) { respond(std::move(response)); });
+            [this](Response response) { respond(std::move(response)); },
+            [&server = m_server, call = m_call] { log(server, call, clientClosed, 0); });
 }
 
-void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done)
+/// `ifGone` runs instead of `done` if the connection has ended. It must not use this object.
+void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done,
+                                std::function<void()> ifGone)
 {
     const auto &senderOf = m_server.m_options.senderOf;
     m_server.m_dispatcher.run(
@@ -436,9 +439,12 @@ void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Di
          .sender = senderOf && takesTurns(workerPool) ? senderOf(*m_call.request) : Sender(),
          .work = std::move(work),
          .done =
-             [self = QPointer<ClientConnection>(this), done = std::move(done)](Response response) {
+             [self = QPointer<ClientConnection>(this), done = std::move(done),
+              ifGone = std::move(ifGone)](Response response) {
                  if (self && self->m_state != State::Gone)
                      done(std::move(response));
+                 else if (ifGone)
+                     ifGone();
              },
          .isGone = [gone = m_isGone] { return gone->load(); },
          .requestId = m_call.request->call.requestId});
@@ -492,13 +498,10 @@ void ClientConnection::giveUp()
 
 void ClientConnection::end()
 {
-    const State before = m_state;
-    if (before == State::Gone)
+    if (m_state == State::Gone)
         return;
-    if (before == State::Handling)
-        log(clientClosed, 0);
     if (m_stream)
-        log(m_stream->status, m_stream->bytesSent);
+        log(m_server, m_call, m_stream->status, m_stream->bytesSent);
     m_stream.reset();
     m_state = State::Gone;
     *m_isGone = true;

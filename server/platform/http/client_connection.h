@@ -64,7 +64,8 @@ private:
 
     struct Call
     {
-        /// Shared with the workers.
+        /// A worker writes to it in the state Handling. The event loop must not read it until the
+        /// dispatcher has returned the call.
         std::shared_ptr<Request> request = {};
         Head head = {};
         Clock::time_point since = {};
@@ -102,7 +103,8 @@ private:
     void makeRoom(const QString &identity);
     void letBodyIn();
     void handle();
-    void dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done);
+    void dispatch(WorkerPool workerPool, Dispatcher::Work work, Dispatcher::Done done,
+                  std::function<void()> ifGone = {});
     void refuse(const core::Error &error);
     void refuse(const Response &response);
     void respond(Response response);
@@ -118,7 +120,7 @@ private:
     void leave();
     void end();
     void enter(State state);
-    void log(int status, qint64 bytesOut) const;
+    static void log(const Server &server, const Call &call, int status, qint64 bytesOut);
 
     Server &m_server;
     QTcpSocket &m_socket;

@@ -81,7 +81,7 @@ void ClientConnection::refuse(const Response &response)
     m_keepAlive = false;
     m_isUnread = true;
     const QByteArray bytes = refusalBytes(response, *m_call.request);
-    log(response.status, bytes.size());
+    log(m_server, m_call, response.status, bytes.size());
     m_server.m_bodies.leave(this);
     enter(State::Writing);
     m_socket.write(bytes);
@@ -128,7 +128,7 @@ void ClientConnection::respond(Response response)
                          response.body);
     }
     if (!isStream || isHead) {
-        log(response.status, m_socket.bytesToWrite() - before);
+        log(m_server, m_call, response.status, m_socket.bytesToWrite() - before);
         enter(State::Writing);
         return;
     }
@@ -197,7 +197,7 @@ void ClientConnection::finishStream()
 {
     if (m_stream->isChunked)
         writeStream("0\r\n\r\n");
-    log(m_stream->status, m_stream->bytesSent);
+    log(m_server, m_call, m_stream->status, m_stream->bytesSent);
     m_stream.reset();
     enter(State::Writing);
     written();
@@ -277,15 +277,15 @@ void ClientConnection::closeWhenIdle()
         finishStream();
 }
 
-void ClientConnection::log(int status, qint64 bytesOut) const
+void ClientConnection::log(const Server &server, const Call &call, int status, qint64 bytesOut)
 {
-    if (!m_server.m_options.accessLog)
+    if (!server.m_options.accessLog)
         return;
-    const bool hasBegun = m_call.since != Clock::time_point();
-    const auto took = hasBegun ? Clock::now() - m_call.since : Clock::duration::zero();
-    const Request &request = *m_call.request;
-    m_server.m_options.accessLog(
-        {.method = m_call.head.methodName,
+    const bool hasBegun = call.since != Clock::time_point();
+    const auto took = hasBegun ? Clock::now() - call.since : Clock::duration::zero();
+    const Request &request = *call.request;
+    server.m_options.accessLog(
+        {.method = call.head.methodName,
          .route = request.route ? request.route->path : QByteArray(),
          .status = status,
          .microseconds = std::chrono::duration_cast<std::chrono::microseconds>(took).count(),

@@ -59,6 +59,8 @@ Dispatcher::~Dispatcher()
     stop(m_pool);
     stop(m_passwordPool);
     stop(m_streamPool);
+    releaseParked();
+    takeFinished();
 }
 
 Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool workerPool)

@@ -85,6 +85,7 @@ public:
     /// `onThreadEnd` runs in each worker before it ends.
     Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
                std::function<void()> onThreadEnd);
+    /// Waits for the workers, and calls `done` for their calls and the parked ones.
     ~Dispatcher() override;
 
     /// Runs the task's work in its pool and calls `done` in the dispatcher's thread. A response

@@ -105,6 +105,7 @@ private:
 /// A server with test handlers that record their calls.
 struct HttpFixture
 {
+    const QUuid caller = QUuid::createUuid();
     StreamCounts streams;
     std::vector<http::AccessRecord> log;
     std::atomic<int> handled = 0;
@@ -201,7 +202,10 @@ struct HttpFixture
         options.workers = workers;
         options.pipeline = [this](http::Request &request) {
             ++handled;
-            return *request.route->handler(request);
+            Response response = *request.route->handler(request);
+            // The real pipeline writes to the request, too.
+            request.call.actor.id = caller;
+            return response;
         };
         options.headCheck = [this](const http::Request &request) -> core::Result<QString> {
             // The text after `good` distinguishes accounts.

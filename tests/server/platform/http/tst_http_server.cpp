@@ -7,6 +7,17 @@
 using namespace sb;
 using namespace sb::test;
 
+namespace {
+
+std::unique_ptr<QTcpSocket> startGet(const HttpFixture &fixture, const QByteArray &path)
+{
+    auto socket = connected(fixture);
+    socket->write("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    return socket;
+}
+
+} // namespace
+
 class TestHttpServer : public QObject
 {
     Q_OBJECT
@@ -35,6 +46,8 @@ private Q_SLOTS:
     void waitsAndWakes();
     void fullQueueAnswers503();
     void reservedLaneIsServedFirst();
+    void anAbandonedCallIsLoggedAfterItsWorker();
+    void aCallThatTheShutdownCutsOffIsLogged();
     void drains();
 };
 
@@ -333,10 +346,7 @@ void TestHttpServer::reservedLaneIsServedFirst()
 {
     HttpFixture fixture({}, {.workers = 1, .maxWait = never});
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
-    const auto get = [&](const QByteArray &path) {
-        sockets.push_back(connected(fixture));
-        sockets.back()->write("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
-    };
+    const auto get = [&](const QByteArray &path) { sockets.push_back(startGet(fixture, path)); };
     get("/hang/0");
     QTRY_COMPARE(fixture.hanging.load(), 1);
     for (int i = 0; i < 10; ++i)
@@ -348,6 +358,45 @@ void TestHttpServer::reservedLaneIsServedFirst()
     QTRY_COMPARE(fixture.log.size(), 12U);
     QCOMPARE(fixture.log[1].route, "/reserved"_ba);
     QCOMPARE(fixture.log[1].status, 200);
+}
+
+/// An earlier entry would read the request while the worker writes to it.
+void TestHttpServer::anAbandonedCallIsLoggedAfterItsWorker()
+{
+    HttpFixture fixture({}, {.workers = 1, .maxWait = never});
+    const auto parked = startGet(fixture, "/wait/3600000");
+    QTRY_COMPARE(fixture.server->figures().parked, 1);
+    const auto running = startGet(fixture, "/hang/0");
+    QTRY_COMPARE(fixture.hanging.load(), 1);
+    const auto queued = startGet(fixture, "/reserved");
+    QTRY_COMPARE(fixture.server->figures().queuedReserved, 1);
+    for (QTcpSocket *socket : {parked.get(), running.get(), queued.get()})
+        socket->abort();
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
+    fixture.released = true;
+    QTRY_COMPARE(fixture.log.size(), 3U);
+    fixture.server.reset();
+    QCOMPARE(fixture.log.size(), 3U);
+    for (const http::AccessRecord &record : fixture.log) {
+        QCOMPARE(record.status, http::clientClosed);
+        QCOMPARE(record.call.actor.id, record.route == "/reserved" ? QUuid() : fixture.caller);
+    }
+}
+
+void TestHttpServer::aCallThatTheShutdownCutsOffIsLogged()
+{
+    HttpFixture fixture;
+    const auto parked = startGet(fixture, "/wait/3600000");
+    QTRY_COMPARE(fixture.server->figures().parked, 1);
+    const auto running = startGet(fixture, "/hang/0");
+    QTRY_COMPARE(fixture.hanging.load(), 1);
+    fixture.released = true;
+    fixture.server.reset();
+    QCOMPARE(fixture.log.size(), 2U);
+    for (const http::AccessRecord &record : fixture.log) {
+        QCOMPARE(record.status, http::clientClosed);
+        QCOMPARE(record.call.actor.id, fixture.caller);
+    }
 }
 
 void TestHttpServer::drains()
