@@ -385,7 +385,7 @@ void TestHttpServer::anAbandonedCallIsLoggedAfterItsWorker()
 
 void TestHttpServer::aCallThatTheShutdownCutsOffIsLogged()
 {
-    HttpFixture fixture;
+    HttpFixture fixture({}, {.maxWait = never});
     const auto parked = startGet(fixture, "/wait/3600000");
     QTRY_COMPARE(fixture.server->figures().parked, 1);
     const auto running = startGet(fixture, "/hang/0");
