@@ -254,9 +254,17 @@ void TestSbctlTables::pipesGetTheReleasedTables()
 {
     QFETCH(int, at);
     const ReleasedTable &table = releasedTables()[std::size_t(at)];
-    const QJsonValue answer = admin(table.command + QStringList{u"-o"_s, u"json"_s}).json();
+    const QStringList asJson = table.command + QStringList{u"-o"_s, u"json"_s};
+    QJsonValue answer;
+    QByteArray printed;
+    // The server queues discoveries at times of its own, which adds jobs and audit events.
+    QVERIFY(test::waitUntil([&] {
+        answer = admin(asJson).json();
+        printed = admin(table.command).out;
+        return test::releasedForm(table, admin(asJson).json()) == test::releasedForm(table, answer);
+    }));
     QVERIFY(!test::rowsOf(answer).isEmpty());
-    QCOMPARE(admin(table.command).out, test::releasedForm(table, answer));
+    QCOMPARE(printed, test::releasedForm(table, answer));
 }
 
 void TestSbctlTables::terminalsGetReadableTables_data()
