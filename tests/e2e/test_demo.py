@@ -25,6 +25,9 @@ for target in $(echo "$*" | sed -n 's/.* --target //p'); do
     ls "$SB_BINARY_DIR/$target" || exit
 done
 """
+# What a visitor's shell may name. None of it exists, so the demo fails if it uses any.
+FOREIGN = {"DATABASE_URL": "postgresql:///shop?host=/nonexistent", "PGSERVICE": "shop", "SB_KMS_BACKEND": "vault-transit",
+           "SB_TOKEN_FILE": "/nonexistent/token", "SB_CA_FILE": "/nonexistent/ca.pem", "SB_STORES_FILE": "/nonexistent/stores.yaml"}
 
 
 class Demo(programs.ProgramTest):
@@ -38,7 +41,7 @@ class Demo(programs.ProgramTest):
         self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{free_port()}"}
         # What an earlier run has left must not get in the way.
         os.makedirs(f"{self.folder}/demo/company/secrets")
-        demo = subprocess.Popen([DEMO], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        demo = subprocess.Popen([DEMO], env=self.environment | FOREIGN, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         self.addCleanup(demo.communicate)
         self.addCleanup(demo.terminate)
         said = ""
