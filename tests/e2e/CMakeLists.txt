@@ -97,6 +97,16 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_role_deletion test_upgraded_stores test_waiting_work PROPERTIES LABELS long)
 endif()
 
+# Rude clients and peers, damaged input, and the settings of a foreign shell.
+file(GLOB edge_tests CONFIGURE_DEPENDS edge/test_*.py)
+foreach(file IN LISTS edge_tests)
+    cmake_path(GET file STEM test)
+    # Debian's Python has the package cryptography.
+    add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres /usr/bin/python3 -B ${file})
+    set_tests_properties(${test} PROPERTIES LABELS e2e/edge TIMEOUT 1200
+        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
+endforeach()
+
 # test_mixed_servers builds the last release first.
 if(NOT SB_SANITIZE)
     foreach(test test_rolling_upgrade test_mixed_servers)

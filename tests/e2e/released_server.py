@@ -103,10 +103,10 @@ class DatabaseTest(unittest.TestCase):
     def migrate(self, programs):
         return self.run_server(programs, "migrate", "--app-role", "upgraded_app")
 
-    def install(self, programs):
-        """Creates the tables and three users."""
+    def install(self, programs, roles=("admin", "approver", "developer")):
+        """Creates the tables, and a user for each role."""
         self.migrate(programs)
-        for role in ("admin", "approver", "developer"):
+        for role in roles:
             self.run_server(programs, "user", "add", "--email", f"{role}@example.org", "--role", role, "--password-stdin", typed=PASSWORD + "\n")
 
     def start_process(self, command, log_name, environment):

@@ -127,9 +127,12 @@ ClientConnection::ClientConnection(Server &server, QTcpSocket &socket)
     // Without it, the kernel would delay the last part of a long response.
     socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
     connect(&socket, &QAbstractSocket::disconnected, this, &ClientConnection::end);
-    connect(&socket, &QIODevice::bytesWritten, this, &ClientConnection::written);
+    // A TLS socket emits `bytesWritten` in the middle of encrypting. Closing it then would free
+    // buffers that Qt goes on to read.
     if (auto *tls = qobject_cast<QSslSocket *>(&socket))
         connect(tls, &QSslSocket::encryptedBytesWritten, this, &ClientConnection::written);
+    else
+        connect(&socket, &QIODevice::bytesWritten, this, &ClientConnection::written);
 }
 
 ClientConnection::~ClientConnection()
