@@ -8,6 +8,9 @@
 #include <memory>
 #include <new>
 
+#include <QCborStreamReader>
+#include <QtEndian>
+
 namespace sb::crypto {
 
 namespace {
@@ -24,6 +27,12 @@ using EllipticKey = std::unique_ptr<es256_pk_t, FidoDeleter<es256_pk_free>>;
 using RsaKey = std::unique_ptr<rs256_pk_t, FidoDeleter<rs256_pk_free>>;
 
 constexpr qsizetype ellipticKeySize = 64;
+
+/// Positions in authenticator data (WebAuthn level 2).
+constexpr qsizetype flagsOffset = 32;
+constexpr qsizetype endOfSignatureCount = 37;
+constexpr qsizetype keyIdLengthOffset = 53;
+constexpr qsizetype keyIdOffset = 55;
 
 template <typename Owner> Owner made(typename Owner::pointer object)
 {
@@ -55,6 +64,35 @@ bool isTouchedFor(const QByteArray &host, const QByteArray &authenticatorData)
     const QByteArray hostHash = sha256(host);
     return authenticatorData.size() > hostHash.size() && authenticatorData.startsWith(hostHash) &&
            (static_cast<unsigned char>(authenticatorData.at(hostHash.size())) & userPresent) != 0;
+}
+
+/// Returns the position after the CBOR map at `start`, or nullopt if the map is not whole. libfido2
+/// must get only whole ones: its libcbor reserves memory for all items that a list announces.
+std::optional<qsizetype> endOfCborMap(const QByteArray &bytes, qsizetype start)
+{
+    constexpr int maxDepth = 8;
+    QCborStreamReader reader(bytes.mid(start));
+    if (!reader.isMap() || !reader.next(maxDepth))
+        return std::nullopt;
+    return start + reader.currentOffset();
+}
+
+/// Returns true also if the flags announce no extensions.
+bool hasWholeExtensions(const QByteArray &authenticatorData, qsizetype start)
+{
+    constexpr unsigned hasExtensions = 0x80;
+    return authenticatorData.size() >= start &&
+           ((static_cast<unsigned char>(authenticatorData.at(flagsOffset)) & hasExtensions) == 0 ||
+            endOfCborMap(authenticatorData, start));
+}
+
+bool hasWholeKeyAndExtensions(const QByteArray &authenticatorData)
+{
+    if (authenticatorData.size() < keyIdOffset)
+        return false;
+    const auto idLength = qFromBigEndian<quint16>(authenticatorData.data() + keyIdLengthOffset);
+    const auto end = endOfCborMap(authenticatorData, keyIdOffset + idLength);
+    return end && hasWholeExtensions(authenticatorData, *end);
 }
 
 /// Returns nullopt if the key has another algorithm.
@@ -90,7 +128,7 @@ bool isSignedWith(const QByteArray &publicKey, const fido_assert_t *assertion)
 std::optional<SecurityKey> newSecurityKeyFrom(const QByteArray &authenticatorData,
                                               const QByteArray &host)
 {
-    if (!isTouchedFor(host, authenticatorData))
+    if (!isTouchedFor(host, authenticatorData) || !hasWholeKeyAndExtensions(authenticatorData))
         return std::nullopt;
     auto key = keyIn(authenticatorData, COSE_ES256);
     return key ? key : keyIn(authenticatorData, COSE_RS256);
@@ -102,6 +140,7 @@ std::optional<std::int64_t> signatureCountOf(const QByteArray &publicKey,
     const auto read = made<FidoAssertion>(fido_assert_new());
     const QByteArray hash = sha256(signature.clientData);
     const bool isRight =
+        hasWholeExtensions(signature.authenticatorData, endOfSignatureCount) &&
         fido_assert_set_clientdata_hash(read.get(), startOf(hash), sizeOf(hash)) == FIDO_OK &&
         fido_assert_set_rp(read.get(), host.constData()) == FIDO_OK &&
         fido_assert_set_up(read.get(), FIDO_OPT_TRUE) == FIDO_OK &&

@@ -13,6 +13,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace sb::crypto {
 
@@ -44,10 +45,14 @@ core::Failure signatureFault(const QString &message, ErrorCode code = ErrorCode:
     return failure(code, message);
 }
 
+std::optional<core::SecretBytes> decodedPart(QByteArrayView encoded)
+{
+    return core::bytesFromBase64Url({encoded.data(), static_cast<std::size_t>(encoded.size())});
+}
+
 Result<QJsonObject> jsonPart(QByteArrayView encoded)
 {
-    const auto bytes =
-        core::bytesFromBase64Url({encoded.data(), static_cast<std::size_t>(encoded.size())});
+    const auto bytes = decodedPart(encoded);
     if (!bytes)
         return signatureFault(u"The token is malformed."_s);
     const auto document = codec::JsonDocument::parseObject(core::viewOf(*bytes));
@@ -94,7 +99,20 @@ std::vector<QJsonObject> candidatesIn(const QByteArray &keys, const QJsonObject 
 /// Returns null for a key that is incomplete or damaged.
 PublicKey joseKeyFrom(const QJsonObject &key)
 {
-    const QByteArray json = QJsonDocument(key).toJson(QJsonDocument::Compact);
+    // cjose aborts on a misplaced `=`, in any member that it decodes. So it gets only the public
+    // members, without the padding that some providers add.
+    static const QRegularExpression base64Url(uR"(\A([A-Za-z0-9_-]+)={0,2}\z)"_s);
+    QJsonObject checked;
+    for (const auto name : {"kty"_L1, "crv"_L1, "n"_L1, "e"_L1, "x"_L1, "y"_L1}) {
+        if (const auto match = base64Url.match(key.value(name).toString()); match.hasMatch())
+            checked.insert(name, match.captured(1));
+    }
+    const bool isComplete = key.value("kty"_L1) == "RSA"_L1
+                                ? checked.contains("n"_L1) && checked.contains("e"_L1)
+                                : checked.contains("x"_L1) && checked.contains("y"_L1);
+    if (!isComplete)
+        return {nullptr, cjose_jwk_release};
+    const QByteArray json = QJsonDocument(checked).toJson(QJsonDocument::Compact);
     return {cjose_jwk_import(json.constData(), static_cast<std::size_t>(json.size()), nullptr),
             cjose_jwk_release};
 }
@@ -121,11 +139,8 @@ bool hasGoodJoseSignature(QByteArrayView text, const QJsonObject &key)
 /// cjose has no Ed25519 keys in Debian 12 and 13.
 bool hasGoodEdSignature(QByteArrayView signedPart, QByteArrayView signature, const QJsonObject &key)
 {
-    const auto decoded = [](QByteArrayView encoded) {
-        return core::bytesFromBase64Url({encoded.data(), static_cast<std::size_t>(encoded.size())});
-    };
-    const auto point = decoded(key.value("x"_L1).toString().toLatin1());
-    const auto bytes = decoded(signature);
+    const auto point = decodedPart(key.value("x"_L1).toString().toLatin1());
+    const auto bytes = decodedPart(signature);
     return point && bytes && point->size() == crypto_sign_ed25519_PUBLICKEYBYTES &&
            bytes->size() == crypto_sign_ed25519_BYTES &&
            crypto_sign_ed25519_verify_detached(
@@ -148,6 +163,11 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
     const auto head = jsonPart(text.first(headerEnd));
     if (!head)
         return failure(head);
+    // cjose aborts on a misplaced `=`, so all three parts must pass our decoder first.
+    const auto content = unverifiedContent(text);
+    const QByteArrayView signature = text.sliced(payloadEnd + 1);
+    if (!content || !decodedPart(signature))
+        return signatureFault(u"The token is malformed."_s);
     const SignatureAlgorithm *algorithm = algorithmOf(*head);
     if (!algorithm)
         return signatureFault(
@@ -164,9 +184,9 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
             ErrorCode::NotFound);
     const bool isEd = algorithm->name == "EdDSA"_L1;
     for (const QJsonObject &key : candidates) {
-        if (isEd ? hasGoodEdSignature(text.first(payloadEnd), text.sliced(payloadEnd + 1), key)
+        if (isEd ? hasGoodEdSignature(text.first(payloadEnd), signature, key)
                  : hasGoodJoseSignature(text, key))
-            return jsonPart(text.sliced(headerEnd + 1, payloadEnd - headerEnd - 1));
+            return content;
     }
     return signatureFault(u"The token's signature is wrong."_s);
 }
