@@ -15,6 +15,12 @@ if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
     target_compile_options(sb_test_options INTERFACE -Wno-conversion)
 endif()
 
+# No test gets the settings of the developer's shell, whether ctest starts it or the developer.
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${PROJECT_SOURCE_DIR}/cmake/shell_settings.cmake)
+add_library(sb_test_shell_settings OBJECT support/shell_settings.cpp)
+target_link_libraries(sb_test_shell_settings PRIVATE sb_options)
+target_compile_definitions(sb_test_shell_settings PRIVATE SB_SHELL_SETTINGS="${PROJECT_SOURCE_DIR}/scripts/shell-settings")
+
 # Precompiled headers of the tests (cmake/sb_targets.cmake).
 add_library(sb_test_precompiled STATIC ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
 target_link_libraries(sb_test_precompiled PRIVATE sb_options sb_test_options Qt6::Network tl::expected)

@@ -217,7 +217,8 @@ static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
   sb-server dev --data-dir DIR [--listen ADDR:PORT] [--ready-file FILE]
       Runs a complete server for development, with a private PostgreSQL in DIR, new
       keys and three users. It listens on 127.0.0.1:8080 by default, and writes FILE
-      when it is ready. Ctrl+C stops it.
+      when it is ready. Ctrl+C stops it. If DATABASE_URL is set, it uses that database
+      instead.
 
   sb-server serve
       Runs the server. Environment variables configure it (docs/configuration.md).

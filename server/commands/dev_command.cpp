@@ -2,6 +2,7 @@
 #include "server/app/file_limit.h"
 #include "server/app/log_setup.h"
 #include "server/commands/commands.h"
+#include "server/commands/dev_database.h"
 #include "server/commands/dev_instance.h"
 #include "server/config/environment_reader.h"
 #include "shared/process/process_signals.h"
@@ -77,6 +78,10 @@ int runDev(const CommandLine &line)
     auto config = devConfiguration(line);
     if (!config)
         return exit_codes::usage;
+    if (config->databaseUrl.isEmpty())
+        unsetPostgresVariables();
+    else if (!confirmDevDatabase(config->databaseUrl))
+        return exit_codes::failed;
     for (const QString &name : config::secretVariables())
         qunsetenv(name.toLatin1().constData());
     installLog(config->logLevel);

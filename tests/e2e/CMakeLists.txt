@@ -106,6 +106,8 @@ foreach(file IN LISTS edge_tests)
     set_tests_properties(${test} PROPERTIES LABELS e2e/edge TIMEOUT 1200
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
 endforeach()
+add_custom_target(test_shell_settings)
+add_dependencies(test_shell_settings sb-server tst_run_sql)
 
 # test_mixed_servers builds the last release first.
 if(NOT SB_SANITIZE)

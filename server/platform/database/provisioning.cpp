@@ -142,6 +142,19 @@ ConnectedRole connectedRole(const Database &database)
             .schema = row.text("schema"_L1)};
 }
 
+DatabaseSummary summaryOf(const Database &database)
+{
+    // Rails and others also have a table schema_migrations, but without this column.
+    static const QString look = uR"(
+        SELECT current_database() AS name,
+               EXISTS (SELECT FROM pg_tables WHERE schemaname !~ '^pg_' AND schemaname <> 'information_schema')
+               AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = to_regclass('schema_migrations') AND attname = 'sha256') AS is_foreign)"_s;
+
+    Transaction tx(database.connection(), Access::OneSelect);
+    const Row row = tx.queryRow(look).value();
+    return {.name = row.text("name"_L1), .hasOnlyForeignTables = row.flag("is_foreign"_L1)};
+}
+
 QString loginErrorOf(const QString &url)
 {
     const Database database({.url = url, .applicationName = u"sb-server init"_s});

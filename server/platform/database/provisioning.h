@@ -57,6 +57,16 @@ struct ConnectedRole
 /// Throws StorageError.
 [[nodiscard]] ConnectedRole connectedRole(const Database &database);
 
+struct DatabaseSummary
+{
+    QString name = {};
+    /// It has tables, and none of this product.
+    bool hasOnlyForeignTables = false;
+};
+
+/// Throws StorageError.
+[[nodiscard]] DatabaseSummary summaryOf(const Database &database);
+
 /// Returns the reason why a login with `url` fails, or an empty string.
 [[nodiscard]] QString loginErrorOf(const QString &url);
 

@@ -1,0 +1,111 @@
+"""Tests and benchmarks ignore the database of the developer's shell, and `sb-server dev` uses it only openly. test_demo covers the demo."""
+
+import os
+import pty
+import re
+import shutil
+import signal
+import subprocess
+import unittest
+
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
+from released_server import NEW, SOURCE, DatabaseTest
+
+# None of this exists.
+FOREIGN = {"DATABASE_URL": "postgresql:///foreign?host=/nonexistent", "PGSERVICE": "foreign", "SB_TOKEN": "foreign", "VAULT_TOKEN": "foreign"}
+BUILD = os.path.dirname(NEW)
+
+
+def run_in_foreign_shell(*command):
+    return subprocess.run(command, env=os.environ | FOREIGN, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+
+
+class Scripts(DatabaseTest):
+    def assert_clean(self, printed):
+        self.assertIn("SB_TEST_POSTGRES=", printed)
+        self.assertEqual([name for name in FOREIGN if f"{name}=" in printed], [])
+
+    def test_each_documented_setting_is_removed(self):
+        with open(f"{SOURCE}/docs/configuration.md", encoding="utf-8") as page:
+            names = set(re.findall(r"(?m)^\| `([A-Z0-9_]+)` \|", page.read()))
+        self.assertIn("DATABASE_URL", names)
+        printed = subprocess.check_output([f"{SOURCE}/scripts/shell-settings"], env=dict.fromkeys(names, "x"), text=True)
+        self.assertEqual(set(printed.split()), names)
+
+    def test_with_postgres(self):
+        self.assert_clean(run_in_foreign_shell(f"{SOURCE}/tests/support/with_postgres", "env").stdout)
+
+    def test_ctest(self):
+        with open(f"{self.folder}/CTestTestfile.cmake", "w", encoding="utf-8") as tests:
+            tests.write(f'subdirs("{BUILD}")\nadd_test(print_environment {shutil.which("env")})\n')
+        self.assert_clean(run_in_foreign_shell("ctest", "--test-dir", self.folder, "--verbose", "-R", "print_environment").stdout)
+
+    def test_a_test_program_by_itself(self):
+        done = run_in_foreign_shell(f"{BUILD}/tests/tst_run_sql")
+        self.assertEqual(done.returncode, 0, done.stdout)
+
+    def test_benchmarks(self):
+        """The benchmark prints what a server has written that does not start."""
+        with open(f"{self.folder}/sb-server", "w", encoding="utf-8") as server:
+            server.write("#!/bin/sh\nenv >&2\n")
+        os.chmod(server.name, 0o755)
+        self.assert_clean(run_in_foreign_shell(f"{SOURCE}/benchmarks/run", "--alone", "--only", "read", "--programs", self.folder).stdout)
+
+
+class Dev(DatabaseTest):
+    def start_dev(self, stream, **settings):
+        dev = subprocess.Popen([f"{NEW}/sb-server", "dev", "--data-dir", f"{self.folder}/data", "--listen", "127.0.0.1:0"], text=True,
+                               env={"PATH": os.environ["PATH"], **PATIENT_SERVER, **settings}, stdin=stream, stdout=subprocess.PIPE, stderr=stream)
+        self.addCleanup(dev.__exit__, None, None, None)
+        self.addCleanup(dev.kill)
+        return dev
+
+    def run_until_ready(self, dev):
+        """Returns standard error, unless that is a terminal."""
+        first = dev.stdout.readline()
+        dev.terminate()
+        said = dev.communicate(timeout=DEADLINE_SECONDS)[1]
+        self.assertIn("listens on", first, said)
+        return said
+
+    def wait_for_question(self):
+        terminal, other_end = pty.openpty()
+        self.addCleanup(os.close, terminal)
+        dev = self.start_dev(other_end, DATABASE_URL=self.url("sb_owner"))
+        os.close(other_end)
+        shown = b""
+        while b"[y/N]" not in shown:
+            shown += os.read(terminal, 4096)
+        self.assertIn(f"“{self.database}”", shown.decode())
+        return dev, terminal
+
+    def test_a_script_is_told_and_warned_once(self):
+        self.sql("CREATE TABLE orders ()")
+        for is_foreign in (True, False):
+            said = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.url("sb_owner:hunter2")))
+            self.assertIn(f"Using the database “{self.database}” at {self.host}, because DATABASE_URL is set.", said)
+            self.assertEqual("tables of another application" in said, is_foreign)
+            self.assertNotIn("hunter2", said)
+
+    def test_a_person_is_asked(self):
+        # Rails has a table with the name of one of ours.
+        self.sql("CREATE TABLE schema_migrations (version text)")
+        dev, terminal = self.wait_for_question()
+        os.write(terminal, b"\n")
+        self.assertEqual(dev.wait(DEADLINE_SECONDS), 1)
+        dev, _ = self.wait_for_question()
+        dev.send_signal(signal.SIGTERM)
+        self.assertEqual(dev.wait(DEADLINE_SECONDS), -signal.SIGTERM)
+        self.assertEqual(self.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), "1")
+
+        self.sql("ALTER TABLE schema_migrations RENAME TO orders")
+        dev, terminal = self.wait_for_question()
+        os.write(terminal, b" Y\n")
+        self.run_until_ready(dev)
+
+    def test_the_private_database_ignores_the_variables_of_libpq(self):
+        self.assertNotIn("Using the database", self.run_until_ready(self.start_dev(subprocess.PIPE, PGSERVICE="foreign", PGPORT="1")))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
