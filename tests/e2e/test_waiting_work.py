@@ -104,7 +104,12 @@ class WaitingWork(DatabaseTest):
         self.assert_protections_and_invitations_hold(self.assert_work_of_all_kinds_goes_on("0.5.0"))
 
     def test_version_0_6_0(self):
-        facts = self.assert_work_of_all_kinds_goes_on("0.6.0")
+        self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.6.0"))
+
+    def test_version_0_7_0(self):
+        self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.7.0"))
+
+    def assert_groups_and_deletes_go_on(self, facts):
         self.assert_protections_and_invitations_hold(facts)
         member = self.sql(f"SELECT user_id FROM scim_users WHERE id = '{facts['member']}'")
         [grant] = self.ask(200, "admin", f"GET /users/{member}/roles")
