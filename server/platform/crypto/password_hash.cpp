@@ -1,10 +1,11 @@
 #include "server/platform/crypto/password_hash.h"
 
+#include "server/platform/crypto/unicode_form.h"
+
 #include <array>
 #include <new>
 #include <sodium.h>
 #include <stdexcept>
-#include <uninorm.h>
 
 namespace sb::crypto {
 
@@ -27,17 +28,6 @@ void prepareSodium()
         throw std::runtime_error("libsodium cannot be initialised");
 }
 
-/// Returns the password in that Unicode form. Bytes that are no text stay as they are.
-core::SecretBytes inForm(uninorm_t form, const core::SecretBytes &password)
-{
-    // A text grows to three times its size at most (Unicode Standard Annex #15).
-    core::SecretBytes room(password.size() * 3 + 1);
-    std::size_t size = room.size();
-    const bool isText =
-        u8_normalize(form, password.data(), password.size(), room.data(), &size) == room.data();
-    return isText ? core::SecretBytes::copyOf(room.span().first(size)) : password.clone();
-}
-
 /// libsodium rejects a null pointer, even for an empty password.
 const char *charactersOf(const core::SecretBytes &password)
 {
@@ -54,7 +44,7 @@ bool matches(const QByteArray &hash, const core::SecretBytes &password)
 QString hashPassword(const core::SecretBytes &typed)
 {
     prepareSodium();
-    const core::SecretBytes password = inForm(UNINORM_NFC, typed);
+    const core::SecretBytes password = inForm(UnicodeForm::Composed, typed);
     std::array<char, crypto_pwhash_STRBYTES> text{};
     if (crypto_pwhash_str_alg(text.data(), charactersOf(password), password.size(), passes,
                               memoryBytes, crypto_pwhash_ALG_ARGON2ID13) != 0)
@@ -66,11 +56,11 @@ bool verifyPassword(const QString &hash, const core::SecretBytes &typed)
 {
     prepareSodium();
     const QByteArray text = hash.isEmpty() ? nobodysHash : hash.toLatin1();
-    const core::SecretBytes password = inForm(UNINORM_NFC, typed);
+    const core::SecretBytes password = inForm(UnicodeForm::Composed, typed);
     bool isRight = matches(text, password);
     // Version 0.2.0 stored passwords as they were typed.
     const core::SecretBytes other =
-        typed.equals(password) ? inForm(UNINORM_NFD, typed) : typed.clone();
+        typed.equals(password) ? inForm(UnicodeForm::Decomposed, typed) : typed.clone();
     if (!isRight && !other.equals(password))
         isRight = matches(text, other);
     return isRight && !hash.isEmpty();
