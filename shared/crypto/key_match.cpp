@@ -29,7 +29,7 @@ bool isKeyOfCertificate(QByteArrayView key, QByteArrayView certificate)
         PEM_read_bio_PrivateKey(sourceOf(key).get(), nullptr, noPassphrase, nullptr),
         &EVP_PKEY_free);
     const std::unique_ptr<X509, decltype(&X509_free)> leaf(
-        PEM_read_bio_X509(sourceOf(certificate).get(), nullptr, nullptr, nullptr), &X509_free);
+        PEM_read_bio_X509(sourceOf(certificate).get(), nullptr, noPassphrase, nullptr), &X509_free);
     return readKey && leaf && X509_check_private_key(leaf.get(), readKey.get()) == 1;
 }
 

@@ -47,7 +47,9 @@ QString valueIn(const QString &text)
 {
     if (!text.startsWith(u'"'))
         return text;
-    return QJsonDocument::fromJson('[' + text.toUtf8() + ']').array().at(0).toString();
+    // Without the further character, Qt would take a U+FEFF at the front for a byte order mark.
+    const QByteArray list = "[\"_" + text.sliced(1).toUtf8() + ']';
+    return QJsonDocument::fromJson(list).array().at(0).toString().mid(1);
 }
 
 Result<ScimFilter> comparisonFrom(QStringView text)

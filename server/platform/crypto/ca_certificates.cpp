@@ -27,6 +27,13 @@ struct CertificateDeleter
     void operator()(X509 *certificate) const { X509_free(certificate); }
 };
 
+/// For a block that claims to be encrypted, OpenSSL would wait for a passphrase at the server's
+/// terminal or standard input.
+int refusePassphrase(char *, int, int, void *)
+{
+    return -1;
+}
+
 /// Returns the number of certificates that can be parsed in sequence.
 qsizetype readableCertificates(const QByteArray &pem)
 {
@@ -37,7 +44,7 @@ qsizetype readableCertificates(const QByteArray &pem)
         return count;
     for (;;) {
         const std::unique_ptr<X509, CertificateDeleter> certificate(
-            PEM_read_bio_X509(source.get(), nullptr, nullptr, nullptr));
+            PEM_read_bio_X509(source.get(), nullptr, refusePassphrase, nullptr));
         if (!certificate)
             break;
         ++count;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <QByteArrayList>
+
 namespace sb::http {
 
 namespace {
@@ -38,6 +40,7 @@ qsizetype ChunkCheck::read(QByteArrayView bytes)
         if (m_left > 0) {
             const qsizetype data = std::min<qsizetype>(m_left, bytes.size() - at);
             m_left -= data;
+            m_bodySize += data;
             at += data;
             continue;
         }
@@ -46,6 +49,11 @@ qsizetype ChunkCheck::read(QByteArrayView bytes)
             return -1;
     }
     return at;
+}
+
+std::optional<qint64> ChunkCheck::bodySize() const
+{
+    return m_next == Line::None ? std::optional(m_bodySize) : std::nullopt;
 }
 
 } // namespace sb::http

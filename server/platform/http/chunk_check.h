@@ -3,6 +3,8 @@
 // trailers are rejected.
 #pragma once
 
+#include <optional>
+
 #include <QByteArray>
 
 namespace sb::http {
@@ -12,6 +14,8 @@ class ChunkCheck
 public:
     /// Returns the number of bytes that belong to the body, or -1 if they are malformed.
     [[nodiscard]] qsizetype read(QByteArrayView bytes);
+    /// Returns the size of the decoded body, or nullopt before its end.
+    [[nodiscard]] std::optional<qint64> bodySize() const;
 
 private:
     enum class Line { Size, EndOfData, EndOfBody, None };
@@ -21,6 +25,7 @@ private:
     QByteArray m_line;
     /// Bytes of the chunk that have not arrived.
     qint64 m_left = 0;
+    qint64 m_bodySize = 0;
 };
 
 } // namespace sb::http

@@ -398,8 +398,9 @@ void ClientConnection::take(QHttpServerResponder responder, const QByteArray &bo
     (void)m_socket.read(1);
     if (m_call.head.chunked && body.size() > maxOfBody())
         m_call.refusal = problem(tooLarge(maxOfBody()), *m_call.request);
-    if (!m_call.head.chunked && body.size() != m_call.head.contentLength) {
-        // Qt's server understood the head in another way.
+    if (body.size() !=
+        (m_call.head.chunked ? m_call.chunks.bodySize() : m_call.head.contentLength)) {
+        // Qt's server has found another end of the call than our check.
         m_keepAlive = false;
         m_call.refusal =
             problem({.code = ErrorCode::BadRequest, .message = u"The request is not valid HTTP."_s},

@@ -35,7 +35,7 @@ Method methodOf(QByteArrayView name)
 Result<void> parseRequestLine(const QString &line, const Limits &limits, Head &head)
 {
     static const QRegularExpression grammar(
-        uR"(\A(%1) (?|(/[!"$-~]*)|https?://[^/ ]+(/[!"$-~]*)?) HTTP/1\.([01])\z)"_s.arg(
+        uR"(\A(%1) (?|(/[!"$-~]*)|https?://[^/\x00- ]+(/[!"$-~]*)?) HTTP/1\.([01])\z)"_s.arg(
             tokenPattern));
     const auto parts = grammar.match(line);
     if (!parts.hasMatch())

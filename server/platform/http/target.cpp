@@ -1,5 +1,7 @@
 #include "server/platform/http/target.h"
 
+#include "shared/codec/file_text.h"
+
 #include <optional>
 
 #include <QByteArrayList>
@@ -21,7 +23,7 @@ std::optional<QString> decoded(const QByteArray &text, bool *hadControls = nullp
     const QByteArray bytes = QByteArray::fromPercentEncoding(text);
     if (QString::fromLatin1(text).contains(badEscape) || !bytes.isValidUtf8())
         return std::nullopt;
-    QString made = QString::fromUtf8(bytes);
+    QString made = codec::textFromUtf8(bytes.toStdString());
     if (made.contains(control)) {
         if (!hadControls)
             return std::nullopt;

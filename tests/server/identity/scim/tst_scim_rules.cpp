@@ -48,6 +48,8 @@ private Q_SLOTS:
             << u"externalId eq jyoung"_s << u"externalid"_s << u"jyoung"_s;
         QTest::newRow("escapes") << u"displayName eq 'a \\'b\\' \\u00e9'"_s << u"displayname"_s
                                  << u"a \"b\" é"_s;
+        QTest::newRow("U+FEFF stays")
+            << u"userName eq '\ufeffa'"_s << u"username"_s << u"\ufeffa"_s;
         QTest::newRow("address") << u"emails[type eq 'work'].value eq 'a@b.c'"_s
                                  << u"emails.value"_s << u"a@b.c"_s;
         QTest::newRow("schema") << u"urn:ietf:params:scim:schemas:core:2.0:User:userName eq 'a'"_s

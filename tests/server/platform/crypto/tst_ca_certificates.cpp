@@ -1,5 +1,8 @@
 // CA certificates that replace the system's roots.
 #include "server/platform/crypto/ca_certificates.h"
+#include "shared/crypto/key_match.h"
+
+#include <openssl/ui.h>
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -55,6 +58,27 @@ private Q_SLOTS:
             QVERIFY2(!checked, pem.constData());
             QCOMPARE(checked.error().code, core::ErrorCode::InvalidValue);
         }
+    }
+
+    void nobodyIsAskedForAPassphrase()
+    {
+        static int questions = 0;
+        UI_METHOD *terminal = UI_create_method("counting");
+        UI_method_set_opener(terminal, [](UI *) {
+            ++questions;
+            return 0;
+        });
+        UI_set_default_method(terminal);
+        QByteArray encrypted = m_certificate;
+        const QByteArray headers =
+            "Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC," + QByteArray(32, '0') + "\n\n";
+        encrypted.insert(encrypted.indexOf('\n') + 1, headers);
+        const bool isTaken = crypto::checkCaCertificates(encrypted).has_value() ||
+                             crypto::isKeyOfCertificate(m_key, encrypted);
+        UI_set_default_method(UI_OpenSSL());
+        UI_destroy_method(terminal);
+        QVERIFY(!isTaken);
+        QCOMPARE(questions, 0);
     }
 
     void aPrivateKeyIsNamedAndNotQuoted()

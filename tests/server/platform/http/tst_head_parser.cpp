@@ -46,6 +46,8 @@ void TestHeadParser::refused_data()
     row("bad method", "G(T / HTTP/1.1\r\n" + host, bad);
     row("blank in the target", "GET /a b HTTP/1.1\r\n" + host, bad);
     row("tab in the target", "GET /a\tb HTTP/1.1\r\n" + host, bad);
+    row("CR in an absolute target", "GET http://a\rb/ HTTP/1.1\r\n" + host, bad);
+    row("NUL in an absolute target", "GET http://a\0b/ HTTP/1.1\r\n"_ba + host, bad);
     row("fragment", "GET /a#b HTTP/1.1\r\n" + host, bad);
     row("asterisk", "OPTIONS * HTTP/1.1\r\n" + host, bad);
     row("authority form", "CONNECT a:1 HTTP/1.1\r\n" + host, bad);
@@ -130,6 +132,8 @@ void TestHeadParser::targets_data()
     QTest::newRow("decoded once") << "/%2541"_ba << u"%41"_s << QString();
     QTest::newRow("plus in a path") << "/a+b"_ba << u"a+b"_s << QString();
     QTest::newRow("query") << "/?a=1&b=x+y%2B&a=&c"_ba << QString() << u"a=1|b=x y+|a=|c="_s;
+    QTest::newRow("U+FEFF stays") << "/%EF%BB%BFa?b=%EF%BB%BFc"_ba << u"\ufeffa"_s
+                                  << u"b=\ufeffc"_s;
     QTest::newRow("UTF-8") << "/%C3%A4"_ba << u"\u00e4"_s << QString();
 }
 
