@@ -30,6 +30,6 @@ target_link_libraries(sb_console_test_precompiled PRIVATE sb_options Qt6::Widget
 target_precompile_headers(sb_console_test_precompiled PRIVATE console/precompiled.h)
 
 # ctest starts the tests in this order, after those labelled long. The short ones come last, so that no core waits at the end.
-foreach(folder support e2e company plans console cli web agent server shared architecture packaging clients stores providers)
+foreach(folder support e2e company plans console cli web agent server shared architecture packaging clients stores providers fuzz)
     add_subdirectory(${folder})
 endforeach()

@@ -50,6 +50,7 @@ add_sample plain 'core;full;threads;server'
 add_sample guard 'core;full;shared'
 add_sample slowish 'full;server;server/audit'
 add_sample lengthy 'full;long;cli'
+add_sample fuzz_http 'all-only;fuzz'
 all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_equal_bytes test_debian13
     test_debian_testing test_windows test_windows_new)
 for name in "${all_only[@]}"; do
@@ -144,7 +145,7 @@ git init --quiet
 echo build/ >.gitignore
 commit
 touch build/test_bundle.fails build/test_image.fails-once build/test_trial.skips
-check --all 1 {release,asan}:{plain,guard,slowish,lengthy} "${all_only[@]/#/release:}" tsan:plain
+check --all 1 {release,asan}:{plain,guard,slowish,lengthy} "${all_only[@]/#/release:}" tsan:plain asan:fuzz_http
 output=$(grep . build/{release,asan}/long-form; echo "$output")
 says 'build/release/long-form:1'
 says 'build/asan/long-form:0'
