@@ -106,6 +106,8 @@ foreach(file IN LISTS edge_tests)
     set_tests_properties(${test} PROPERTIES LABELS e2e/edge TIMEOUT 1200
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
 endforeach()
+set_property(TEST test_leaving_clients APPEND PROPERTY LABELS threads)
+add_dependencies(sb_thread_tests sb-server)
 add_custom_target(test_shell_settings)
 add_dependencies(test_shell_settings sb-server tst_run_sql)
 

@@ -1,0 +1,85 @@
+"""A peer ends the connection of sbctl, the agent or the server. Each reports an error, and none crashes or hangs.
+
+tst_leaving_servers does the same with the console.
+"""
+
+import concurrent.futures
+import itertools
+import os
+import subprocess
+import unittest
+
+from connections import make_certificate
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
+from peers import start_peers
+from released_server import NEW, wait_for
+from watched_server import SANITIZER_OPTIONS, WatchedServerTest
+
+
+class LeavingPeers(WatchedServerTest):
+    def setUp(self):
+        super().setUp()
+        self.certificate, self.key = make_certificate(self.folder)
+
+    def check_each(self, check):
+        peers = start_peers(self.certificate, self.key)
+        # The programs mostly pause between their attempts.
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            for name, checked in [(name, pool.submit(check, peer)) for name, peer in peers.items()]:
+                with self.subTest(name):
+                    checked.result()
+                    self.assertTrue(peers[name].left)
+
+    def run_program(self, program, *words, **settings):
+        return subprocess.run([f"{NEW}/{program}", *words], env={"HOME": self.folder, **SANITIZER_OPTIONS, **settings}, capture_output=True,
+                              encoding="utf-8", check=False, timeout=DEADLINE_SECONDS)
+
+    def test_sbctl(self):
+        with open(f"{self.folder}/token", "w", encoding="ascii") as token:
+            token.write("token")
+        os.chmod(token.name, 0o600)
+
+        def check(peer):
+            for words in (["whoami"], ["audit", "export"]):
+                done = self.run_program("sbctl", *words, SB_SERVER=peer.url, SB_CA_FILE=self.certificate, SB_TOKEN_FILE=token.name)
+                self.assertEqual(done.returncode, 7, f"{words}: {done.stderr}")
+                self.assertRegex(done.stderr, r"^sbctl: \w")
+        self.check_each(check)
+
+    def test_agent_with_its_server_and_its_store(self):
+        def check(peer):
+            name = f"agent-{id(peer)}"
+            agent = self.start_process([f"{NEW}/sb-agent"], name, {
+                "SB_CP_ENDPOINT": peer.url, "SB_CP_CA_FILE": self.certificate, "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0",
+                "SB_AGENT_ID": "11111111-1111-4111-8111-111111111111", "SB_AGENT_SECRET": 43 * "a",
+                "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/{name}.key",
+                "SB_VAULT_ADDR": peer.url, "SB_VAULT_CA_FILE": self.certificate, "SB_VAULT_TOKEN": "token", **SANITIZER_OPTIONS})
+            for report in ('"warn","category":"sb.agent","message":"The server', '"warn","category":"sb.agent.store"'):
+                wait_for(lambda: report in self.log_of(name) or agent.poll() is not None, report)
+            self.assertIsNone(agent.poll(), self.log_of(name))
+            agent.terminate()
+            self.assertEqual(agent.wait(DEADLINE_SECONDS), 0, self.log_of(name))
+        self.check_each(check)
+
+    def test_server_with_its_identity_provider_mail_server_and_key_service(self):
+        """`doctor` makes these calls with the server's own clients, and prints each result."""
+        self.migrate(NEW)
+        mail_peers = start_peers(self.certificate, self.key, "smtp")
+        next_mail_peer = itertools.cycle(mail_peers.values())
+
+        def check(peer):
+            done = self.run_program(
+                "sb-server", "doctor", SB_ENV="dev", API_ADDR="127.0.0.1:0", DATABASE_URL=self.url("upgraded_app"), SB_JWT_SECRET=32 * "j",
+                SB_PUBLIC_URL=peer.url, SB_OIDC_ISSUER=peer.url, SB_OIDC_CLIENT_ID="broker", SB_OIDC_CLIENT_SECRET="secret", SB_OIDC_TIMEOUT="30s",
+                SB_SMTP_URL=next(next_mail_peer).url, SB_SMTP_FROM="broker@example.org",
+                SB_KMS_BACKEND="vault-transit", SB_KMS_VAULT_ADDR=peer.url, SB_KMS_VAULT_KEY="key", SB_KMS_VAULT_TOKEN="token",
+                **dict.fromkeys(("SB_OIDC_CA_FILE", "SB_OUTBOUND_CA_FILE", "SB_KMS_VAULT_CA_FILE"), self.certificate), **PATIENT_SERVER)
+            self.assertEqual(done.returncode, 1, done.stderr)
+            for service in ("login", "mail", "kms"):
+                self.assertRegex(done.stdout, rf"FAIL +{service} *: \w")
+        self.check_each(check)
+        self.assertEqual([name for name, peer in mail_peers.items() if not peer.left], [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
