@@ -94,7 +94,7 @@ std::vector<client::ServedStore> StoreWatch::served() const
         served.push_back({.type = store->store.type,
                           .cluster = store->store.cluster,
                           .servesScope = store->store.servesScope,
-                          .trouble = store->trouble ? store->trouble->message : QString(),
+                          .trouble = store->trouble && store->isProbed ? store->trouble->message : QString(),
                           .defaultMount = store->store.provider->defaultMount()});
     return served;
 }
@@ -164,6 +164,7 @@ void StoreWatch::noteLook(const QString &name, Watched &store,
                           const std::optional<core::Error> &trouble)
 {
     store.isLooking = false;
+    store.isProbed = true;
     if (trouble) {
         pauseStore(name, store, *trouble);
         return;

@@ -43,7 +43,8 @@ public:
     [[nodiscard]] QMap<QString, QString> troubles() const;
 
     /// Returns all stores with their faults, for heartbeats. A store with a fault still counts for
-    /// the server, because its jobs wait for it.
+    /// the server, because its jobs wait for it. A store has no fault here until its first probe
+    /// ends, because a slow login is no reason for an alarm.
     [[nodiscard]] std::vector<client::ServedStore> served() const;
     /// Returns the jobs that a claim must exclude.
     [[nodiscard]] client::LeftOut leftOut() const;
@@ -84,6 +85,8 @@ private:
         std::optional<BootClock::time_point> refusedSince;
         QTimer nextLook;
         bool isLooking = false;
+        /// The first probe has ended.
+        bool isProbed = false;
         /// Declared last, so that its thread ends before the other members are destroyed.
         std::jthread look;
     };

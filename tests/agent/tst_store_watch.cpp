@@ -73,6 +73,17 @@ private Q_SLOTS:
                           .provider = std::make_unique<WatchedStore>(m_isWell, m_probes)};
     }
 
+    void noTroubleIsReportedUntilTheFirstProbeEnds()
+    {
+        m_isWell = false;
+        StoreWatch watch(m_stores, m_random, 1h);
+        watch.start();
+        // The probe's result arrives through the event loop, which has not run yet.
+        QCOMPARE(watch.served().front().trouble, QString());
+        QVERIFY(watch.isPaused(name));
+        QTRY_COMPARE(watch.served().front().trouble, u"The token has expired."_s);
+    }
+
     /// The next job could be days away.
     void anExpiredTokenIsNoticedWithoutAJob()
     {
