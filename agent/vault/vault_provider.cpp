@@ -162,6 +162,10 @@ Result<VaultProvider::Place> VaultProvider::placeOf(const QJsonObject &config) c
             ErrorCode::InvalidValue,
             u"The name of the secret must not have “.”, “..” or an empty part between its "
             "slashes."_s);
+    if (m_settings.refusesOtherMounts && *mount != m_settings.kvMount)
+        return failure(ErrorCode::Forbidden,
+                       u"This agent serves only the mount %1 (SB_VAULT_REFUSE_OTHER_MOUNTS)."_s.arg(
+                           core::quoted(m_settings.kvMount)));
     return Place{.mount = *mount, .prefix = *prefix};
 }
 
@@ -553,6 +557,9 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     const auto place = placeOf(target.config);
     if (!place)
         return failure(place);
+    // Vault or a proxy would resolve it, and list a folder outside the agent's prefix or mount.
+    if (target.scope && (target.scope->startsWith("../"_L1) || target.scope->contains("/../"_L1)))
+        return failure(ErrorCode::InvalidValue, u"The scope must not have a folder “..”."_s);
     // Refs do not include the agent's own prefix. They include the payload's prefix, which a scope
     // replaces.
     VaultListing::Place where{.mount = place->mount};

@@ -55,6 +55,7 @@ void readVault(SettingSource &settings, bool mayBePlain, VaultSettings &vault)
     path(u"SB_VAULT_KV_PREFIX"_s, vault.kvPrefix);
     if (vault.kvMount.isEmpty())
         settings.addProblem(u"SB_VAULT_KV_MOUNT"_s, u"must name a mount"_s);
+    vault.refusesOtherMounts = settings.flag(u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s, false);
     vault.caCertificates = certificatesFrom(settings, u"SB_VAULT_CA_FILE"_s);
 }
 

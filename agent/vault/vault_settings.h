@@ -21,6 +21,7 @@ struct VaultSettings
     QString nameSpace = {};
     QString kvMount = QStringLiteral("kv");
     QString kvPrefix = {};
+    bool refusesOtherMounts = false;
     QList<QSslCertificate> caCertificates = {};
 };
 
