@@ -74,6 +74,8 @@ qint64 azureNumberIn(const codec::JsonNode &object, QStringView name)
 
 Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_token &stop)
 {
+    if (settings.login == AzureSettings::Login::Command)
+        return logInByCommand(settings.tokenCommand, stop);
     const HttpsRequest request{.url = settings.loginUrl,
                                .caPem = settings.caPem,
                                .caSetting = u"SB_AZURE_CA_FILE"_s,

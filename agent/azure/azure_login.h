@@ -1,4 +1,5 @@
-// Logins at Azure: as an application, or with the managed identity of the machine or service.
+// Logins at Azure: as an application, by a program, or with the managed identity of the machine or
+// service.
 #pragma once
 
 #include "agent/azure/azure_settings.h"

@@ -59,10 +59,16 @@ void readAzureLogin(SettingSource &settings, bool mayAskMachine, bool mayBePlain
     azure.resource = u"https://"_s + cloud.suffix.sliced(1).toString();
     azure.clientId = settings.text(u"AZURE_CLIENT_ID"_s).value_or(QString());
     azure.tokenFile = settings.text(u"AZURE_FEDERATED_TOKEN_FILE"_s).value_or(QString());
-    // Azure serves the next two on the machine itself, without TLS.
-    if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty()) {
+    if (!azure.tokenCommand.words.isEmpty()) {
+        azure.login = AzureSettings::Login::Command;
+        if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty() || mayAskMachine)
+            settings.addProblem(azure.tokenCommand.setting,
+                                u"cannot be used with a second login: AZURE_FEDERATED_TOKEN_FILE, "
+                                "SB_AZURE_CLIENT_SECRET or SB_AZURE_MANAGED_IDENTITY"_s);
+    } else if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty()) {
         readAzureApplication(settings, cloud, mayBePlain, azure);
     } else if (settings.text(u"IDENTITY_ENDPOINT"_s)) {
+        // Azure serves this login and the next on the machine itself, without TLS.
         azure.login = AzureSettings::Login::IdentityEndpoint;
         azure.loginUrl = endpointFrom(settings, u"IDENTITY_ENDPOINT"_s, true, true);
         azure.identityHeader = settings.secretInVariable(u"IDENTITY_HEADER"_s);
@@ -76,7 +82,8 @@ void readAzureLogin(SettingSource &settings, bool mayAskMachine, bool mayBePlain
                                        u"/metadata/identity/oauth2/token"_s);
     } else {
         settings.addProblem(u"SB_AZURE_VAULT_URL"_s,
-                            u"needs AZURE_FEDERATED_TOKEN_FILE, SB_AZURE_CLIENT_SECRET, or "
+                            u"needs AZURE_FEDERATED_TOKEN_FILE, SB_AZURE_CLIENT_SECRET, "
+                            "SB_AZURE_TOKEN_COMMAND, or "
                             "SB_AZURE_MANAGED_IDENTITY=true for the identity of this machine"_s);
     }
 }
@@ -93,6 +100,7 @@ AzureSettings readAzure(SettingSource &settings, bool mayBePlain)
     azure.newSecretsValid = std::chrono::duration_cast<std::chrono::seconds>(
         settings.duration(u"SB_AZURE_NEW_SECRETS_VALID"_s, 0h, 1h, 87'600h));
     const bool mayAskMachine = settings.flag(u"SB_AZURE_MANAGED_IDENTITY"_s, false);
+    azure.tokenCommand = tokenCommandFrom(settings, u"SB_AZURE_TOKEN_COMMAND"_s);
     if (azure.vault.isEmpty())
         return azure;
     if (azure.vault.path().size() > 1)

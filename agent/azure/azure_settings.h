@@ -1,6 +1,7 @@
 // Settings for Azure Key Vault (docs/configuration.md).
 #pragma once
 
+#include "agent/providers/login_program.h"
 #include "shared/core/secret_bytes.h"
 
 #include <chrono>
@@ -24,6 +25,8 @@ struct AzureSettings
         IdentityEndpoint,
         /// The metadata service of a machine.
         Machine,
+        /// A program, such as Azure's command line, with `tokenCommand`.
+        Command,
     };
 
     /// Empty if this agent does not serve the provider `azure-kv`.
@@ -40,6 +43,7 @@ struct AzureSettings
     QString tokenFile = {};
     core::SecretBytes clientSecret = {};
     core::SecretBytes identityHeader = {};
+    TokenCommand tokenCommand = {};
 };
 
 /// Reads Azure's own variables only if the agent serves Azure. Other programs may use them here.

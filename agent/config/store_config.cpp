@@ -58,6 +58,10 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
             settings.addProblem(u"SB_KUBERNETES_NAMESPACES"_s,
                                 u"must be namespaces, separated by commas"_s);
     }
+    const QString refusal = u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s;
+    kubernetes.refusesOtherNamespaces = settings.flag(refusal, false);
+    if (kubernetes.refusesOtherNamespaces && kubernetes.namespaces.isEmpty())
+        settings.addProblem(refusal, u"needs SB_KUBERNETES_NAMESPACES"_s);
     if (kubernetes.config.isEmpty())
         return;
     if (kubernetes.isInCluster()) {

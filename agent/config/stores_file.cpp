@@ -131,10 +131,14 @@ QProcessEnvironment environmentOf(const StoreEntry &entry, const QProcessEnviron
     }
     for (const auto &[name, value] : entry.settings)
         environment.insert(name, value);
-    // A shared file would win over the account of the machine.
-    if (entry.settings.contains(u"SB_GCP_METADATA"_s) &&
-        !entry.settings.contains(u"GOOGLE_APPLICATION_CREDENTIALS"_s))
-        environment.remove(u"GOOGLE_APPLICATION_CREDENTIALS"_s);
+    // A shared file would win over the store's own login, or count as a second one.
+    for (const auto &[login, file] :
+         {std::pair(u"SB_GCP_METADATA"_s, u"GOOGLE_APPLICATION_CREDENTIALS"_s),
+          std::pair(u"SB_GCP_TOKEN_COMMAND"_s, u"GOOGLE_APPLICATION_CREDENTIALS"_s),
+          std::pair(u"SB_AZURE_TOKEN_COMMAND"_s, u"AZURE_FEDERATED_TOKEN_FILE"_s)}) {
+        if (entry.settings.contains(login) && !entry.settings.contains(file))
+            environment.remove(file);
+    }
     environment.insert(u"SB_CLUSTER_NAME"_s, entry.name);
     return environment;
 }

@@ -291,6 +291,8 @@ Result<void> checkGoogleCredentials(const GoogleSettings &settings)
 
 Result<AccessToken> logInAtGoogle(const GoogleSettings &settings, const std::stop_token &stop)
 {
+    if (!settings.tokenCommand.words.isEmpty())
+        return logInByCommand(settings.tokenCommand, stop);
     const GoogleLogin login{.settings = settings, .stop = stop};
     if (settings.credentialsFile.isEmpty()) {
         QUrl url = settings.metadataService;

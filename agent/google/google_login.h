@@ -1,5 +1,5 @@
-// Logins at Google: by a service account's key, by workload identity federation, or with the
-// account of the machine or pod.
+// Logins at Google: by a service account's key, by workload identity federation, by a program, or
+// with the account of the machine or pod.
 #pragma once
 
 #include "agent/google/google_settings.h"

@@ -38,7 +38,12 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
     google.credentialsFile = settings.text(u"GOOGLE_APPLICATION_CREDENTIALS"_s).value_or(QString());
     const QString host =
         settings.text(u"GCE_METADATA_HOST"_s).value_or(u"metadata.google.internal"_s);
-    if (!google.credentialsFile.isEmpty()) {
+    if (!google.tokenCommand.words.isEmpty()) {
+        if (!google.credentialsFile.isEmpty() || mayAskMachine)
+            settings.addProblem(google.tokenCommand.setting,
+                                u"cannot be used with a second login: "
+                                "GOOGLE_APPLICATION_CREDENTIALS or SB_GCP_METADATA"_s);
+    } else if (!google.credentialsFile.isEmpty()) {
         if (const auto fit = checkGoogleCredentials(google); !fit)
             settings.addProblem(u"GOOGLE_APPLICATION_CREDENTIALS"_s,
                                 u"cannot be used. "_s + fit.error().message);
@@ -49,8 +54,8 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
             settings.addProblem(u"GCE_METADATA_HOST"_s, u"must be HOST or HOST:PORT"_s);
     } else {
         settings.addProblem(u"SB_GCP_PROJECT"_s,
-                            u"needs GOOGLE_APPLICATION_CREDENTIALS, or SB_GCP_METADATA=true for "
-                            "the account of this machine or pod"_s);
+                            u"needs GOOGLE_APPLICATION_CREDENTIALS, SB_GCP_TOKEN_COMMAND, or "
+                            "SB_GCP_METADATA=true for the account of this machine or pod"_s);
     }
 }
 
@@ -67,6 +72,7 @@ GoogleSettings readGoogle(SettingSource &settings, bool mayBePlain)
     for (const QSslCertificate &certificate : certificatesFrom(settings, u"SB_GCP_CA_FILE"_s))
         google.caPem += certificate.toPem();
     const bool mayAskMachine = settings.flag(u"SB_GCP_METADATA"_s, false);
+    google.tokenCommand = tokenCommandFrom(settings, u"SB_GCP_TOKEN_COMMAND"_s);
     if (google.project.isEmpty())
         return google;
     if (!form.match(google.project).hasMatch())

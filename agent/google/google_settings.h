@@ -1,6 +1,8 @@
 // Settings for Google Secret Manager (docs/configuration.md).
 #pragma once
 
+#include "agent/providers/login_program.h"
+
 #include <QByteArray>
 #include <QString>
 #include <QStringList>
@@ -22,7 +24,8 @@ struct GoogleSettings
     QStringList replicas = {};
     QUrl endpoint = {};
     QByteArray caPem = {};
-    /// The login uses this file, or else `metadataService`.
+    /// The login uses this command, or else the file, or else `metadataService`.
+    TokenCommand tokenCommand = {};
     QString credentialsFile = {};
     QUrl metadataService = {};
     /// Whether the addresses in that file may begin with `http`.

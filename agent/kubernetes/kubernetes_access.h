@@ -26,6 +26,8 @@ struct KubernetesSettings
     QString context = {};
     /// Namespaces that a discovery lists. Empty: all, with one call for the whole cluster.
     QStringList namespaces = {};
+    /// No job may name a namespace outside `namespaces`.
+    bool refusesOtherNamespaces = false;
     /// Address of the API server for `in-cluster`.
     QUrl server = {};
     /// Directory with the token and certificate authority of the pod's account.

@@ -1,40 +1,21 @@
 #include "agent/kubernetes/kubernetes_login.h"
 
+#include "agent/providers/login_program.h"
 #include "agent/providers/provider.h"
 #include "shared/codec/json_reader.h"
 
-#include <chrono>
-
 #include <QJsonDocument>
-#include <QProcess>
 
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 using core::Result;
 using core::SecretBytes;
 
 namespace {
 
-constexpr auto maxRun = 30s;
-constexpr auto stopCheck = 100ms;
 /// A new pass is fetched this long before the old one expires.
 constexpr qint64 renewSeconds = 60;
-
-/// Returns false if the program does not end in time or if `stop` is requested.
-bool awaitEnd(QProcess &process, const std::stop_token &stop)
-{
-    const auto end = std::chrono::steady_clock::now() + maxRun;
-    while (
-        !process.waitForFinished(static_cast<int>(std::chrono::milliseconds(stopCheck).count()))) {
-        if (process.state() == QProcess::NotRunning)
-            return process.error() != QProcess::FailedToStart;
-        if (stop.stop_requested() || std::chrono::steady_clock::now() > end)
-            return false;
-    }
-    return true;
-}
 
 } // namespace
 
@@ -45,28 +26,14 @@ Result<KubernetesLogin::Pass> KubernetesLogin::run(const CredentialPlugin &plugi
         return storeTrouble(u"The program %1 of the kubeconfig returns no credentials: %2."_s.arg(
             plugin.program, why));
     };
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(plugin.environment);
+    QProcessEnvironment environment = plugin.environment;
     environment.insert(
         u"KUBERNETES_EXEC_INFO"_s,
         QString::fromUtf8(QJsonDocument(plugin.info).toJson(QJsonDocument::Compact)));
-    QProcess process;
-    process.setProcessEnvironment(environment);
-    // The program explains its failures there, and the agent's log keeps them.
-    process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    process.start(plugin.program, plugin.arguments, QIODevice::ReadOnly);
-    if (!awaitEnd(process, stop)) {
-        const QString why = process.error() == QProcess::FailedToStart ? process.errorString()
-                                                                       : u"it does not end"_s;
-        process.kill();
-        process.waitForFinished();
-        return failed(why);
-    }
-    if (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0)
-        return failed(u"it ended with the status %1"_s.arg(process.exitCode()));
-    QByteArray output = process.readAllStandardOutput();
-    const auto document = codec::JsonDocument::parseObject(output);
-    core::wipe(output);
+    const auto output = outputOfLoginProgram(plugin.program, plugin.arguments, environment, stop);
+    if (!output)
+        return failed(output.error().message);
+    const auto document = codec::JsonDocument::parseObject(viewOf(*output));
     const auto status = document ? document->root().member(u"status") : std::nullopt;
     if (!status || !status->isObject())
         return failed(u"its output is not an ExecCredential"_s);

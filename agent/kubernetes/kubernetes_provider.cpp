@@ -45,16 +45,26 @@ struct SecretPlace
     QString name = {};
 };
 
+Result<void> checkNamespace(const QString &name, const QStringList &allowed)
+{
+    if (allowed.isEmpty() || allowed.contains(name))
+        return {};
+    return failure(ErrorCode::Forbidden, u"This agent does not serve the namespace “%1” "
+                                         "(SB_KUBERNETES_REFUSE_OTHER_NAMESPACES)."_s.arg(name));
+}
+
 /// These names need no encoding in a path.
-Result<SecretPlace> secretPlaceOf(const Target &target)
+Result<SecretPlace> secretPlaceOf(const Target &target, const QStringList &allowed)
 {
     if (const auto known = checkOptionNames(u"kubernetes"_s, target.config); !known)
         return failure(known);
     const QString fault = api::validateStoreName(u"kubernetes", target.secretRef);
     if (!fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
-    return SecretPlace{.nameSpace = target.secretRef.section(u'/', 0, 0),
-                       .name = target.secretRef.section(u'/', 1)};
+    const QString nameSpace = target.secretRef.section(u'/', 0, 0);
+    if (const auto served = checkNamespace(nameSpace, allowed); !served)
+        return failure(served);
+    return SecretPlace{.nameSpace = nameSpace, .name = target.secretRef.section(u'/', 1)};
 }
 
 QByteArray collectionOf(const QString &nameSpace)
@@ -314,7 +324,7 @@ KubernetesCall pageCall(const QString &nameSpace, const QString &next)
 
 Result<StoredSecret> KubernetesProvider::read(const Target &target, const std::stop_token &stop)
 {
-    const auto place = secretPlaceOf(target);
+    const auto place = secretPlaceOf(target, m_allowed);
     if (!place)
         return failure(place);
     KubernetesChannel channel(m_login);
@@ -348,7 +358,7 @@ Result<Settled> KubernetesProvider::settle(const Target &target, const QString &
 WriteResult KubernetesProvider::write(const Target &target, const StoredSecret &before,
                                       const SecretBytes &content, const std::stop_token &stop)
 {
-    const auto place = secretPlaceOf(target);
+    const auto place = secretPlaceOf(target, m_allowed);
     if (!place)
         return notWritten(failure(place));
     // An earlier claim of this job has written. If another writer has changed the value since then,
@@ -439,6 +449,8 @@ Result<std::vector<ListedSecret>> KubernetesProvider::list(const ListTarget &tar
         if (!api::isKubernetesNamespace(names.first()))
             return failure(ErrorCode::InvalidValue,
                            u"The scope must begin with a namespace, such as shop/."_s);
+        if (const auto served = checkNamespace(names.first(), m_allowed); !served)
+            return failure(served);
     }
     std::vector<ListedSecret> listed;
     KubernetesChannel channel(m_login);

@@ -13,7 +13,9 @@ class KubernetesProvider final : public Provider
 public:
     /// Makes no call. `random` must outlive this object.
     KubernetesProvider(const KubernetesSettings &settings, crypto::RandomSource &random)
-        : m_namespaces(settings.namespaces), m_login(settings), m_random(random)
+        : m_namespaces(settings.namespaces),
+          m_allowed(settings.refusesOtherNamespaces ? settings.namespaces : QStringList()),
+          m_login(settings), m_random(random)
     {}
 
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
@@ -42,6 +44,8 @@ private:
                                                    const std::stop_token &stop);
 
     const QStringList m_namespaces;
+    /// The only namespaces that jobs may name. Empty: all.
+    const QStringList m_allowed;
     KubernetesLogin m_login;
     crypto::RandomSource &m_random;
 };
