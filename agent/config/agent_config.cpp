@@ -317,6 +317,7 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_VAULT_NAMESPACE"_s,
                                         u"SB_VAULT_KV_MOUNT"_s,
                                         u"SB_VAULT_KV_PREFIX"_s,
+                                        u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s,
                                         u"SB_VAULT_CA_FILE"_s,
                                         u"SB_AWS_REGION"_s,
                                         u"SB_AWS_ENDPOINT"_s,
@@ -324,6 +325,7 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_AZURE_VAULT_URL"_s,
                                         u"SB_AZURE_CA_FILE"_s,
                                         u"SB_AZURE_MANAGED_IDENTITY"_s,
+                                        u"SB_AZURE_TOKEN_COMMAND"_s,
                                         u"SB_AZURE_NEW_SECRETS_VALID"_s,
                                         u"SB_GCP_PROJECT"_s,
                                         u"SB_GCP_LOCATION"_s,
@@ -331,8 +333,10 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_GCP_ENDPOINT"_s,
                                         u"SB_GCP_CA_FILE"_s,
                                         u"SB_GCP_METADATA"_s,
+                                        u"SB_GCP_TOKEN_COMMAND"_s,
                                         u"SB_KUBERNETES_CONFIG"_s,
                                         u"SB_KUBERNETES_CONTEXT"_s,
+                                        u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s,
                                         u"SB_KUBERNETES_NAMESPACES"_s}) {
             QString flag = variable.startsWith("SB_"_L1) ? variable.mid(3) : variable;
             made.insert(u"--"_s + flag.toLower().replace(u'_', u'-'), variable);
