@@ -91,6 +91,12 @@ private:
 
 private Q_SLOTS:
 
+    void initTestCase()
+    {
+        if (ForwardProxy::isConfined())
+            QSKIP(ForwardProxy::whyConfined);
+    }
+
     void doctorGoesThroughIt()
     {
         const ForwardProxy proxy;

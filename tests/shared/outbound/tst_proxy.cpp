@@ -168,6 +168,8 @@ private Q_SLOTS:
 
     void aProxyMayAllowHostsByName()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const QTemporaryDir dir;
         const QString allowed = test::writeFile(dir.path(), u"allowed"_s, "^localhost$\n");
         const test::ForwardProxy proxy("FilterDefaultDeny Yes\nFilter \"" + allowed.toUtf8() +
@@ -227,6 +229,8 @@ private Q_SLOTS:
 
     void theTunnelEndsAtTheCheckedAddress()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         useProxy(proxyFrom(proxy.url()).proxy);
         const auto answer = HttpsClient(withLoopback).post(webhook(), "{}");
@@ -240,6 +244,8 @@ private Q_SLOTS:
 
     void theCertificateIsStillChecked()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         useProxy(resolvingTo({u"127.0.0.1"_s}, proxyFrom(proxy.url())));
         HttpsRequest request = webhook();
@@ -252,6 +258,8 @@ private Q_SLOTS:
 
     void aRefusedTargetNeverReachesTheProxy()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         for (const QString &exceptions : {QString(), u"localhost"_s}) {
             useProxy(proxyFrom(proxy.url(), exceptions).proxy);
@@ -264,6 +272,8 @@ private Q_SLOTS:
     /// The proxy's own address is not public, and needs no SB_OUTBOUND_ALLOW.
     void theProxyDecidesOnNamesThatOnlyItKnows()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         useProxy(resolvingTo({}, proxyFrom(proxy.url())));
         QVERIFY(HttpsClient(NetworkRules{}).post(webhook(), "{}"));
@@ -272,6 +282,8 @@ private Q_SLOTS:
 
     void aFaultOfTheProxyIsNoAnswerOfTheTarget()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const auto faultWith = [this](const QString &url) {
             useProxy(proxyFrom(url).proxy);
             const auto answer = HttpsClient(withLoopback).post(webhook(), "{}");
@@ -289,6 +301,8 @@ private Q_SLOTS:
 
     void credentialsOfTheMachineAreAskedDirectly()
     {
+        if (test::ForwardProxy::isConfined())
+            QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         useProxy(proxyFrom(proxy.url()).proxy);
         const test::ScriptedHttpServer metadata([](const test::ScriptedRequest &request) {

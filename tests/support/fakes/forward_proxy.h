@@ -18,6 +18,23 @@ class ForwardProxy
 public:
     static constexpr char password[] = "canary-of-the-proxy";
 
+    static constexpr char whyConfined[] =
+        "tinyproxy may not read the test's configuration. On Ubuntu, AppArmor forbids that.";
+
+    [[nodiscard]] static bool isConfined()
+    {
+        const QTemporaryDir directory;
+        QProcess process;
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        // It ends at once, because this configuration has no port.
+        process.start(
+            QStringLiteral("tinyproxy"),
+            {QStringLiteral("-d"), QStringLiteral("-c"),
+             writeFile(directory.path(), QStringLiteral("tinyproxy.conf"), "Listen 127.0.0.1\n")});
+        return process.waitForFinished(deadlineMs) &&
+               process.readAll().contains("Could not open config file");
+    }
+
     /// `more` has further lines for the configuration.
     explicit ForwardProxy(const QByteArray &more = {})
     {
