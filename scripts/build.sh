@@ -1,6 +1,10 @@
 #!/bin/bash
 # Functions for the scripts that build. They source this file, and call the functions in the root of the repository.
 
+source "$(dirname "${BASH_SOURCE[0]}")/system.sh"
+# Before the script reaches anything that an old Bash lacks.
+check_system
+
 # Prints the KiB of memory that programs can still take. In a container, its limit counts too.
 available_memory() {
     local limit
@@ -37,6 +41,7 @@ fail_build() { # PRESET
     local log=$PWD/build/$1.log
     grep -E -m 12 -A 4 'error:|FAILED:|CMake Error|undefined reference' "$log" >&2 || tail -n 40 "$log" >&2
     echo "== the build failed; whole log: $log" >&2
+    command -v apt-get >/dev/null || suggest_container
     return 1
 }
 
@@ -45,14 +50,26 @@ configure() { # PRESET
     cmake --preset "$1" >"build/$1.log" 2>&1 || fail_build "$1"
 }
 
-# Needs `configure` first, and `set -o pipefail`.
-build() { # PRESET TARGET…
+compile() { # PRESET TARGET…
     local jobs
     jobs=$(max_jobs)
     echo "== building in build/$1, $jobs at a time"
     # With nice, the work beside the build ends first, and no core waits for it.
     NINJA_STATUS='[%f/%t] ' nice cmake --build --preset "$1" --parallel "$jobs" --target "${@:2}" 2>&1 |
-        tee --append "build/$1.log" | show_progress || fail_build "$1"
+        tee --append "build/$1.log" | show_progress
+}
+
+# Needs `configure` first, and `set -o pipefail`.
+build() { # PRESET TARGET…
+    compile "$@" && return
+    # The files of a package keep their old times, so Ninja misses an update of the system's headers. Clang notices it.
+    if grep -q 'error: file .* has been modified since' "build/$1.log"; then
+        echo "== the system's headers have changed since the last build"
+        find "build/$1/" -name '*.pch' -delete
+        : >"build/$1.log"
+        compile "$@" && return
+    fi
+    fail_build "$1"
 }
 
 # Prints the commit, or nothing if the tree differs from it or is no clone.

@@ -61,13 +61,47 @@ fails() { # COMMAND…
     ! "$@"
 }
 
-echo "without cmake, both commands of the README say that the build has failed"
-rm "$bin/cmake" "$bin/apt-get"
+echo "an installation waits for the locks of apt, and says so once"
+imitate sleep ''
+# shellcheck disable=SC2016
+imitate apt-get 'mkdir "$1" || mkdir "$1/again" || exit 0; echo "E: Could not get lock /$1. It is held by process 7"; exit 100'
+says '^[^/]*waiting[^/]*/update[^/]*/install. It is held by process 7$' "$root/scripts/install-packages" jq
+imitate apt-get 'echo "E: Could not get lock /lists"; exit 100'
+says 'waiting.*could not be installed' fails "$root/scripts/install-packages" jq
+imitate apt-get 'echo "E: No space left"; exit 100'
+says 'jq.E: No space left' fails "$root/scripts/install-packages" jq
+
+echo "a system that cannot build is told so first, with the line for a container"
 mkdir clone
 cp -r "$root/scripts" clone
+all_refuse() { # CAUSE
+    for script in demo try test; do
+        says "^This system cannot build[^=]*$1.*docker run" fails "clone/scripts/$script"
+    done
+}
+OSTYPE=darwin24 all_refuse 'not Linux'
+# shellcheck disable=SC2016
+imitate apt-cache '[ ! -d "$PATH/lists" ] || [ "$2" = qt6-httpserver-dev ] || echo "$2 | 1.0"'
+imitate apt-get "mkdir $bin/lists"
+says '^== installing.*does not offer.*docker run' fails clone/scripts/demo
+all_refuse 'does not offer qt6-httpserver-dev'
+rm "$bin/cmake" "$bin/apt-get"
+all_refuse 'neither apt nor cmake'
+imitate cmake 'echo "CMake Error: no Qt"; exit 1'
 for script in demo test; do
-    says 'cmake: command not found.*the build failed; whole log' fails env LC_ALL=C "clone/scripts/$script"
+    says 'no Qt.*the build failed; whole log.*docker run' fails "clone/scripts/$script"
 done
+
+echo "the README has the same line"
+line=$(sed -n '/^    docker run/,/^$/p' "$root/scripts/system.sh")
+[[ $line && $(<"$root/README.md") == *"$line"* ]]
+
+echo "Git for Windows leaves the scripts' line ends alone"
+cp "$root/.gitattributes" clone
+git -C clone init --quiet
+git -C clone add .
+git -C clone -c core.autocrlf=true checkout-index --prefix windows/ scripts/demo
+cmp clone/scripts/demo clone/windows/scripts/demo
 
 echo "cores and memory limit the jobs"
 source "$root/scripts/build.sh"

@@ -1,0 +1,32 @@
+#!/bin/bash
+# Finds out whether this system can build the programs. It must also run in the Bash 3.2 of a Mac.
+
+suggest_container() {
+    cat >&2 <<'TEXT'
+The scripts are made for Debian 12 or later. Elsewhere, the demo runs in Docker or podman. Type this in the clone:
+
+    docker run --rm -it -p 127.0.0.1:8080:8080 -e SB_DEMO_LISTEN=0.0.0.0:8080 -v "$PWD":/src:ro,z debian:13 \
+        sh -c 'cp -r /src /demo && rm -rf /demo/build && exec /demo/scripts/demo'
+
+TEXT
+}
+
+refuse_system() { # CAUSE
+    echo "This system cannot build Secret Broker: $1." >&2
+    suggest_container
+    exit 1
+}
+
+is_installed() { # PACKAGE
+    [[ $(dpkg-query --show --showformat='${db:Status-Abbrev}' "$1" 2>/dev/null) == ii* ]]
+}
+
+check_system() {
+    [[ $OSTYPE == linux* ]] || refuse_system "it is not Linux"
+    if ! command -v apt-get >/dev/null; then
+        command -v cmake >/dev/null || refuse_system "it has neither apt nor cmake. scripts/packages.txt lists what a build needs"
+    # Before its first update, apt knows no package at all.
+    elif ! is_installed qt6-httpserver-dev && [[ $(apt-cache madison ninja-build) && ! $(apt-cache madison qt6-httpserver-dev) ]]; then
+        refuse_system "its apt does not offer qt6-httpserver-dev"
+    fi
+}
