@@ -134,11 +134,11 @@ private Q_SLOTS:
             QVERIFY2(index.contains(u"]("_s + page + u')'), qPrintable(page));
     }
 
-    /// The README shows scripts/demo and scripts/test. CI runs scripts/test --full.
+    /// The README shows these scripts. CI runs scripts/test --full.
     void commandsAreThere()
     {
         const QString readme = sourceText(u"README.md"_s);
-        for (const QString &command : {u"scripts/demo"_s, u"scripts/test"_s}) {
+        for (const QString &command : {u"scripts/demo"_s, u"scripts/try"_s, u"scripts/test"_s}) {
             QVERIFY(readme.contains(u"\n    "_s + command + u' '));
             QVERIFY(QFileInfo(sourceRoot() + u'/' + command).isExecutable());
         }
