@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+"""Types the README's line for a container, with podman and a clean Debian 13. It builds the programs once more."""
+
+import json
+import os
+import pty
+import re
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+import urllib.request
+
+from deadline import DEADLINE_SECONDS
+from debian_machine import SOURCE, tarball, told
+
+sys.path.insert(0, f"{SOURCE}/tests/stores")
+from broker import free_port, until  # noqa: E402
+
+# With slirp4netns, the host gets no bridge and no firewall rule. podman's own limits can be above those of the host.
+OPTIONS = "--pull never --network slirp4netns --ulimit nofile=4096:4096 --ulimit nproc=1000:1000"
+
+
+def call(url, body=None, token=None):
+    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
+    request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers)
+    with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
+        return json.load(answer)
+
+
+class DemoContainer(unittest.TestCase):
+    def type_the_line(self, port):
+        """Returns the process and its terminal."""
+        directory = tempfile.mkdtemp(prefix="sb-demo-")
+        self.addCleanup(shutil.rmtree, directory)
+        shutil.copytree(SOURCE, f"{directory}/clone", symlinks=True, ignore=lambda path, names: {"build"} if path == SOURCE else set())
+        podman = "podman", "--root", f"{directory}/storage", "--runroot", f"{directory}/run", "--runtime", "/usr/sbin/runc"
+        told(*podman, "import", tarball("trixie"), "debian:13")
+        self.addCleanup(told, *podman, "rm", "--force", "--ignore", "demo")
+        with open(f"{SOURCE}/README.md", encoding="utf-8") as readme:
+            line = re.search(r"(?s)\n    docker run (.*?)\n\n", readme.read())[1].replace("8080", str(port))
+        ours, theirs = pty.openpty()
+        self.addCleanup(os.close, ours)
+        process = subprocess.Popen(f"exec {shlex.join(podman)} run --name demo {OPTIONS} {line}", shell=True, cwd=f"{directory}/clone",
+                                   stdin=theirs, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.addCleanup(process.stdout.close)
+        os.close(theirs)
+        return process, ours
+
+    def test_ben_approves_from_the_host(self):
+        port = free_port()
+        process, terminal = self.type_the_line(port)
+        said = ""
+        while "Ctrl+C" not in said:
+            line = process.stdout.readline()
+            self.assertTrue(line, "the demo has ended")
+            print(line, end="", flush=True)
+            said += line
+        url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", said).groups()
+        self.assertEqual(url, f"http://127.0.0.1:{port}")
+        # A port that is open for all of the host's addresses would answer here, too.
+        with self.assertRaises(ConnectionRefusedError):
+            socket.create_connection(("127.0.0.2", port)).close()
+
+        token = call(f"{url}/api/v1/auth/login", {"email": "ben@example.org", "password": password})["token"]
+        request = f"{url}/api/v1" + re.search(rf"completes this request: {url}(\S+)", said)[1]
+        call(f"{request}/approve", {}, token)
+        until(lambda: call(request, token=token)["status"] == "executed", "the agent has written", pause=1)
+        os.write(terminal, b"\x03")
+        self.assertEqual(process.wait(DEADLINE_SECONDS), 130)
+
+
+if __name__ == "__main__":
+    if os.geteuid() != 0:
+        print("needs root, for a tree of its own")
+        sys.exit(77)
+    unittest.main(verbosity=2)
