@@ -84,9 +84,9 @@ def certificates():
     return [b"c|" + der, b"cProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC," + 32 * b"0" + b"\n\n|" + der]
 
 
-def signed_seeds():
+def other_formats():
     nonce = 12 * b"n"
-    return [*tokens(), *security_keys(), *locks(), *certificates(), b"bYWI=", b"qotpauth://totp/ada?secret=ABC234", "pé e\u0301 한 \ufb2c".encode(),
+    return [*certificates(), b"bYWI=", b"qotpauth://totp/ada?secret=ABC234", "pé e\u0301 한 \ufb2c".encode(),
             b"|".join([b"e" + SECRET, nonce, AESGCM(SECRET).encrypt(nonce, b"value", None)])]
 
 
@@ -124,4 +124,5 @@ def scim_seeds():
                      "emails": [{"value": "a@b.org", "type": "work", "primary": True}]})]
 
 
-SEEDS = {"signed": signed_seeds, "http": http_seeds, "json": json_seeds, "scim": scim_seeds}
+# Each group gets a run of its own. libFuzzer sees no branch of a system's library, and would neglect the formats that only those parse.
+SEEDS = {"signed": [tokens, security_keys, locks, other_formats], "http": [http_seeds], "json": [json_seeds], "scim": [scim_seeds]}
