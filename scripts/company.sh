@@ -57,9 +57,9 @@ start_server() { # ADDRESS:PORT [SETTING=VALUE…]
     url=$(jq -r '.url | sub("//0[.]0[.]0[.]0:"; "//127.0.0.1:")' "$data/ready.json")
 }
 
-# Each person has a separate login, as on separate machines.
+# Each person has a separate login and separate lock files, as on separate machines.
 with_login() { # PERSON PROGRAM…
-    XDG_RUNTIME_DIR=$data/$1 SB_SERVER=$url "${@:2}"
+    XDG_RUNTIME_DIR=$data/$1 XDG_CONFIG_HOME=$data/$1 SB_SERVER=$url "${@:2}"
 }
 
 as() { # PERSON COMMAND…
