@@ -91,11 +91,12 @@ std::vector<client::ServedStore> StoreWatch::served() const
     std::vector<client::ServedStore> served;
     served.reserve(m_stores.size());
     for (const auto &[name, store] : m_stores)
-        served.push_back({.type = store->store.type,
-                          .cluster = store->store.cluster,
-                          .servesScope = store->store.servesScope,
-                          .trouble = store->trouble && store->isProbed ? store->trouble->message : QString(),
-                          .defaultMount = store->store.provider->defaultMount()});
+        served.push_back(
+            {.type = store->store.type,
+             .cluster = store->store.cluster,
+             .servesScope = store->store.servesScope,
+             .trouble = store->trouble && store->isProbed ? store->trouble->message : QString(),
+             .defaultMount = store->store.provider->defaultMount()});
     return served;
 }
 
