@@ -181,6 +181,8 @@ Result<void> Application::Parts::start()
     }
     if (!fingerprints)
         return failure(fingerprints);
+    if (const QString fault = missingKeyFault(m_config, m_database); !fault.isEmpty())
+        return failure(ErrorCode::InvalidValue, fault);
     m_services =
         std::make_unique<ServiceSet>(Foundation{.config = m_config,
                                                 .database = m_database,

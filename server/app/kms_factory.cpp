@@ -2,7 +2,9 @@
 
 #include "server/kms/aws_kms.h"
 #include "server/kms/pkcs11_kms.h"
+#include "server/kms/previous_key_kms.h"
 #include "server/kms/vault_transit_kms.h"
+#include "server/maintenance/stored_key_repository.h"
 #include "server/platform/crypto/local_kms.h"
 
 namespace sb::app {
@@ -40,9 +42,7 @@ Result<MadeKms> makePkcs11Kms(const config::KmsSettings &settings, crypto::Rando
     return MadeKms(std::move(token));
 }
 
-} // namespace
-
-Result<MadeKms> makeKms(const config::ServerConfig &config, crypto::RandomSource &random)
+Result<MadeKms> makeCurrentKms(const config::ServerConfig &config, crypto::RandomSource &random)
 {
     switch (config.kms.backend) {
     case KmsBackend::VaultTransit:
@@ -61,11 +61,52 @@ Result<MadeKms> makeKms(const config::ServerConfig &config, crypto::RandomSource
     return MadeKms(std::move(*local));
 }
 
+const QString lostKeyAdvice =
+    u"Only if that key is lost for good, run “sb-server recover --new-key”."_s;
+
+} // namespace
+
+Result<MadeKms> makeKms(const config::ServerConfig &config, crypto::RandomSource &random)
+{
+    auto current = makeCurrentKms(config, random);
+    if (!current || config.wrapMasterKeyPrevious.isEmpty())
+        return current;
+    auto previous = crypto::LocalKms::make(config.wrapMasterKeyPrevious.clone(), random);
+    if (!previous)
+        return failure(previous);
+    return MadeKms(
+        std::make_unique<kms::PreviousKeyKms>(std::move(*current), std::move(*previous)));
+}
+
 QString anotherKeyFault(const config::ServerConfig &config)
 {
-    const bool isLocal = config.kms.backend == KmsBackend::Local;
-    return u"%1 not the key that this database was created with. Set that key again. Only if that key is lost for good, run “sb-server recover --new-key”."_s
-        .arg(isLocal ? u"SB_WRAP_MASTER_KEY is"_s : u"The key of SB_KMS_* is"_s);
+    QString key = u"The key of SB_KMS_*"_s;
+    if (config.kms.backend == KmsBackend::Local)
+        key = config.hasMasterKeyFile ? u"The key in SB_WRAP_MASTER_KEY_FILE"_s
+                                      : u"SB_WRAP_MASTER_KEY"_s;
+    return u"%1 is not the key of this database. Set that key again. If it is a key file that you "
+           "have replaced, name it in SB_WRAP_MASTER_KEY_PREVIOUS_FILE. %2"_s.arg(key,
+                                                                                  lostKeyAdvice);
+}
+
+QString missingKeyFault(const config::ServerConfig &config, const storage::Database &database)
+{
+    storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
+    QStringList missing = storage::stored_keys::listLocalKeyIds(tx);
+    tx.commit();
+    crypto::SystemRandom random;
+    const auto strike = [&](const core::SecretBytes &key) {
+        if (!key.isEmpty())
+            missing.removeAll(crypto::LocalKms::make(key.clone(), random).value()->currentKeyId());
+    };
+    if (config.kms.backend == KmsBackend::Local)
+        strike(config.wrapMasterKey);
+    strike(config.wrapMasterKeyPrevious);
+    if (missing.isEmpty())
+        return {};
+    return u"Stored values or second factors need a key that the settings lack (%1). Name its file "
+           "in SB_WRAP_MASTER_KEY_PREVIOUS_FILE until “sbctl kms rewrap” has succeeded. %2"_s.arg(
+               missing.join(u", "_s), lostKeyAdvice);
 }
 
 } // namespace sb::app

@@ -3,6 +3,7 @@
 
 #include "server/config/server_config.h"
 #include "server/platform/crypto/kms.h"
+#include "server/platform/database/database.h"
 #include "shared/crypto/random_source.h"
 
 #include <memory>
@@ -17,5 +18,9 @@ namespace sb::app {
 
 /// Returns the error message for settings that name another key than the one of the database.
 [[nodiscard]] QString anotherKeyFault(const config::ServerConfig &config);
+/// Returns the error message if some rows need a master key that the settings lack, as after half a
+/// rotation. Otherwise it is empty. A server without that key would fail their requests for good.
+[[nodiscard]] QString missingKeyFault(const config::ServerConfig &config,
+                                      const storage::Database &database);
 
 } // namespace sb::app

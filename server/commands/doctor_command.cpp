@@ -350,6 +350,16 @@ void checkSettingsFile(CheckReport &report, const QString &path)
                 .arg(path));
 }
 
+void checkEnvironment(CheckReport &report, const config::ServerConfig &config)
+{
+    if (config.environment == config::Environment::Production)
+        return;
+    report.warn(u"production"_s,
+                u"SB_ENV=dev accepts unsafe settings. Remove it, unless this is a trial."_s);
+    for (const QString &refusal : config::refusalsOfProduction(config))
+        report.warn(u"production"_s, u"Production would not start: "_s + refusal);
+}
+
 /// Returns whether the other checks can run with this configuration.
 bool checkConfiguration(CheckReport &report, const config::EnvironmentReading &reading)
 {
@@ -439,6 +449,7 @@ int runDoctor(const CommandLine &line)
         return exit_codes::failed;
     const config::ServerConfig &config = reading.config;
     outbound::useProxy(reading.proxy);
+    checkEnvironment(report, config);
     checkTls(report, config);
     checkIdentityProvider(report, config);
     checkMailServer(report, config);

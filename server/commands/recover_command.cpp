@@ -104,13 +104,14 @@ QString whyKeyIsNotLost(const Database &database, const config::ServerConfig &co
     const auto kms = makeKms(config, random);
     if (!kms)
         return causeOf(kms.error());
+    const bool lacksKey = !missingKeyFault(config, database).isEmpty();
     Transaction tx(database.connection(), storage::Access::OneSelect);
     const auto stored = storage::fingerprint_keys::find(tx);
     if (!stored)
         return u"The database has no key. A server starts with the key of its settings."_s;
     const auto key = services::FingerprintKey::unwrap(**kms, *stored);
     if (key)
-        return u"The key in the settings still decrypts this database."_s;
+        return lacksKey ? QString() : u"The key in the settings still decrypts this database."_s;
     if (key.error().code != core::ErrorCode::InvalidValue)
         return causeOf(key.error());
     // An HSM with a fault may reject any key.

@@ -38,9 +38,8 @@ core::SecretBytes jwtSecret(SettingSource &settings, const QString &name)
     return std::move(*secret);
 }
 
-core::SecretBytes masterKey(SettingSource &settings)
+core::SecretBytes masterKey(SettingSource &settings, const QString &name)
 {
-    const QString name = u"SB_WRAP_MASTER_KEY"_s;
     const core::SecretBytes text = settings.secret(name);
     if (text.isEmpty())
         return {};
@@ -288,7 +287,9 @@ void readNotifications(SettingSource &settings, NotificationSettings &notificati
 void readWork(SettingSource &settings, ServerConfig &config)
 {
     config.kms = readKmsSettings(settings);
-    config.wrapMasterKey = masterKey(settings);
+    config.wrapMasterKey = masterKey(settings, u"SB_WRAP_MASTER_KEY"_s);
+    config.hasMasterKeyFile = settings.text(u"SB_WRAP_MASTER_KEY_FILE"_s).has_value();
+    config.wrapMasterKeyPrevious = masterKey(settings, u"SB_WRAP_MASTER_KEY_PREVIOUS"_s);
     config.jobLease = settings.duration(u"SB_JOB_LEASE"_s, config.jobLease, 1s, 15min);
     config.jobMaxAttempts =
         settings.number(u"SB_JOB_MAX_ATTEMPTS"_s, config.jobMaxAttempts, 1, 100);
@@ -371,6 +372,7 @@ const QStringList &secretVariables()
                                    u"SB_JWT_SECRET"_s,
                                    u"SB_JWT_SECRET_PREVIOUS"_s,
                                    u"SB_WRAP_MASTER_KEY"_s,
+                                   u"SB_WRAP_MASTER_KEY_PREVIOUS"_s,
                                    u"SB_KMS_VAULT_TOKEN"_s,
                                    u"SB_KMS_VAULT_APPROLE_ROLE_ID"_s,
                                    u"SB_KMS_VAULT_APPROLE_SECRET_ID"_s,

@@ -104,6 +104,7 @@ KmsSettings readKmsSettings(SettingSource &settings)
     KmsSettings kms;
     static const QStringList words{u"local"_s, u"vault-transit"_s, u"aws-kms"_s, u"pkcs11"_s};
     kms.backend = static_cast<KmsBackend>(settings.oneOf(u"SB_KMS_BACKEND"_s, words, 0));
+    kms.isBackendChosen = settings.text(u"SB_KMS_BACKEND"_s).has_value();
     kms.timeout = settings.duration(u"SB_KMS_TIMEOUT"_s, kms.timeout, 100ms, 1min);
     kms.checkInterval = settings.duration(u"SB_KMS_CHECK_INTERVAL"_s, kms.checkInterval, 100ms, 1h);
     readVault(settings, kms.vault);

@@ -67,6 +67,8 @@ struct Pkcs11Settings
 struct KmsSettings
 {
     KmsBackend backend = KmsBackend::Local;
+    /// An operator has set SB_KMS_BACKEND. Production takes no default.
+    bool isBackendChosen = false;
     VaultTransitSettings vault = {};
     AwsKmsSettings aws = {};
     Pkcs11Settings pkcs11 = {};

@@ -26,18 +26,24 @@ QStringList refusalsToServe(const ServerConfig &config)
         refusals
             << u"SB_JWT_SECRET must be set, to at least 32 bytes. Create one with: openssl rand "
                "-base64 48"_s;
-    if (config.environment != Environment::Production) {
-        if (config.kms.backend == KmsBackend::Local && config.wrapMasterKey.isEmpty())
-            refusals
-                << u"SB_WRAP_MASTER_KEY must be set for SB_KMS_BACKEND=local. Create one with: "
-                   "openssl rand -base64 32"_s;
-        return refusals;
-    }
+    if (config.environment == Environment::Production)
+        return refusals + refusalsOfProduction(config);
+    if (config.kms.backend == KmsBackend::Local && config.wrapMasterKey.isEmpty())
+        refusals << u"SB_WRAP_MASTER_KEY must be set for SB_KMS_BACKEND=local. Create one with: "
+                    "openssl rand -base64 32"_s;
+    return refusals;
+}
 
-    if (config.kms.backend == KmsBackend::Local)
+QStringList refusalsOfProduction(const ServerConfig &config)
+{
+    QStringList refusals;
+    if (config.kms.backend == KmsBackend::Local && !config.kms.isBackendChosen)
         refusals << u"SB_KMS_BACKEND must name a key service: vault-transit, aws-kms or pkcs11. "
-                    u"The value local is only for SB_ENV=dev, because it keeps the master key "
-                    u"beside the data."_s;
+                    u"Without one, set it to local, and follow “A key file” in docs/install.md."_s;
+    else if (config.kms.backend == KmsBackend::Local && !config.hasMasterKeyFile)
+        refusals << u"SB_WRAP_MASTER_KEY_FILE must name the file with the key for "
+                    u"SB_KMS_BACKEND=local. Production does not take this key from a variable. "
+                    u"See “A key file” in docs/install.md."_s;
     if (config.allowUserIdParameter)
         refusals << u"SB_ALLOW_USER_ID_PARAM=true lets anybody read without a login. Remove it in "
                     u"production."_s;

@@ -194,6 +194,10 @@ struct ServerConfig
     KmsSettings kms = {};
     /// Master key of the `local` KMS: 32 bytes, or empty if not set.
     core::SecretBytes wrapMasterKey = {};
+    /// It comes from SB_WRAP_MASTER_KEY_FILE, as production demands.
+    bool hasMasterKeyFile = false;
+    /// A master key that only decrypts, beside any back end: 32 bytes, or empty if not set.
+    core::SecretBytes wrapMasterKeyPrevious = {};
 
     std::chrono::milliseconds jobLease{120'000};
     int jobMaxAttempts = 3;

@@ -48,6 +48,19 @@ api::KeyCounts stored_keys::countIssuedKeys(Transaction &tx, const CurrentKey &k
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
+QStringList stored_keys::listLocalKeyIds(Transaction &tx)
+{
+    static const QString listIds = uR"(
+        SELECT id FROM (SELECT kms_key_id FROM secret_wraps WHERE shredded_at IS NULL
+                        UNION SELECT token_kms_key_id FROM argocd_endpoints WHERE deleted_at IS NULL
+                        UNION SELECT kms_key_id FROM totp_secrets) AS used (id)
+        WHERE starts_with(id, 'local:') ORDER BY id)"_s;
+    QStringList ids;
+    for (const Row &row : tx.query(listIds))
+        ids.append(row.text("id"_L1));
+    return ids;
+}
+
 std::vector<domain::SecretWrap> stored_keys::nextWraps(Transaction &tx, const CurrentKey &key,
                                                        const QUuid &after, int limit)
 {

@@ -34,6 +34,8 @@ namespace stored_keys {
 [[nodiscard]] api::KeyCounts countSecondFactors(Transaction &tx, const CurrentKey &key);
 /// Counts the data keys that agents have received and may still use.
 [[nodiscard]] api::KeyCounts countIssuedKeys(Transaction &tx, const CurrentKey &key);
+/// Returns the IDs of the master keys (`local:…`) that wraps, tokens and second factors need.
+[[nodiscard]] QStringList listLocalKeyIds(Transaction &tx);
 /// Returns the next `limit` outdated wraps after `after`, in order of id. The rows are not
 /// locked.
 [[nodiscard]] std::vector<domain::SecretWrap> nextWraps(Transaction &tx, const CurrentKey &key,

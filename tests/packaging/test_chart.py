@@ -55,6 +55,9 @@ EVERYTHING = {
               "kubernetes": {"namespaces": ["shop"], "rights": ["get", "patch", "create"]},
               "serviceAccountAnnotations": {"eks.amazonaws.com/role-arn": "arn:aws:iam::111122223333:role/agent"}},
 }
+KEY_FILE = {**SERVER, "agent": EVERYTHING["agent"], "server": {**SERVER["server"], "settings": {
+    "SB_KMS_BACKEND": "local", "SB_WRAP_MASTER_KEY_FILE": "/etc/secret-broker/master-key-2",
+    "SB_WRAP_MASTER_KEY_PREVIOUS_FILE": "/etc/secret-broker/master-key-1"}}}
 POD = {"podLabels": {"part": "own", "app.kubernetes.io/name": "another"}, "podAnnotations": {"example.org/part": "own"},
        "extraVolumes": [{"name": "ca", "configMap": {"name": "company-ca"}}], "extraVolumeMounts": [{"name": "ca", "mountPath": "/ca"}]}
 HELPER = {"image": "registry.example.org/helper:1", "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}}
@@ -185,7 +188,7 @@ class Chart(unittest.TestCase):
         return found
 
     def test_lint(self):
-        for values in (SERVER, AGENT, EVERYTHING, USUAL):
+        for values in (SERVER, AGENT, EVERYTHING, USUAL, KEY_FILE):
             done = self.helm(values, "lint", "--strict", CHART)
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
@@ -195,7 +198,7 @@ class Chart(unittest.TestCase):
         self.assertNotIn("Warning", said)
 
     def test_the_api_server_accepts_every_object(self):
-        for values in (SERVER, AGENT, EVERYTHING, USUAL):
+        for values in (SERVER, AGENT, EVERYTHING, USUAL, KEY_FILE):
             self.accepted(self.rendered(values, "another"))
 
     def test_versions_as_flux_makes_them(self):
@@ -560,7 +563,11 @@ class Chart(unittest.TestCase):
                 (SERVER, "server/secretName", "", "with DATABASE_URL and SB_JWT_SECRET"),
                 (SERVER, "migration/secretName", "", "migration.secretName must name an existing Secret"),
                 (SERVER, "migration/secretName", "broker", "could rewrite the audit trail"),
-                (SERVER, "server/settings/SB_KMS_BACKEND", "local", "must name a key service"),
+                (SERVER, "server/settings/SB_KMS_BACKEND", "", "must name a key service"),
+                (SERVER, "server/settings/SB_KMS_BACKEND", "local", "SB_WRAP_MASTER_KEY_FILE must name"),
+                (KEY_FILE, "server/settings/SB_WRAP_MASTER_KEY_PREVIOUS", "x", "SB_WRAP_MASTER_KEY_PREVIOUS is a secret"),
+                (KEY_FILE, "agent/secretName", "broker", "could read the server's key file"),
+                (KEY_FILE, "agent/kubernetes/namespaces", ["shop", "broker"], "could read the server's key file"),
                 (SERVER, "server/settings/SB_ENV", "dev", "server.settings.SB_ENV is set by the chart. Remove it."),
                 (SERVER, "server/tlsSecretName", "", "Set server.tlsSecretName. If a proxy terminates TLS"),
                 (EVERYTHING, "server/allowFrom", [], "let only that proxy in with server.allowFrom"),

@@ -94,7 +94,7 @@ void TestInit::missingThingsAreTold()
     QCOMPARE(unset.exitCode, 2);
     QVERIFY2(unset.error.contains("SB_KMS_VAULT_KEY"), unset.error.constData());
     Settings local = m_given;
-    local[u"SB_KMS_BACKEND"_s] = u"local"_s;
+    local.erase(u"SB_KMS_BACKEND"_s);
     local[u"SB_WRAP_MASTER_KEY"_s] = QString::fromLatin1(QByteArray(32, 'k').toBase64());
     for (const Settings &unfit : {Settings(), local}) {
         const Ended refused = runServer(arguments(), unfit);

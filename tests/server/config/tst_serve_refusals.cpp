@@ -3,6 +3,7 @@
 #include "server/config/environment_reader.h"
 #include "server/config/serve_refusals.h"
 
+#include <QTemporaryFile>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -54,6 +55,7 @@ private Q_SLOTS:
         QTest::newRow("short JWT secret") << u"SB_JWT_SECRET"_s << QString(31, u'j');
         QTest::newRow("no master key") << u"SB_WRAP_MASTER_KEY"_s << QString();
         QTest::newRow("short master key") << u"SB_WRAP_MASTER_KEY"_s << u"AAAA"_s;
+        QTest::newRow("short previous key") << u"SB_WRAP_MASTER_KEY_PREVIOUS"_s << u"AAAA"_s;
     }
 
     void refusesWhatIsMissing()
@@ -108,12 +110,22 @@ private Q_SLOTS:
         QVERIFY(!names(refusals(environment), message));
     }
 
-    void productionRefusesTheLocalKms()
+    void productionTakesTheLocalKmsOnlyByChoiceAndFromAFile()
     {
         QProcessEnvironment environment = developmentEnvironment();
         environment.insert(u"API_ADDR"_s, u"127.0.0.1:8080"_s);
         environment.remove(u"SB_ENV"_s); // production is the default
         QCOMPARE(refusals(environment).size(), 1);
+        QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must name a key service"_s));
+        environment.insert(u"SB_KMS_BACKEND"_s, u"local"_s);
+        QVERIFY(names(refusals(environment), u"SB_WRAP_MASTER_KEY_FILE must name"_s));
+
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write(masterKey.toLatin1() + "\r\n") > 0 && file.flush());
+        environment.remove(u"SB_WRAP_MASTER_KEY"_s);
+        environment.insert(u"SB_WRAP_MASTER_KEY_FILE"_s, file.fileName());
+        QCOMPARE(refusals(environment), QStringList());
+        environment.insert(u"SB_KMS_BACKEND"_s, QString());
         QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must name a key service"_s));
     }
 

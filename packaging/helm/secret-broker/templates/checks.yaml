@@ -32,8 +32,16 @@
 {{- if eq .migration.secretName .server.secretName }}
 {{- fail "server.secretName and migration.secretName must differ. A server that is the database's owner could rewrite the audit trail." }}
 {{- end }}
-{{- if not (has $settings.SB_KMS_BACKEND (list "vault-transit" "aws-kms" "pkcs11")) }}
-{{- fail "server.settings.SB_KMS_BACKEND must name a key service: vault-transit, aws-kms or pkcs11." }}
+{{- if not (has $settings.SB_KMS_BACKEND (list "vault-transit" "aws-kms" "pkcs11" "local")) }}
+{{- fail "server.settings.SB_KMS_BACKEND must name a key service: vault-transit, aws-kms or pkcs11. For a key file, set it to local." }}
+{{- end }}
+{{- if and (eq $settings.SB_KMS_BACKEND "local") (not $settings.SB_WRAP_MASTER_KEY_FILE) }}
+{{- fail "server.settings.SB_WRAP_MASTER_KEY_FILE must name the key's file from server.secretName, such as /etc/secret-broker/master-key-1." }}
+{{- end }}
+{{- if and .agent.enabled (or (eq $settings.SB_KMS_BACKEND "local") $settings.SB_WRAP_MASTER_KEY_PREVIOUS_FILE) }}
+{{- if or (eq .agent.secretName .server.secretName) (has $.Release.Namespace (.agent.kubernetes.namespaces | default list)) }}
+{{- fail "The agent could read the server's key file. Give it a Secret of its own, and keep the server's namespace out of agent.kubernetes.namespaces." }}
+{{- end }}
 {{- end }}
 {{- $isTerminated := eq (toString $settings.SB_TLS_TERMINATED) "true" }}
 {{- if and (not .server.tlsSecretName) (not (and $isTerminated .server.allowFrom)) }}
