@@ -152,6 +152,10 @@ void checkKeyService(CheckReport &report, const config::ServerConfig &config,
         report.bad(u"stored keys"_s, anotherKeyFault(config), exit_codes::refused);
         return;
     }
+    if (const QString fault = missingKeyFault(config, *database); !fault.isEmpty()) {
+        report.bad(u"stored keys"_s, fault, exit_codes::refused);
+        return;
+    }
     report.good(u"stored keys"_s, u"can be decrypted"_s);
     checkSigning(report, config, services::FingerprintKey(std::move(*key)), *database);
 }

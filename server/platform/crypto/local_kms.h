@@ -1,4 +1,4 @@
-// The KMS for development (`SB_KMS_BACKEND=local`). Its master key is in the configuration.
+// The KMS without a key service (`SB_KMS_BACKEND=local`). The settings give it its master key.
 #pragma once
 
 #include "server/platform/crypto/kms.h"
