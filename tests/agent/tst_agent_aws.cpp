@@ -1,4 +1,5 @@
 // sb-agent and the forms of a secret in AWS: a JSON object, plain text, or bytes.
+#include "shared/core/private_file.h"
 #include "tests/agent/agent_fixture.h"
 #include "tests/support/fakes/aws_secrets_server.h"
 
@@ -57,6 +58,31 @@ private Q_SLOTS:
     }
 
     void cleanupTestCase() { m_fixture.agent.reset(); }
+
+    void jobsWaitWhileTheProfileHasNoKeys()
+    {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"credentials"_s);
+        AgentFixture fixture;
+        fixture.variables.insert({{u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                                  {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
+                                  {u"AWS_PROFILE"_s, u"shop"_s},
+                                  {u"AWS_SHARED_CREDENTIALS_FILE"_s, file},
+                                  {u"AWS_CONFIG_FILE"_s, folder.filePath(u"config"_s)},
+                                  {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
+        const QByteArray keys = "aws_secret_access_key=s\naws_access_key_id=" +
+                                AwsSecretsServer::accessKey().toLatin1();
+        QVERIFY(sb::core::writePrivateFile(file, QByteArray("[default]\n" + keys)));
+        m_aws.put(u"waits"_s, R"({"K":"old"})");
+        const QUuid job =
+            fixture.plane.addPatch(u"aws-sm"_s, u"waits"_s, {{.key = u"K"_s, .value = "new"}});
+        fixture.start();
+        QTRY_VERIFY(fixture.agent->output().contains("no AWS credentials: the profile shop"));
+        QVERIFY(QFile::remove(file) &&
+                sb::core::writePrivateFile(file, QByteArray("[shop]\n" + keys)));
+        QCOMPARE(fixture.endOf(job).status, u"succeeded"_s);
+        QTRY_VERIFY(fixture.agent->output().contains("credentials come from the profile shop"));
+    }
 
     void aFileIsNotPutBesideTheOldOne_data()
     {

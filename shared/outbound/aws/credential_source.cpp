@@ -229,7 +229,7 @@ Result<Credentials> CredentialSource::get(Clock::time_point until)
     // Another thread may have renewed the credentials in the meantime.
     if (auto good = kept(renewBefore))
         return std::move(*good);
-    auto found = find(until);
+    auto found = fetch(until);
     if (found) {
         keep(found->clone());
         return found;
@@ -249,7 +249,7 @@ bool CredentialSource::replace(const Credentials &refused, Clock::time_point unt
         return false;
     if (const auto now = kept(std::chrono::seconds(0)); now && !isSame(*now, refused))
         return true;
-    auto found = find(until);
+    auto found = fetch(until);
     if (!found || isSame(*found, refused))
         return false;
     keep(std::move(*found));
@@ -263,13 +263,27 @@ Result<Profile> CredentialSource::profile(const QString &name) const
                        name);
 }
 
-Result<Credentials> CredentialSource::find(Clock::time_point until) const
+Result<Credentials> CredentialSource::fetch(Clock::time_point until)
+{
+    QString origin;
+    auto found = find(until, origin);
+    // Callers would take another code, such as NotFound, for what AWS says about a secret.
+    if (!found)
+        return failure(ErrorCode::Unavailable, found.error().message);
+    if (std::exchange(m_origin, origin) != origin)
+        qCInfo(credentialsLog, "The AWS credentials come from %s.", qUtf8Printable(origin));
+    return found;
+}
+
+Result<Credentials> CredentialSource::find(Clock::time_point until, QString &origin) const
 {
     const CredentialSettings &from = m_settings.credentials;
+    origin = u"AWS_ACCESS_KEY_ID"_s;
     if (!from.accessKeyId.isEmpty())
         return ofEnvironment(from);
     const auto own = profile(from.profile);
     const bool hasRole = own && !own->secret(u"role_arn"_s).isEmpty();
+    origin = u"AWS_WEB_IDENTITY_TOKEN_FILE, for the role "_s + from.roleArn;
     if (!from.webIdentityTokenFile.isEmpty() && !hasRole)
         return ofWebIdentity({.tokenFile = from.webIdentityTokenFile,
                               .roleArn = from.roleArn,
@@ -277,11 +291,16 @@ Result<Credentials> CredentialSource::find(Clock::time_point until) const
                              until);
     if (!own)
         return failure(own);
+    QStringList files{from.sharedFile, from.configFile};
+    files.removeIf([](const QString &file) { return !QFile::exists(file); });
+    origin = u"the profile %1 in %2"_s.arg(from.profile, files.join(u" and "_s));
     auto ofFile = ofProfile(from.profile, *own, until);
     // Without AWS_PROFILE, files that lack the profile are ignored. They may be left from an
     // earlier setup.
     if (ofFile || ofFile.error().code != ErrorCode::NotFound || from.isProfileNamed)
         return ofFile;
+    origin =
+        from.containerUrl.isEmpty() ? u"the role of the machine"_s : u"the role of the container"_s;
     auto others = ofSurroundings(until);
     if (others || !QFile::exists(from.sharedFile))
         return others;

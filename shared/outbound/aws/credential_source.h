@@ -37,7 +37,10 @@ private:
     /// Returns the cached credentials if they stay valid for `goodFor`.
     [[nodiscard]] std::optional<Credentials> kept(std::chrono::seconds goodFor) const;
     void keep(Credentials credentials);
-    [[nodiscard]] core::Result<Credentials> find(Clock::time_point until) const;
+    /// Like find(), but fails only with Unavailable, and logs a new origin. Requires m_fetching.
+    [[nodiscard]] core::Result<Credentials> fetch(Clock::time_point until);
+    /// Sets `origin` to where the credentials come from, in words.
+    [[nodiscard]] core::Result<Credentials> find(Clock::time_point until, QString &origin) const;
     /// Returns the credentials of the container or of the instance metadata service.
     [[nodiscard]] core::Result<Credentials> ofSurroundings(Clock::time_point until) const;
 
@@ -69,6 +72,8 @@ private:
     std::timed_mutex m_fetching;
     /// The next renewal after a failed one starts no earlier than this. Guarded by m_fetching.
     Clock::time_point m_restUntil;
+    /// The origin that was logged last. Guarded by m_fetching.
+    QString m_origin;
     /// Guards m_kept. Never held during a network call.
     mutable std::mutex m_mutex;
     std::optional<Credentials> m_kept;

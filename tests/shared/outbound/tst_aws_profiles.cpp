@@ -102,6 +102,18 @@ private Q_SLOTS:
         QVERIFY(credentialsFrom(settingsFor(u"open"_s)).error().message.contains("chmod"_L1));
     }
 
+    /// Callers take NotFound for a secret that does not exist.
+    void everyFailureIsUnavailable()
+    {
+        write(u"config"_s,
+              "[profile sso]\nsso_session = company\n[profile role]\nrole_arn = r\nsource_profile "
+              "= sso\n"
+              "[profile open]\naws_access_key_id=A\naws_secret_access_key=b\n",
+              false);
+        for (const QString &name : {u"nobody"_s, u"sso"_s, u"role"_s, u"open"_s})
+            QCOMPARE(credentialsFrom(settingsFor(name)).error().code, core::ErrorCode::Unavailable);
+    }
+
     void keysOfAProgram()
     {
         write(u"answer"_s, R"({"Version":1,"AccessKeyId":"PROGRAM","SecretAccessKey":"s",)"
