@@ -99,9 +99,11 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
             return std::nullopt;
         }
         const QString value = hasValue ? arguments[at].section(u'=', 1) : arguments.value(++at);
+        const bool isMissing = at == arguments.size() || (!hasValue && value.startsWith("--"_L1));
         // An unset variable in a script must not start the agent without its lock.
-        if (at == arguments.size() || (isOfLock && value.isEmpty())) {
-            complain(u"The flag %1 needs a value."_s.arg(name));
+        if (isMissing || (isOfLock && value.isEmpty())) {
+            complain(u"The flag %1 needs a value.%2"_s.arg(
+                name, isOfLock ? QString() : u" A switch takes true or false."_s));
             return std::nullopt;
         }
         if (isOfLock)

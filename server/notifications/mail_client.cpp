@@ -156,6 +156,10 @@ core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &v
     const QString told = code == CURLE_LOGIN_DENIED ? codes.match(reply).captured() : reply;
     if (!told.isEmpty())
         reason += u" ("_s + told + u')';
+    if (code == CURLE_USE_SSL_FAILED)
+        reason =
+            u"%1. Use a port with TLS in SB_SMTP_URL, or allow unencrypted mail with "
+            "SB_SMTP_REQUIRE_TLS=false."_s.arg(reason.endsWith(u'.') ? reason.chopped(1) : reason);
     std::replace_if(
         reason.begin(), reason.end(),
         [](QChar character) { return character.category() == QChar::Other_Control; }, u' ');

@@ -194,7 +194,8 @@ QString tunnelFault(CURL *curl, const QString &host, const Way &way, const QStri
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
     if (status == 401 || status == 407)
-        return u"The proxy rejects the login. Check the user and password in SB_OUTBOUND_PROXY"_s;
+        return u"The proxy rejects the login. Check the user and password in SB_OUTBOUND_PROXY. "
+               "Only Basic authentication works, not NTLM or Kerberos"_s;
     if (status < 300)
         return u"Through the proxy of SB_OUTBOUND_PROXY: "_s + reason;
     const QString advice =

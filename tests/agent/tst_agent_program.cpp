@@ -105,6 +105,13 @@ private Q_SLOTS:
         QCOMPARE(agent.exitCode(), 2);
     }
 
+    void aFlagIsNotTakenForAValue()
+    {
+        AgentProcess agent({}, {u"--insecure-transport"_s, u"--log-level"_s, u"info"_s});
+        QCOMPARE(agent.exitCode(), 2);
+        QVERIFY(agent.output().contains("--insecure-transport needs a value. A switch takes true"));
+    }
+
     void aFlagWinsOverItsVariable()
     {
         AgentFixture fixture;

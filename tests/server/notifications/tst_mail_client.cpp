@@ -204,6 +204,7 @@ private Q_SLOTS:
         const auto sent = MailClient(settingsFor(server)).send(aMail);
         QVERIFY(!sent);
         QCOMPARE(sent.error().code, ErrorCode::Unavailable);
+        QVERIFY(sent.error().message.contains(u"SB_SMTP_REQUIRE_TLS=false"));
         QVERIFY(server.mails().empty());
     }
 

@@ -292,7 +292,8 @@ private Q_SLOTS:
         auto proxy = std::make_unique<test::ForwardProxy>("ConnectPort 443\n");
         const QString url = proxy->url();
         QVERIFY(faultWith(url).contains(u"opens no tunnel to 127.0.0.1 (status 403)"));
-        QVERIFY(faultWith(proxy->url("wrong")).contains(u"Check the user and password"));
+        QVERIFY(faultWith(proxy->url("wrong"))
+                    .contains(u"Check the user and password in SB_OUTBOUND_PROXY. Only Basic"));
         proxy.reset();
         const QString away = faultWith(url);
         QVERIFY2(away.contains(u"SB_OUTBOUND_PROXY") && !away.contains(u"canary"),
