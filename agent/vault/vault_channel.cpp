@@ -57,7 +57,7 @@ client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const Secret
         .headers = {{"X-Vault-Request"_ba, "true"_ba}},
         .body = call.body,
         .timeout = callTimeout};
-    if (call.method == "LIST")
+    if (call.path.endsWith(vaultListQuery))
         request.maxResponseSize = largestListing;
     if (!call.contentType.isEmpty())
         request.headers.emplace_back("Content-Type"_ba, call.contentType);

@@ -16,9 +16,11 @@
 
 namespace sb::agent {
 
+/// Ends the path of a GET that lists a folder. Proxies such as Envoy refuse Vault's method `LIST`.
+inline constexpr QLatin1StringView vaultListQuery("?list=true");
+
 struct VaultCall
 {
-    /// Vault also uses the method `LIST`.
     QByteArray method = QByteArrayLiteral("GET");
     /// Path after the server's address, percent-encoded.
     QString path = {};

@@ -124,14 +124,14 @@ QStringList takeSome(QStringList &from)
 
 } // namespace
 
-Result<std::vector<HttpResponse>> VaultListing::ask(const QByteArray &method,
-                                                    const QStringList &refs) const
+Result<std::vector<HttpResponse>> VaultListing::ask(const QStringList &refs,
+                                                    QLatin1StringView query) const
 {
     QStringList paths;
     for (const QString &ref : refs)
         paths.append(u"/v1/"_s + vaultPath(m_place.mount) + u"/metadata/"_s +
-                     vaultPath(m_place.base + ref));
-    return m_ask(method, paths);
+                     vaultPath(m_place.base + ref) + query);
+    return m_ask(paths);
 }
 
 void VaultListing::note(const QString &directory, const QString &name)
@@ -156,18 +156,19 @@ QString VaultListing::root() const
     return m_place.refPrefix.left(m_place.refPrefix.lastIndexOf(u'/') + 1);
 }
 
-core::Failure VaultListing::closed(const QString &capability) const
+core::Failure VaultListing::closed(const QString &capability, const QString &hint) const
 {
     return failure(
         ErrorCode::Forbidden,
         u"The policy in Vault does not let this agent list these secrets (403). It needs the "
-        "capability %1 on %2/metadata/%3*"_s.arg(capability, m_place.mount, m_place.base + root()));
+        "capability %1 on %2/metadata/%3* for that.%4"_s.arg(capability, m_place.mount,
+                                                             m_place.base + root(), hint));
 }
 
 Result<void> VaultListing::openDirectories()
 {
     const QStringList directories = takeSome(m_directories);
-    const auto responses = ask("LIST"_ba, directories);
+    const auto responses = ask(directories, vaultListQuery);
     // The answer exceeded the size limit.
     if (!responses && responses.error().code == ErrorCode::PayloadTooLarge)
         return tooManyNames();
@@ -176,7 +177,7 @@ Result<void> VaultListing::openDirectories()
     for (qsizetype at = 0; at < directories.size(); ++at) {
         const int status = responses->at(static_cast<std::size_t>(at)).status;
         if (status == forbidden && directories[at] == root())
-            return closed(u"list"_s);
+            return closed(u"list"_s, m_place.namespaceHint);
         if (status == forbidden) {
             m_leaveOut(directories[at], u"403"_s);
             continue;
@@ -193,7 +194,7 @@ Result<void> VaultListing::openDirectories()
 Result<void> VaultListing::describeSecrets()
 {
     const QStringList refs = takeSome(m_secrets);
-    const auto responses = ask("GET"_ba, refs);
+    const auto responses = ask(refs);
     if (!responses)
         return failure(responses);
     for (qsizetype at = 0; at < refs.size(); ++at) {

@@ -21,12 +21,13 @@ public:
         QString base = {};
         /// Only refs with this prefix are listed. It may end within a name.
         QString refPrefix = {};
+        /// See vault::Session::namespaceHint.
+        QString namespaceHint = {};
     };
 
-    /// Calls `method` for at most `VaultChannel::atOnce` paths. Each answer has status 200, 404 if
+    /// Gets at most `VaultChannel::atOnce` paths. Each answer has status 200, 404 if
     /// nothing exists there, or 403 if a policy denies access.
-    using Ask = std::function<core::Result<std::vector<client::HttpResponse>>(const QByteArray &,
-                                                                              const QStringList &)>;
+    using Ask = std::function<core::Result<std::vector<client::HttpResponse>>(const QStringList &)>;
 
     /// Called for each secret and each folder (with a trailing slash) that cannot be listed.
     using LeaveOut = std::function<void(const QString &ref, const QString &why)>;
@@ -41,11 +42,11 @@ public:
 private:
     /// Returns the folder where the listing starts.
     [[nodiscard]] QString root() const;
-    [[nodiscard]] core::Failure closed(const QString &capability) const;
+    [[nodiscard]] core::Failure closed(const QString &capability, const QString &hint = {}) const;
     [[nodiscard]] core::Result<void> openDirectories();
     [[nodiscard]] core::Result<void> describeSecrets();
     [[nodiscard]] core::Result<std::vector<client::HttpResponse>>
-    ask(const QByteArray &method, const QStringList &refs) const;
+    ask(const QStringList &refs, QLatin1StringView query = {}) const;
     /// Adds a name from a folder to the pending refs.
     void note(const QString &directory, const QString &name);
 

@@ -50,6 +50,14 @@ QString mountInfo(const QString &mount)
     return u"sys/internal/ui/mounts/"_s + vaultPath(mount);
 }
 
+core::Failure lacksCapability(const QString &capability, const QString &path,
+                              const QString &hint = {})
+{
+    return failure(ErrorCode::Forbidden,
+                   u"The agent's policy in Vault needs the capability “%1” on the path %2.%3"_s.arg(
+                       capability, core::quoted(path), hint));
+}
+
 /// Passes on answers with status 200 and 404. Converts all others to errors.
 Result<HttpResponse> found(Result<HttpResponse> response)
 {
@@ -139,7 +147,7 @@ bool isPlainPath(const QString &path)
 
 VaultProvider::VaultProvider(VaultSettings settings, crypto::RandomSource &random)
     : m_settings(std::move(settings)), m_random(random),
-      m_session(m_settings.login.clone(), [this]() -> vault::Send {
+      m_session(m_settings.login.clone(), m_settings.nameSpace, [this]() -> vault::Send {
           const auto channel = std::make_shared<VaultChannel>(m_settings);
           return [channel, send = channel->sender()](
                      const vault::Call &call, const SecretBytes &token,
@@ -213,6 +221,18 @@ Result<HttpResponse> VaultProvider::call(VaultChannel &channel, const VaultCall 
     // The token is valid, so a policy denied the call, unless the cause has passed since. A denial
     // fails an approved request, so one more call confirms it.
     return channel.send(wanted, *another, stop);
+}
+
+Result<HttpResponse> VaultProvider::getData(VaultChannel &channel, const Entry &entry,
+                                            std::optional<qint64> version,
+                                            const std::stop_token &stop)
+{
+    const QString query = version ? u"?version=%1"_s.arg(*version) : QString();
+    auto response = call(channel, {.path = entry.path + query}, stop);
+    if (response && response->status == 403)
+        return lacksCapability(u"read"_s, entry.mount + u"/data/"_s + entry.name,
+                               m_session.namespaceHint());
+    return found(std::move(response));
 }
 
 Result<void> VaultProvider::probe(const std::stop_token &stop)
@@ -346,7 +366,7 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
     // Every job begins with a read.
     if (const auto way = checkWay(channel, *entry, stop); !way)
         return failure(way);
-    const auto response = found(call(channel, {.path = entry->path}, stop));
+    const auto response = getData(channel, *entry, std::nullopt, stop);
     if (!response)
         return failure(response);
     const auto outer = memberJson(response->body, u"data"_s);
@@ -389,8 +409,7 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
         const qint64 number = name.toLongLong();
         if (number < 1)
             return failure(ErrorCode::InvalidValue, u"The recorded version is not one of Vault."_s);
-        return found(
-            call(channel, {.path = entry->path + u"?version="_s + QString::number(number)}, stop));
+        return getData(channel, *entry, number, stop);
     };
     StoredSecret earlier;
     if (version.name != "0"_L1) {
@@ -430,8 +449,7 @@ Result<Settled> VaultProvider::settle(const Target &target, const QString &versi
     if (!isNumber || now.shownVersion == version || now.shownVersion.toLongLong() < next)
         return Provider::settle(target, version, now, holds, stop);
     VaultChannel channel(m_settings);
-    const auto response =
-        found(call(channel, {.path = entry->path + u"?version=%1"_s.arg(next)}, stop));
+    const auto response = getData(channel, *entry, next, stop);
     if (!response)
         return failure(response);
     auto content = response->status == 200
@@ -471,6 +489,11 @@ WriteResult VaultProvider::write(const Target &target, const StoredSecret &befor
     core::wipe(posted.body);
     if (!response)
         return lostOrRefused(failure(response));
+    // For Vault, a secret still exists while its latest version is deleted.
+    if (response->status == 403)
+        return notWritten(
+            lacksCapability(before.version.toLongLong() > 0 ? u"update"_s : u"create"_s,
+                            entry->mount + u"/data/"_s + entry->name));
     return outcomeOf(*response, entry->mount);
 }
 
@@ -542,10 +565,7 @@ WriteStep<void> VaultProvider::markVersion(const Target &target, const QString &
     if (!response)
         return lostOrRefused(failure(response));
     if (response->status == 403)
-        return notWritten(failure(
-            ErrorCode::Forbidden,
-            u"The agent's policy in Vault needs the capability “update” on the path %1."_s.arg(
-                core::quoted(path))));
+        return notWritten(lacksCapability(u"update"_s, path));
     if (response->status != 200 && response->status != 204)
         return lostOrRefused(vaultRefusal(*response));
     return {};
@@ -562,7 +582,7 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
         return failure(ErrorCode::InvalidValue, u"The scope must not have a folder “..”."_s);
     // Refs do not include the agent's own prefix. They include the payload's prefix, which a scope
     // replaces.
-    VaultListing::Place where{.mount = place->mount};
+    VaultListing::Place where{.mount = place->mount, .namespaceHint = m_session.namespaceHint()};
     if (!m_settings.kvPrefix.isEmpty())
         where.base = m_settings.kvPrefix + u'/';
     if (target.scope)
@@ -572,10 +592,10 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     VaultChannel channel(m_settings);
     if (const auto checked = checkMount(channel, place->mount, stop); !checked)
         return failure(checked);
-    const auto ask = [&](const QByteArray &method, const QStringList &paths) {
+    const auto ask = [&](const QStringList &paths) {
         std::vector<VaultCall> calls;
         for (const QString &path : paths)
-            calls.push_back({.method = method, .path = path});
+            calls.push_back({.path = path});
         return callAll(channel, calls, stop);
     };
     VaultListing listing(where, ask, target.leaveOut);

@@ -89,6 +89,11 @@ private:
     /// invalid token is reported as the store's fault.
     [[nodiscard]] core::Result<client::HttpResponse>
     call(VaultChannel &channel, const VaultCall &wanted, const std::stop_token &stop);
+    /// Gets a version of the secret, or else its latest. The answer has status 200 or 404.
+    [[nodiscard]] core::Result<client::HttpResponse> getData(VaultChannel &channel,
+                                                             const Entry &entry,
+                                                             std::optional<qint64> version,
+                                                             const std::stop_token &stop);
     /// Sends only the changes. Returns nullopt if Vault accepts no PATCH from this agent.
     [[nodiscard]] std::optional<WriteResult> patch(VaultChannel &channel, const Entry &entry,
                                                    const StoredSecret &before,

@@ -71,7 +71,7 @@ VaultTransitKms::VaultTransitKms(config::VaultTransitSettings settings, CallTime
     : m_settings(std::move(settings)),
       m_client(outbound::everyNetwork(), outbound::Connections::Kept),
       m_channel(times, vaultFaultOf), m_oneTry(times.oneTry),
-      m_session(m_settings.login.clone(), [this] { return sender(); })
+      m_session(m_settings.login.clone(), m_settings.nameSpace, [this] { return sender(); })
 {}
 
 std::optional<core::Timestamp> VaultTransitKms::accessEnd() const
@@ -167,7 +167,7 @@ Result<HttpsResponse> VaultTransitKms::put(const QString &path, const QByteArray
     return unavailable(
         lives
             ? u"The policy in Vault does not let the server use %1 (403). It needs the capability "
-              "update there"_s.arg(path)
+              "update there.%2"_s.arg(path, m_session.namespaceHint())
             : lives.error().message);
 }
 

@@ -179,7 +179,7 @@ private Q_SLOTS:
     {
         m_vault->put("kv/data/app/db", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
-            return request.method == "LIST" && request.target.endsWith("/app/")
+            return request.target.endsWith("/app/?list=true")
                        ? std::optional(
                              ScriptedResponse{.body = R"({"data":{"keys":["db","a\tb","/",""]}})"})
                        : std::nullopt;
@@ -379,7 +379,7 @@ private Q_SLOTS:
         m_fixture->plane.setLease(3s);
         m_vault->put("kv/data/a", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
-            return request.method == "LIST"
+            return request.target.endsWith("?list=true")
                        ? std::optional(
                              ScriptedResponse{.body = R"({"data":{"keys":["a"]}})", .delay = 5s})
                        : std::nullopt;
@@ -395,7 +395,7 @@ private Q_SLOTS:
         m_vault->put("kv/data/a", "{}");
         const auto isListed = std::make_shared<std::atomic<bool>>(false);
         m_vault->intercept([isListed](const ScriptedRequest &request) {
-            if (request.method != "LIST")
+            if (!request.target.endsWith("?list=true"))
                 return std::optional<ScriptedResponse>();
             *isListed = true;
             return std::optional(
@@ -422,7 +422,7 @@ private Q_SLOTS:
             if (!request.target.contains("/metadata/"))
                 return std::optional<ScriptedResponse>();
             return std::optional(ScriptedResponse{
-                .body = request.method == "LIST"
+                .body = request.target.endsWith("?list=true")
                             ? R"({"data":{"keys":[)" + names.join(',') + "]}}"
                             : R"({"data":{"current_version":1,"custom_metadata":{"k":")" + big +
                                   R"("}}})"});

@@ -392,7 +392,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QString>("cause");
         QTest::newRow("sealed") << 503 << R"({"errors":["Vault is sealed"]})"_ba << u"sealed"_s;
-        QTest::newRow("forbidden") << 403 << R"({"errors":["permission denied"]})"_ba << u"403"_s;
+        QTest::newRow("forbidden")
+            << 403 << R"({"errors":["permission denied"]})"_ba << u"capability"_s;
         QTest::newRow("mount gone")
             << 404 << R"({"errors":["no handler for route"]})"_ba << u"does not have this mount"_s;
         QTest::newRow("namespace gone")

@@ -224,7 +224,7 @@ private Q_SLOTS:
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
-        QVERIFY2(end.error.contains("403"_L1), qPrintable(end.error));
+        QVERIFY2(end.error.contains(u"capability “read”"), qPrintable(end.error));
         // The agent retries once after it has confirmed that the token is valid.
         QCOMPARE(m_vault->requests("/data/").size(), 2U);
         QVERIFY(!m_fixture->agent->output().contains("hvs."));

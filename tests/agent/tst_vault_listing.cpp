@@ -54,7 +54,7 @@ private Q_SLOTS:
         Kv2Server vault;
         vault.put("kv/data/app", "{}");
         vault.intercept([](const ScriptedRequest &request) {
-            if (request.method != "LIST")
+            if (!request.target.endsWith("?list=true"))
                 return std::optional<ScriptedResponse>();
             return std::optional(
                 ScriptedResponse{.body = R"({"data":{"keys":["app"]},"warnings":[")" +
@@ -62,6 +62,19 @@ private Q_SLOTS:
         });
         VaultProvider provider(settingsFor(vault), m_random);
         QCOMPARE(refsOf(provider.list({}, {})), QStringList{u"app"_s});
+    }
+
+    /// Envoy refuses methods that it does not know.
+    void aListingNeedsOnlyGet()
+    {
+        Kv2Server vault;
+        vault.put("kv/data/team/app", "{}");
+        vault.intercept([](const ScriptedRequest &request) {
+            return request.method == "GET" ? std::nullopt
+                                           : std::optional(ScriptedResponse{.status = 400});
+        });
+        VaultProvider provider(settingsFor(vault), m_random);
+        QCOMPARE(refsOf(provider.list({}, {})), QStringList{u"team/app"_s});
     }
 
     /// With `delete_version_after`, a version's end is known from its creation.
@@ -86,7 +99,7 @@ private Q_SLOTS:
         }
         const auto calls = std::make_shared<std::atomic<int>>(0);
         vault.intercept([calls](const ScriptedRequest &request) {
-            const bool isTurnedAway = request.method == "GET" &&
+            const bool isTurnedAway = !request.target.endsWith("?list=true") &&
                                       request.target.contains("/metadata/") && ++*calls % 4 == 0;
             return isTurnedAway ? std::optional(ScriptedResponse{.status = 503}) : std::nullopt;
         });
@@ -94,7 +107,9 @@ private Q_SLOTS:
         QCOMPARE(refsOf(provider.list({}, {})), refs);
         const auto asked = vault.requests("/metadata/");
         QCOMPARE(std::count_if(asked.begin(), asked.end(),
-                               [](const ScriptedRequest &each) { return each.method == "LIST"; }),
+                               [](const ScriptedRequest &each) {
+                                   return each.target.endsWith("?list=true");
+                               }),
                  2);
     }
 
@@ -104,7 +119,7 @@ private Q_SLOTS:
         vault.put("kv/data/app", "{}");
         const auto isBusy = std::make_shared<std::atomic<bool>>(true);
         vault.intercept([isBusy](const ScriptedRequest &request) {
-            return request.method == "LIST" && isBusy->exchange(false)
+            return request.target.endsWith("?list=true") && isBusy->exchange(false)
                        ? std::optional(
                              ScriptedResponse{.status = 429, .headers = {{"Retry-After", "2"}}})
                        : std::nullopt;
@@ -152,7 +167,7 @@ private Q_SLOTS:
              {"kv/data/top", "kv/data/hr/pay", "kv/data/shop/web", "kv/data/shop/key"})
             vault.put(path, "{}");
         vault.intercept([](const ScriptedRequest &request) {
-            const bool isClosed = request.target == "/v1/kv/metadata/hr/" ||
+            const bool isClosed = request.target == "/v1/kv/metadata/hr/?list=true" ||
                                   request.target == "/v1/kv/metadata/shop/key";
             return isClosed ? std::optional(ScriptedResponse{.status = 403}) : std::nullopt;
         });
@@ -169,24 +184,24 @@ private Q_SLOTS:
 
     void whereAllIsClosedItIsAFault_data()
     {
-        QTest::addColumn<QByteArray>("method");
+        QTest::addColumn<QByteArray>("closed");
         QTest::addColumn<QString>("needed");
-        QTest::newRow("the root") << "LIST"_ba
-                                  << u"It needs the capability list on kv/metadata/*"_s;
+        QTest::newRow("the root")
+            << "/metadata/?list=true"_ba
+            << u"It needs the capability list on kv/metadata/* for that. If you use a namespace"_s;
         QTest::newRow("every secret")
-            << "GET"_ba << u"It needs the capability read on kv/metadata/*"_s;
+            << "/metadata/top"_ba << u"It needs the capability read on kv/metadata/*"_s;
     }
 
     void whereAllIsClosedItIsAFault()
     {
-        QFETCH(QByteArray, method);
+        QFETCH(QByteArray, closed);
         QFETCH(QString, needed);
         Kv2Server vault;
         vault.put("kv/data/top", "{}");
-        vault.intercept([method](const ScriptedRequest &request) {
-            return request.method == method && request.target.contains("/metadata/")
-                       ? std::optional(ScriptedResponse{.status = 403})
-                       : std::nullopt;
+        vault.intercept([closed](const ScriptedRequest &request) {
+            return request.target.endsWith(closed) ? std::optional(ScriptedResponse{.status = 403})
+                                                   : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
         const auto listed = provider.list({}, {});

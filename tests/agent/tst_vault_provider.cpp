@@ -270,7 +270,18 @@ private Q_SLOTS:
         VaultProvider provider(settingsFor(vault), m_random);
         const auto read = provider.read(app, {});
         QCOMPARE(read.error().code, ErrorCode::Forbidden);
-        QCOMPARE(read.error().message, u"The policy in Vault does not allow this (403)."_s);
+        QCOMPARE(
+            read.error().message,
+            u"The agent's policy in Vault needs the capability “read” on the path “kv/data/%1”. "
+            "If you use a namespace, as HCP Vault always does, set SB_VAULT_NAMESPACE."_s.arg(
+                app.secretRef));
+        for (const auto &[version, capability] :
+             {std::pair(u"0"_s, u"create"_s), {u"3"_s, u"update"_s}}) {
+            const auto written =
+                provider.write(app, {.version = version}, SecretBytes::copyOf("{}"), {});
+            QVERIFY(written.error().message.endsWith(
+                u"“%1” on the path “kv/data/%2”."_s.arg(capability, app.secretRef)));
+        }
         QVERIFY(provider.probe({}).has_value());
     }
 

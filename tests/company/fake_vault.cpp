@@ -70,7 +70,7 @@ private:
     {
         if (m_isSealed)
             return ScriptedResponse{.status = 503, .body = R"({"errors":["Vault is sealed"]})"};
-        if (call.method == "LIST" && !m_allowsListing)
+        if ((call.method == "LIST" || call.target.endsWith("?list=true")) && !m_allowsListing)
             return ScriptedResponse{.status = 403, .body = R"({"errors":["permission denied"]})"};
         return std::nullopt;
     }

@@ -240,7 +240,7 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
     const auto isAsked = std::make_shared<std::atomic<bool>>(false);
     vault.intercept([isAsked](const ScriptedRequest &request) {
         // The first listing never ends.
-        return request.method == "LIST" && !isAsked->exchange(true)
+        return request.target.endsWith("?list=true") && !isAsked->exchange(true)
                    ? std::optional(ScriptedResponse{.silent = true})
                    : std::nullopt;
     });

@@ -4,12 +4,15 @@
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/clock.h"
 #include "shared/core/private_file.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/outbound/vault/refusal.h"
 
 #include <algorithm>
+#include <array>
 
 #include <QFile>
 #include <QLoggingCategory>
+#include <QScopeGuard>
 #include <QUrl>
 
 namespace sb::vault {
@@ -31,6 +34,9 @@ constexpr std::chrono::milliseconds maxPause = 1h;
 /// After a failed login, waiting callers get the same error for this long. They do not each repeat
 /// the login.
 constexpr std::chrono::seconds loginPause = 1s;
+/// The pauses after a refused secret ID. The last one repeats. By default, Vault locks the whole
+/// role at the fifth refusal, and forgets refusals after 15 minutes without one.
+constexpr std::array<std::chrono::seconds, 3> secretIdPauses{30s, 2min, 16min};
 
 core::Failure refused(const Response &answer)
 {
@@ -66,10 +72,16 @@ QString encoded(const QString &path)
 
 } // namespace
 
-Session::Session(Credentials credentials, std::function<Send()> connect,
-                 std::chrono::milliseconds retryPause)
-    : m_credentials(std::move(credentials)), m_connect(std::move(connect)),
-      m_retryPause(retryPause), m_token(m_credentials.token.clone())
+Session::Session(Credentials credentials, const QString &nameSpace, std::function<Send()> connect,
+                 std::chrono::milliseconds retryPause, Now now)
+    : m_credentials(std::move(credentials)),
+      m_namespaceHint(
+          nameSpace.isEmpty()
+              ? u" If you use a namespace, as HCP Vault always does, set %1NAMESPACE."_s.arg(
+                    m_credentials.settings)
+              : QString()),
+      m_connect(std::move(connect)), m_retryPause(retryPause), m_now(std::move(now)),
+      m_token(m_credentials.token.clone())
 {
     if (m_credentials.isGivenToken())
         m_thread = std::jthread([this](const std::stop_token &stop) { keepAlive(stop); });
@@ -81,7 +93,7 @@ Result<SecretBytes> Session::token(const Send &send, const std::stop_token &stop
 {
     // One caller logs in. The others wait for the lock and use the new token.
     const std::lock_guard lock(m_mutex);
-    const bool endsSoon = m_renewAt && std::chrono::steady_clock::now() >= *m_renewAt;
+    const bool endsSoon = m_renewAt && m_now() >= *m_renewAt;
     if (m_token.isEmpty() || endsSoon) {
         const auto done = logIn(send, stop);
         // After a failed login the old token is still valid for a while.
@@ -185,48 +197,67 @@ Result<Call> Session::loginCall() const
 
 Result<void> Session::logIn(const Send &send, const std::stop_token &stop)
 {
-    const auto now = std::chrono::steady_clock::now();
-    if (m_failedLogin && now < m_nextLogin)
-        return failure(*m_failedLogin);
-    auto done = tryLogin(send, stop);
-    m_failedLogin = done ? std::nullopt : std::optional(done.error());
-    m_nextLogin = std::chrono::steady_clock::now() + loginPause;
-    return done;
-}
-
-Result<void> Session::tryLogin(const Send &send, const std::stop_token &stop)
-{
     auto call = loginCall();
     if (!call)
         return failure(call);
+    const auto wiped = qScopeGuard([&] { core::wipe(call->body); });
+    if (m_failedLogin && viewOf(m_failedLogin->sent) != call->body)
+        m_failedLogin.reset();
+    if (m_failedLogin && m_now() < m_failedLogin->nextTry)
+        return failure(m_failedLogin->error);
     const auto answer = send(*call, {}, stop);
-    core::wipe(call->body);
+    const auto done = takeLogin(answer);
+    if (done) {
+        m_failedLogin.reset();
+        return {};
+    }
+    FailedLogin failed{.sent = SecretBytes::takeFrom(call->body),
+                       .error = done.error(),
+                       .refusals = m_failedLogin ? m_failedLogin->refusals : 0};
+    std::chrono::seconds pause = loginPause;
+    if (answer && answer->status == 400 && !m_credentials.appRoleId.isEmpty()) {
+        pause = secretIdPauses.at(std::min(failed.refusals++, secretIdPauses.size() - 1));
+        const auto then =
+            core::Timestamp::fromSeconds(core::SystemClock().now().seconds() + pause.count());
+        failed.error.message += u" The next try is at %1, or when the secret ID changes."_s.arg(
+            QString::fromLatin1(core::toTextTs(then)));
+    }
+    failed.nextTry = m_now() + pause;
+    m_failedLogin = std::move(failed);
+    return failure(m_failedLogin->error);
+}
+
+Result<void> Session::takeLogin(const Result<Response> &answer)
+{
     if (!answer)
         return failure(answer);
     // Vault also answers with these statuses if the login path does not exist.
     if (answer->status >= 400 && answer->status <= 404)
-        return failure(ErrorCode::StoreDown, loginRefused(answer->status));
+        return failure(ErrorCode::StoreDown, loginRefused(answer->status) + m_namespaceHint);
     if (answer->status != 200)
         return refused(*answer);
-    return memberOf(
-        *answer, u"auth", Result<void>(nonsense()),
-        [&](const codec::JsonNode &auth) -> Result<void> {
-            const auto token = auth.member(u"client_token");
-            if (!token || !token->isString() || token->utf8().empty())
-                return nonsense();
-            m_token = token->toSecret();
-            codec::ObjectReader reader(auth, codec::Strictness::Lenient);
-            const std::chrono::seconds left(reader.integer(u"lease_duration").value_or(0));
-            m_renewAt.reset();
-            if (left > 0s)
-                m_renewAt =
-                    std::chrono::steady_clock::now() + std::chrono::milliseconds(left) * 9 / 10;
-            return {};
-        });
+    return memberOf(*answer, u"auth", Result<void>(nonsense()),
+                    [&](const codec::JsonNode &auth) -> Result<void> {
+                        const auto token = auth.member(u"client_token");
+                        if (!token || !token->isString() || token->utf8().empty())
+                            return nonsense();
+                        m_token = token->toSecret();
+                        codec::ObjectReader reader(auth, codec::Strictness::Lenient);
+                        const std::chrono::seconds left(
+                            reader.integer(u"lease_duration").value_or(0));
+                        m_renewAt.reset();
+                        if (left > 0s)
+                            m_renewAt = m_now() + std::chrono::milliseconds(left) * 9 / 10;
+                        return {};
+                    });
 }
 
 QString Session::loginRefused(int status) const
 {
+    if (!m_credentials.appRoleId.isEmpty() && status == 403)
+        return u"Vault rejects the login with %1APPROLE_ROLE_ID (403). Wrong secret IDs may have "
+               "locked the role: see “vault read sys/locked-users”. Also check "
+               "%1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings);
     if (!m_credentials.appRoleId.isEmpty())
         return u"Vault rejects the login with %1APPROLE_ROLE_ID (%2). Check the role ID, the "
                "secret ID and %1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings)

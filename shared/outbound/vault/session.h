@@ -43,10 +43,15 @@ using Send = std::function<core::Result<Response>(const Call &, const core::Secr
 class Session
 {
 public:
-    /// `connect` creates the Send for the thread that renews a given token. `retryPause` is the
-    /// pause before the next attempt after a failure. The token's file is read at least this often.
-    Session(Credentials credentials, std::function<Send()> connect,
-            std::chrono::milliseconds retryPause = std::chrono::seconds(15));
+    using Now = std::function<std::chrono::steady_clock::time_point()>;
+
+    /// `nameSpace` is the one that all calls name, or empty. `connect` creates the Send for the
+    /// thread that renews a given token. `retryPause` is the pause before the next attempt after a
+    /// failure. The token's file is read at least this often. `now` times the logins.
+    Session(
+        Credentials credentials, const QString &nameSpace, std::function<Send()> connect,
+        std::chrono::milliseconds retryPause = std::chrono::seconds(15),
+        Now now = [] { return std::chrono::steady_clock::now(); });
     Session(const Session &) = delete;
     Session &operator=(const Session &) = delete;
     ~Session();
@@ -67,10 +72,25 @@ public:
     /// without such a limit.
     [[nodiscard]] std::optional<core::Timestamp> lastDay() const;
 
+    /// Vault refuses a call outside its namespace as it refuses a wrong login or policy. Returns a
+    /// space and a sentence that names the setting, or nothing if that is set.
+    [[nodiscard]] const QString &namespaceHint() const { return m_namespaceHint; }
+
 private:
-    /// Like tryLogin(), but returns the last error during `loginPause`. Requires the lock.
+    struct FailedLogin
+    {
+        /// The body of the call. Another one is sent without a pause.
+        core::SecretBytes sent = {};
+        core::Error error = {};
+        std::chrono::steady_clock::time_point nextTry = {};
+        /// How often Vault has refused this secret ID.
+        std::size_t refusals = 0;
+    };
+
+    /// Returns the last error while the same login must pause. Requires the lock.
     [[nodiscard]] core::Result<void> logIn(const Send &send, const std::stop_token &stop);
-    [[nodiscard]] core::Result<void> tryLogin(const Send &send, const std::stop_token &stop);
+    /// Keeps the token from the answer to a login. Requires the lock.
+    [[nodiscard]] core::Result<void> takeLogin(const core::Result<Response> &answer);
     [[nodiscard]] QString loginRefused(int status) const;
     [[nodiscard]] core::Result<Call> loginCall() const;
     /// Reads a new token from the file, if there is one. Requires the lock.
@@ -85,8 +105,10 @@ private:
     void tell(const QString &warning);
 
     const Credentials m_credentials;
+    const QString m_namespaceHint;
     const std::function<Send()> m_connect;
     const std::chrono::milliseconds m_retryPause;
+    const Now m_now;
     /// Microseconds since 1970, 0 for none. Atomic, because readers must not wait for a login.
     std::atomic<std::int64_t> m_lastDay = 0;
     mutable std::mutex m_mutex;
@@ -94,8 +116,7 @@ private:
     core::SecretBytes m_token;
     /// When the token of a login must be replaced.
     std::optional<std::chrono::steady_clock::time_point> m_renewAt;
-    std::optional<core::Error> m_failedLogin;
-    std::chrono::steady_clock::time_point m_nextLogin;
+    std::optional<FailedLogin> m_failedLogin;
     QString m_fileProblem;
     std::condition_variable_any m_changed;
     QString m_told;

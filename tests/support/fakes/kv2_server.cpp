@@ -48,6 +48,13 @@ QByteArray mergedText(const QByteArray &object, const QByteArray &patch)
     return QByteArray::fromStdString(std::string(codec::objectFrom(*members).view()));
 }
 
+/// Vault has two forms of this call.
+bool isVaultListing(const ScriptedRequest &request)
+{
+    return request.method == "LIST" ||
+           (request.method == "GET" && request.target.endsWith("?list=true"));
+}
+
 } // namespace
 
 QByteArray Kv2Server::Entry::timeOf(int number, const QByteArray &withoutClock) const
@@ -239,7 +246,8 @@ ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
         return vaultRefusal(403, "permission denied");
     if (request.target.startsWith("/v1/auth/token/"))
         return lifeOfToken(request);
-    const QByteArray path = QByteArray::fromPercentEncoding(request.target.mid(4));
+    const QByteArray path =
+        QByteArray::fromPercentEncoding(request.target.mid(4).replace("?list=true", ""));
     const QByteArray mounts = "sys/internal/ui/mounts/";
     if (path.startsWith(mounts))
         return describeMount(path.mid(mounts.size()) + '/');
@@ -260,7 +268,7 @@ ScriptedResponse Kv2Server::answerAsVersion2(const ScriptedRequest &request, con
     }
     if (request.target.startsWith("/v1/") && path.contains("/metadata/")) {
         const QByteArray data = QByteArray(path).replace("/metadata/", "/data/");
-        return request.method == "LIST" ? list(data) : metadata(data);
+        return isVaultListing(request) ? list(data) : metadata(data);
     }
     if (!request.target.startsWith("/v1/") || !path.contains("/data/"))
         return vaultRefusal(404, "no handler for route");
@@ -313,7 +321,7 @@ bool Kv2Server::isVersion1(const QByteArray &path) const
 
 ScriptedResponse Kv2Server::answerAsVersion1(const ScriptedRequest &request, const QByteArray &path)
 {
-    if (request.method == "LIST")
+    if (isVaultListing(request))
         return list(path);
     if (request.method == "POST" || request.method == "PUT") {
         m_entries[path].json = request.body;
