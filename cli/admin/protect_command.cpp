@@ -1,8 +1,11 @@
 #include "cli/core/command_groups.h"
+#include "cli/core/own_permissions.h"
 #include "cli/core/session.h"
+#include "cli/inventory/stores.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/client/rule_api.h"
+#include "shared/contract/routes.h"
 
 namespace sb::cli {
 
@@ -51,6 +54,19 @@ bool printObjections(const api::Protection &plan)
     return areAccepted;
 }
 
+/// A wrong default mount makes a folder look empty, and --anyway would then protect nothing.
+void printMountNotes(Session &session)
+{
+    const auto me = [&] { return session.get(contract::pathOf(contract::routes::me)).value; };
+    if (!mayList(contract::routes::stores, me))
+        return;
+    for (const api::Store &store : fetchStores(session)) {
+        if (!store.mountNote.isEmpty())
+            printError(harmless(
+                u"Check the store %1 first. %2"_s.arg(storeTitle(store), mountAdvice(store))));
+    }
+}
+
 int protectFolder(Session &session, const Invocation &given)
 {
     api::ProtectionInput input = protectionIn(given);
@@ -61,6 +77,8 @@ int protectFolder(Session &session, const Invocation &given)
     if (!isJson)
         printProtectionPlan(plan);
     const bool isPossible = printObjections(plan);
+    if (plan.secrets == 0)
+        printMountNotes(session);
     if (!isPossible || given.has(u"--dry-run"_s)) {
         if (isJson)
             (void)session.showObject(plan.source, {});

@@ -37,6 +37,20 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
                                    {{u"previous_name"_s, found->name}}));
 }
 
+/// A new default moves rights, so an administrator must confirm it. The correction of a mount that
+/// nothing has used moves none.
+AuditEvent takeOtherMount(storage::Transaction &tx, const api::Store &store)
+{
+    if (!storage::stores::mayCorrectMount(tx, store.id, store.reportedMount))
+        return storeEvent(
+            u"store.default_mount.report"_s, store,
+            {{u"default_mount"_s, store.defaultMount}, {u"reported_mount"_s, store.reportedMount}});
+    storage::stores::setDefaultMount(tx, store.id, store.reportedMount);
+    return storeEvent(
+        u"store.default_mount.set"_s, store,
+        {{u"default_mount"_s, store.reportedMount}, {u"previous_mount"_s, store.defaultMount}});
+}
+
 } // namespace
 
 AuditEvent storeEvent(const QString &action, const api::Store &store, QJsonObject metadata)
@@ -96,9 +110,7 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
     for (AuditEvent &event : acceptFirstMounts(tx))
         events.push_back(std::move(event));
     for (const api::Store &store : storage::stores::listOtherMountsOf(tx, agentId))
-        events.push_back(storeEvent(u"store.default_mount.report"_s, store,
-                                    {{u"default_mount"_s, store.defaultMount},
-                                     {u"reported_mount"_s, store.reportedMount}}));
+        events.push_back(takeOtherMount(tx, store));
     return events;
 }
 

@@ -116,6 +116,25 @@ std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
     return objectsFrom<api::Store>(tx.query(acceptMounts, {jsonText(typesWithMounts)}));
 }
 
+bool stores::mayCorrectMount(Transaction &tx, const QUuid &id, const QString &mount)
+{
+    // Each request has a row in `secrets`. A row without a store may still come to this one.
+    static const QString findUnused = uR"(
+        SELECT s.id FROM stores s
+        WHERE s.id = ?
+          AND NOT EXISTS (SELECT FROM served_stores a WHERE a.store_id = s.id AND a.report ->> 'default_mount' IS DISTINCT FROM ?::text)
+          AND NOT EXISTS (SELECT FROM secrets x WHERE x.provider_type = s.provider_type AND (x.store_id = s.id) IS NOT FALSE))"_s;
+    static const QString findRule = uR"(
+        SELECT mount FROM (SELECT selector ->> 'kv_mount' FROM policy_rules
+                           UNION ALL SELECT kv_mount FROM environment_targets
+                           UNION ALL SELECT scope ->> 'kv_mount' FROM group_roles
+                           UNION ALL SELECT scope ->> 'kv_mount' FROM user_roles) AS named (mount)
+        WHERE mount IN ((SELECT default_mount FROM stores WHERE id = ?), ?::text)
+        LIMIT 1)"_s;
+
+    return tx.queryRow(findUnused, {id, mount}) && !tx.queryRow(findRule, {id, mount});
+}
+
 std::optional<api::Store> stores::lock(Transaction &tx, const QUuid &id)
 {
     static const QString lockStore =

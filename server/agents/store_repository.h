@@ -59,6 +59,10 @@ namespace stores {
 /// Gives each store without a default mount the mount that all its agents report. Returns the
 /// stores that have got a mount.
 [[nodiscard]] std::vector<api::Store> acceptFirstMounts(Transaction &tx);
+/// Returns whether all agents of the store report `mount`, and nothing depends on its default yet:
+/// the store has no secret or request, and no policy, target or grant names either mount. Hold
+/// store_links::lockNames, for which submissions wait.
+[[nodiscard]] bool mayCorrectMount(Transaction &tx, const QUuid &id, const QString &mount);
 
 /// Locks the store's row. A transaction that changes many secrets of a store calls this first, so
 /// that two such transactions cannot deadlock.

@@ -220,11 +220,19 @@ private Q_SLOTS:
     {
         QCOMPARE(admin(u"agent revoke plain"_s).exitCode, 0);
         QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
+        // The mount of a store without any request would need no confirmation.
+        QCOMPARE(
+            m_fixture
+                ->runLine(u"developer"_s, u"request read vault app/db --store eu --reason test"_s)
+                .exitCode,
+            0);
         report(u"edge"_s,
                R"({"provider_type":"vault","cluster_name":"eu","default_mount":"secret"})");
         const QString id = store(u"vault eu"_s)[u"id"].toString().first(8);
         VERIFY_MATCH(shown(u"doctor"_s),
                      u"warn +stores: +vault “eu”: .*default mount “secret”.*confirm-mount "_s + id);
+        VERIFY_MATCH(admin(u"protect eu:pay/prod/ --approver-group leads"_s).ending(),
+                     u"Check the store vault “eu” first. .*“secret”.*confirm-mount "_s + id);
         QCOMPARE(admin(u"store confirm-mount vault eu"_s).exitCode, 2);
         VERIFY_MATCH(admin(u"store confirm-mount vault eu --mount other"_s).ending(),
                      u"^6 .*“secret”, not “other”"_s);

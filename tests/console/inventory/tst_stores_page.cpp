@@ -91,6 +91,9 @@ private Q_SLOTS:
         confirm(fixture, page, u"enableDiscovery"_s);
         QCOMPARE(factIn(page, u"Automatic discovery"_s), u"hourly"_s);
 
+        // The mount of a store without secrets would need no confirmation.
+        vault.write(u"shop/db"_s, {u"PASSWORD"_s});
+        vault.discover();
         vault.reportMount(u"secret"_s, u"Vault is sealed."_s);
         page->refreshAll();
         QTRY_VERIFY(tells(page, u"Vault is sealed."_s));

@@ -100,8 +100,6 @@ void TestStoreHealth::aWrongMountIsNamedAndItsCorrectionIsDiscovered()
              u"failing: The last discovery has failed: Vault does not have this mount."_s);
 
     agent.serve(test::servedVault(u"eu"_s, u"secret"_s));
-    const QString path = u"/api/v1/stores/%1/default-mount"_s.arg(store()[u"id"].toString());
-    QCOMPARE(fixture.call("PUT", path, u"admin"_s, R"({"default_mount":"secret"})").status, 200);
     QVERIFY(health().startsWith(u"unchecked"));
     QTRY_COMPARE(waiting(), 1);
     const QJsonObject job = agent.claim(u"discover"_s);

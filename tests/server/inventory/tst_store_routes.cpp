@@ -44,6 +44,7 @@ private Q_SLOTS:
     void aStoreShowsItsAgentsAndSecrets();
     void noMountIsFilledInUntilAgentsAgree();
     void aChangedMountCountsOnceItIsConfirmed();
+    void onlyAnUnusedMountIsCorrectedWithoutAPerson();
     void aStoreWithoutAgentsCanBeForgotten();
     void aNewStoreIsDiscoveredUntilThatIsSwitchedOff();
     void aLargeStoreIsDiscoveredLessOften();
@@ -108,6 +109,7 @@ void TestStoreRoutes::aChangedMountCountsOnceItIsConfirmed()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
+    agent.discover({{u"app/db"_s, 1}});
     const QString path = pathOfFirstStore(fixture) + u"/default-mount"_s;
     QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"hr"_s}}).status, 409);
 
@@ -125,6 +127,45 @@ void TestStoreRoutes::aChangedMountCountsOnceItIsConfirmed()
     QCOMPARE(fixture.send("PUT", path, {{u"default_mount"_s, u"hr"_s}}).status, 200);
     QCOMPARE(mountOfNewRequest(fixture), u"hr"_s);
     QCOMPARE(fixture.count("audit_events WHERE metadata ->> 'previous_mount' = 'secret'"), 1);
+}
+
+void TestStoreRoutes::onlyAnUnusedMountIsCorrectedWithoutAPerson()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, servedVault(u"eu"_s, u"kv"_s));
+    const auto mountAfter = [&](PlayedAgent &who, const QString &reported) {
+        who.serve(servedVault(u"eu"_s, reported));
+        return firstStore(fixture).value("default_mount"_L1).toString();
+    };
+    fixture.watchShop({});
+    fixture.sql("INSERT INTO group_roles (group_name, role_id) SELECT 'leads', id FROM roles WHERE "
+                "name = 'approver';"
+                "INSERT INTO policy_rules (name, workflow_id) SELECT 'own', workflow_id FROM "
+                "policy_rules LIMIT 1");
+    for (
+        const QString &naming :
+        {uR"(UPDATE policy_rules SET selector = '{"kv_mount":"%1"}' WHERE name = 'own')"_s,
+         u"UPDATE environment_targets SET kv_mount = '%1'"_s,
+         uR"(UPDATE group_roles SET scope = '{"kv_mount":"%1"}')"_s,
+         uR"(UPDATE user_roles SET scope = '{"kv_mount":"%1"}' WHERE role_id IN (SELECT role_id FROM group_roles))"_s}) {
+        for (const QString &named : {u"kv"_s, u"secret"_s}) {
+            fixture.sql(naming.arg(named).toUtf8());
+            QVERIFY2(mountAfter(agent, u"secret"_s) == u"kv", qPrintable(naming.arg(named)));
+            mountAfter(agent, u"kv"_s);
+        }
+        fixture.sql(naming.arg(u"third"_s).toUtf8());
+    }
+
+    PlayedAgent second(fixture, servedVault(u"eu"_s, u"kv"_s));
+    QCOMPARE(mountAfter(agent, u"secret"_s), u"kv"_s);
+    QCOMPARE(mountAfter(second, u"secret"_s), u"secret"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'store.default_mount.set' AND actor LIKE "
+                           "'agent:%' AND metadata ->> 'previous_mount' = 'kv'"),
+             1);
+
+    QCOMPARE(mountOfNewRequest(fixture), u"secret"_s);
+    mountAfter(agent, u"hr"_s);
+    QCOMPARE(mountAfter(second, u"hr"_s), u"secret"_s);
 }
 
 void TestStoreRoutes::aStoreWithoutAgentsCanBeForgotten()
