@@ -6,12 +6,15 @@
 #include "cli/core/value_text.h"
 #include "cli/inventory/stores.h"
 #include "cli/requests/request_view.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
+#include "shared/api/agent_setup.h"
 #include "shared/api/job.h"
 #include "shared/api/provider_types.h"
 #include "shared/client/agent_registry_api.h"
+#include "shared/client/base_url.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -87,22 +90,71 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
     const int code = session.complain(error);
     if (error.error.code == core::ErrorCode::Conflict)
         printError(
-            harmless(u"If this agent has lost its identity, give it a new secret: sbctl "
+            harmless(u"A revoked agent keeps its name. If this agent has only lost its identity, "
+                     u"give it a new secret: sbctl "
                      u"agent rotate %1 --identity-file FILE"_s.arg(given.argument(u"name"_s))));
     throw Stop{code};
 }
 
-/// Only warns, because a newer server may know more types.
-void warnOfUnknownProviders(const Invocation &given)
+/// Asks only at a terminal.
+void confirmForAgent(const Invocation &given, const QString &question)
+{
+    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(harmless(question), Usual::No))
+        stop(u"Nothing was changed."_s, exit_codes::refused);
+}
+
+/// Does not refuse, because a newer server may know more types.
+void confirmUnknownProviders(const Invocation &given)
 {
     const QStringList &known = api::providerTypeNames();
-    for (const QString &provider : given.options.value(u"--provider"_s)) {
-        if (!known.contains(provider))
-            printError(harmless(
-                u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
-                u"secret store.%2 Types: %3."_s.arg(provider, didYouMean(provider, known),
-                                                    known.join(u", "_s))));
+    QStringList unknown = given.options.value(u"--provider"_s);
+    unknown.removeIf([&](const QString &provider) { return known.contains(provider); });
+    for (const QString &provider : unknown) {
+        const QString advice = provider.endsWith("bao"_L1, Qt::CaseInsensitive)
+                                   ? u" For OpenBao, use “vault”."_s
+                                   : didYouMean(provider, known);
+        printError(
+            harmless(u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
+                     u"secret store.%2 Types: %3."_s.arg(provider, advice, known.join(u", "_s))));
     }
+    if (!unknown.isEmpty())
+        confirmForAgent(given, u"A name can be used only once. Create “%1” anyway?"_s.arg(
+                                   given.argument(u"name"_s)));
+}
+
+/// Returns the sentence that says where the file of an option belongs.
+QString installAdvice(const Invocation &given, const QString &option, const QString &path)
+{
+    return u"Install %1 there as %2, with mode 0600 and the owner secret-broker-agent."_s.arg(
+        given.value(option), path);
+}
+
+/// Tells a person how to start and test the new agent. `login` has its lines for the server, and
+/// `advice` says how to complete them.
+void printAgentSetup(const Session &session, const Invocation &given, const QStringList &login,
+                     const QString &advice)
+{
+    if (!terminalWidth() || session.form() == OutputForm::Json)
+        return;
+    const api::AgentSetup setup{.server = client::baseOf(session.server()),
+                                .hasOwnAuthority = !session.transport().caCertificates.isEmpty(),
+                                .login = login,
+                                .storeName = given.options.value(u"--store"_s).value(0),
+                                .providers = given.options.value(u"--provider"_s)};
+    print(u"\nOn the agent's machine, complete these lines in /etc/secret-broker/agent.env:\n"_s);
+    for (const QString &line : api::configurationOf(setup).split(u'\n'))
+        print(harmless(line));
+    print({});
+    for (const QString &step : QStringList{advice} + api::preparationsFor(setup))
+        print(harmless(step));
+    if (setup.providers.contains(u"file"_s))
+        print(u"Add the directory as ReadWritePaths with: systemctl edit sb-agent"_s);
+    print(u"Start the agent: systemctl enable --now sb-agent"_s);
+    const QString store =
+        setup.storeName.isEmpty() ? u"STORE"_s : api::settingWord(setup.storeName);
+    for (const QString &type : setup.providers.isEmpty() ? QStringList{u"TYPE"_s} : setup.providers)
+        print(harmless(u"Then test it: sbctl job discover %1 --store %2"_s.arg(
+            api::settingWord(type), store)));
 }
 
 /// Writes the secret in `member` of the answer to the option's file, or shows it.
@@ -141,6 +193,9 @@ int createWithSecret(Session &session, const Invocation &given)
                 JsonWriter().beginObject().field(u"id", minted->id).endObject().take()));
         else
             print(core::toText(minted->id));
+        const QString path = u"/etc/secret-broker/identity.json"_s;
+        printAgentSetup(session, given, {u"SB_IDENTITY_FILE="_s + path},
+                        installAdvice(given, toIdentityFile, path));
         return exit_codes::done;
     }
     printOnceOnly();
@@ -152,6 +207,9 @@ int createWithSecret(Session &session, const Invocation &given)
     print(u"secret  "_s + QString::fromLatin1(minted->secret.view().data(),
                                               static_cast<qsizetype>(minted->secret.size())));
     printError(u"The secret is shown only once. Store it now."_s);
+    printAgentSetup(session, given,
+                    {u"SB_AGENT_ID="_s + core::toText(minted->id), u"SB_AGENT_SECRET="_s},
+                    u"SB_AGENT_SECRET is the secret above."_s);
     return exit_codes::done;
 }
 
@@ -169,11 +227,19 @@ int createWithToken(Session &session, const Invocation &given)
                                          client::makeIdempotencyKey());
     if (!invited)
         explainFailure(session, invited.error(), given);
-    return showIssued(
+    const int shown = showIssued(
         session, given, enrollmentFile, invited->value[u"token"].toString().toUtf8() + '\n',
         invited->value.toObject(), u"token"_s,
         {{u"Id"_s, u"id"_s}, {u"Token"_s, u"token"_s}, {u"Valid until"_s, u"expires_at"_s}},
         u"The token is shown only once. Set it as SB_ENROLLMENT_TOKEN of the agent."_s);
+    const QString path = u"/etc/secret-broker/enrollment-token"_s;
+    if (given.has(enrollmentFile))
+        printAgentSetup(session, given, {u"SB_ENROLLMENT_TOKEN_FILE="_s + path},
+                        installAdvice(given, enrollmentFile, path));
+    else
+        printAgentSetup(session, given, {u"SB_ENROLLMENT_TOKEN="_s},
+                        u"SB_ENROLLMENT_TOKEN is the token above."_s);
+    return shown;
 }
 
 int createAgent(Session &session, const Invocation &given)
@@ -184,7 +250,7 @@ int createAgent(Session &session, const Invocation &given)
         stop(u"An identity file has a secret. Use it without %1, %2 and %3."_s.arg(
             asToken, enrollmentFile, enrollmentValid));
     session.requireLogin();
-    warnOfUnknownProviders(given);
+    confirmUnknownProviders(given);
     return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
 }
 
@@ -209,6 +275,35 @@ int rotate(Session &session, const Invocation &given)
          {u"Secret"_s, u"agent_secret"_s},
          {u"Old valid until"_s, u"previous_valid_until"_s}},
         u"The secret is shown only once. Store it now."_s);
+}
+
+Command agentRevocation()
+{
+    Command command = changing(
+        {.word = agentName, .routes = agentRoutes},
+        {.word = u"revoke"_s,
+         .help = u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
+                 u"can take them."_s,
+         .method = "POST",
+         .route = routes::agentRevoke,
+         .result = u"revoked"_s,
+         .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
+         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
+                      MemberForm::TextIfAny}},
+         .examples = {u"edge-1 --reason \"the machine is gone\""_s}});
+    command.options.push_back({u"--yes"_s, {}, u"Revoke without the question at a terminal"_s});
+    command.run = [revoke = command.run](Session &session, const Invocation &given) {
+        session.requireLogin();
+        // Nobody is asked about a name that no agent has.
+        if (canAsk())
+            (void)lookUpId(session, agentRoutes, given.argument(agentName));
+        confirmForAgent(
+            given,
+            u"Agent “%1” can never connect again, and its name stays taken. Revoke it?"_s.arg(
+                given.argument(agentName)));
+        return revoke(session, given);
+    };
+    return command;
 }
 
 Command jobList()
@@ -311,10 +406,14 @@ std::vector<Command> adminCommands()
                       u"SB_ENROLLMENT_TOKEN_FILE"_s},
                      {enrollmentValid, u"DURATION"_s,
                       u"Time for which the token can be used, up to 7d (default: 1h)"_s},
-                     identityFile},
+                     identityFile,
+                     {u"--yes"_s,
+                      {},
+                      u"Accept an unknown type without the question at a terminal"_s}},
          .help = u"Create an agent\n\nWith a token, the agent makes its own secret at its first "
                  u"start, and renews it every month. Without a token, the agent gets an ID and a "
-                 u"secret, which you replace yourself. Tokens and secrets are shown only once."_s,
+                 u"secret, which you replace yourself. Tokens and secrets are shown only once. "
+                 u"At a terminal, the command also prints the agent's settings."_s,
          .examples = {u"sbctl agent create edge-1 --provider vault --store eu --token-file token"_s,
                       u"sbctl agent create edge-1 --store eu --identity-file identity.json"_s},
          .run = createAgent},
@@ -329,19 +428,7 @@ std::vector<Command> adminCommands()
                  u"identity. The new secret is shown only once."_s,
          .examples = {u"sbctl agent rotate edge-1 --identity-file identity.json"_s},
          .run = rotate},
-        changing(
-            {.word = agentName, .routes = agentRoutes},
-            {.word = u"revoke"_s,
-             .help =
-                 u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
-                 u"can take them."_s,
-             .method = "POST",
-             .route = routes::agentRevoke,
-             .result = u"revoked"_s,
-             .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
-             .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
-                          MemberForm::TextIfAny}},
-             .examples = {u"edge-1 --reason \"the machine is gone\""_s}}),
+        agentRevocation(),
         jobList(),
         showing({.word = u"job"_s, .sample = u"7c9e6679"_s, .routes = jobRoutes}, u"Show a job"_s,
                 jobColumns()),

@@ -1,6 +1,8 @@
 // The file `agent.env` for a new agent.
 #pragma once
 
+#include "shared/api/agent_setup.h"
+
 #include <map>
 
 #include <QStringList>
@@ -16,7 +18,7 @@ struct NewAgent
     /// Has no default, because a wrong mount shows only when a discovery fails.
     QString vaultMount = {};
     /// File on the agent's machine.
-    QString vaultTokenFile = QStringLiteral("/etc/secret-broker/vault-token");
+    QString vaultTokenFile = api::AgentSetup().vaultTokenFile;
     QStringList clusters = {};
     /// Otherwise it signs in with a secret.
     bool hasToken = true;
@@ -30,11 +32,9 @@ inline constexpr QByteArrayView enrollmentSetting = "\nSB_ENROLLMENT_TOKEN=";
 /// Without any, that follows from the agent's name, because another agent may have another store.
 [[nodiscard]] QStringList clustersOf(const NewAgent &agent);
 /// `server` is its address. With `hasOwnAuthority`, no public authority has issued its certificate.
-[[nodiscard]] QString configurationOf(const NewAgent &agent, const QString &server,
+[[nodiscard]] api::AgentSetup setupOf(const NewAgent &agent, const QString &server,
                                       bool hasOwnAuthority);
 /// Returns the drop-in with which systemd lets the agent write to a directory.
 [[nodiscard]] QString dropInFor(QString directory);
-/// Returns what must be on the agent's machine besides the configuration, in sentences.
-[[nodiscard]] QString preparationsFor(const NewAgent &agent, bool hasOwnAuthority);
 
 } // namespace sb::console

@@ -9,6 +9,8 @@
 #include "shared/client/http_client.h"
 #include "shared/model/permission.h"
 
+#include <algorithm>
+
 #include <QUrl>
 
 namespace sb::console {
@@ -70,6 +72,39 @@ QByteArray withEnrollmentToken(const QString &configuration, QByteArrayView toke
     QByteArray text = configuration.toUtf8();
     text.insert(text.indexOf(enrollmentSetting) + enrollmentSetting.size(), token);
     return text;
+}
+
+/// A heartbeat is no proof that the agent's login, mount and rights are right. Shows the worst of
+/// its stores.
+void showStoreHealth(Banner &banner, const api::Agent &agent, const std::vector<api::Store> &stores)
+{
+    QStringList faults{agent.storeNote};
+    QStringList unchecked;
+    QStringList found;
+    for (const api::Store &store : stores) {
+        const auto own = std::ranges::find(store.agents, agent.id, &api::StoreAgent::id);
+        if (own == store.agents.end())
+            continue;
+        faults.append(store.mountNote);
+        // The store may work through its other agents.
+        if (!own->trouble.isEmpty())
+            faults.append(own->trouble);
+        else if (store.hasHealth(api::StoreHealth::Working))
+            found.append(store.healthText);
+        else
+            (store.hasHealth(api::StoreHealth::Unchecked) ? unchecked : faults)
+                .append(store.healthText);
+    }
+    faults.removeAll(QString());
+    const auto show = [&](Tone tone, const QString &text, const QStringList &details) {
+        banner.show(tone, oneLine((QStringList{text.arg(agent.name)} + details).join(u' ')));
+    };
+    if (!faults.isEmpty())
+        show(Tone::Bad, tr("%1 has connected, but its store has a problem."), faults);
+    else if (!unchecked.isEmpty() || found.isEmpty())
+        show(Tone::Info, tr("%1 has connected. Its store is not checked yet."), unchecked);
+    else
+        show(Tone::Good, tr("%1 has connected, and its store works."), found);
 }
 
 } // namespace
@@ -229,8 +264,10 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
                                   : tr("You cannot see its secret again."),
                 .afterLock = tr("The agent's file was wiped. If you have not stored it, revoke the "
                                 "agent and create a new one.")});
-    const QString settings =
-        configurationOf(agent, client::baseOf(session().profile().server), hasOwnAuthority());
+    const api::AgentSetup setup =
+        setupOf(agent, client::baseOf(session().profile().server), hasOwnAuthority());
+    const QString settings = api::configurationOf(setup);
+    QStringList preparations = api::preparationsFor(setup);
     SecretReveal *file = nullptr;
     if (agent.hasToken) {
         QByteArray text = withEnrollmentToken(settings + u'\n', core::viewOf(secret));
@@ -240,14 +277,14 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
     } else {
         file = &addIdentity(id, agent.name, secret);
         addFile(u"agent.env"_s, settings);
+        preparations.append(tr("The user secret-broker-agent must own identity.json."));
     }
     awaitAgent(id, agent.name, *file);
     if (agent.providers.contains(u"file"_s))
         addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Stress::Mono),
                 dropInFor(agent.stores.at(u"file"_s)));
-    addStep(
-        Sentence(tr("Start it")).addItem(preparationsFor(agent, hasOwnAuthority()), Stress::Muted),
-        u"systemctl enable --now sb-agent"_s);
+    addStep(Sentence(tr("Start it")).addItem(oneLine(preparations.join(u' ')), Stress::Muted),
+            u"systemctl enable --now sb-agent"_s);
     if (agent.hasToken)
         offerAlone(*file, tr("token"), u"SB_ENROLLMENT_TOKEN"_s, secret);
     else
@@ -262,13 +299,20 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretR
     state->show(Tone::Info, Sentence().add(tr("Waiting for %1…").arg(oneLine(name)), Stress::Bold));
     auto *pause = new QTimer(this);
     auto *look = new client::CallSlot(this);
-    const auto judge = [state, pause, &secret](const ApiResult<api::Agent> &answer) {
-        // The window tells of a server that is away, and the next call tries again.
+    // The window tells of a server that is away, and the next call tries again.
+    const auto judge = [this, state, look, &secret](const ApiResult<api::Agent> &answer) {
         if (!answer || !answer->lastSeenAt)
             return;
-        pause->stop();
         secret.markAsKept(tr("used"));
-        state->show(Tone::Good, tr("%1 has connected.").arg(oneLine(answer->name)));
+        session().apis().inventory.stores({.limit = 1000}, *look,
+                                          [this, state, agent = *answer](const auto &stores) {
+                                              if (!stores)
+                                                  return;
+                                              const QString before = state->text();
+                                              showStoreHealth(*state, agent, stores->items);
+                                              if (state->text() != before)
+                                                  makeRoom();
+                                          });
     };
     pause->callOnTimeout(this, [this, id, look, judge] {
         if (look->isRunning() || !session().isSignedIn())

@@ -27,7 +27,8 @@ private:
     [[nodiscard]] bool hasOwnAuthority();
     /// `secret` is the agent's token, if it has one.
     void showSteps(const NewAgent &agent, const QUuid &id, const core::SecretBytes &secret);
-    /// Says whether the new agent has connected. Then nobody needs `secret` any more.
+    /// Waits until the new agent has connected. Then nobody needs `secret` any more, and the dialog
+    /// follows the health of its stores.
     void awaitAgent(const QUuid &id, const QString &name, SecretReveal &secret);
 };
 

@@ -82,10 +82,21 @@ private Q_SLOTS:
         const auto *state = ConsoleFixture::child<console::Banner>(dialog, u"connection"_s);
         QVERIFY(state->text().startsWith(u"Waiting for warehouse…"_s));
         const QString id = enrolled.object().value("id"_L1).toString();
-        QCOMPARE(fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100,
-                 2);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return state->text() == u"warehouse has connected."_s; }));
+        const auto report = [&](const QByteArray &more) {
+            const QByteArray stores =
+                R"({"stores":[{"provider_type":"file","cluster_name":"warehouse")" + more + "}]}";
+            return fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, stores).status <
+                   300;
+        };
+        QVERIFY(report(R"(,"trouble":"SB_FILE_ROOT is gone.")"));
+        QTRY_COMPARE(
+            state->text(),
+            u"warehouse has connected, but its store has a problem. SB_FILE_ROOT is gone."_s);
+        QVERIFY(report({}));
+        QTRY_VERIFY(state->text().contains(u"Its store is not checked yet."));
+        fixture.broker.sql("UPDATE stores SET last_discovery_at = now()");
+        QTRY_COMPARE(state->text(),
+                     u"warehouse has connected, and its store works. No secrets found."_s);
         const auto *file = dialog->findChild<console::SecretReveal *>();
         QVERIFY(file->mapTo(dialog.data(), file->rect().topRight()).x() < dialog->width());
         QCOMPARE(file->findChild<console::ChipLabel *>()->text(), u"used"_s);
@@ -214,7 +225,7 @@ private Q_SLOTS:
         const console::NewAgent plain{.name = u"eu"_s,
                                       .providers = {u"vault"_s},
                                       .stores = {{u"vault"_s, u"http://127.0.0.1:8200"_s}}};
-        QVERIFY(console::configurationOf(plain, u"https://sb.example.org"_s, false)
+        QVERIFY(api::configurationOf(console::setupOf(plain, u"https://sb.example.org"_s, false))
                     .contains(u"SB_INSECURE_TRANSPORT=true"_s));
         // The agent's service can write only there (packaging/systemd/sb-agent.service).
         QVERIFY(snippet.contains(u"=/var/lib/secret-broker-agent/agent.key"_s));

@@ -1,0 +1,103 @@
+// What `agent create` and `agent revoke` show and ask at a terminal.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/cli/text_checks.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+class TestSbctlAgents : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<test::SbctlFixture> m_fixture;
+    QTemporaryDir m_dir;
+
+    test::SbctlRun piped(const QString &line) { return m_fixture->runLine(u"admin"_s, line); }
+
+    QString shown(const QString &line) { return m_fixture->shownBy(u"admin"_s, line); }
+
+    /// Returns the exit code, or -1 if no question has followed `warning`.
+    int answered(const QString &line, const QByteArray &warning, const QByteArray &answer)
+    {
+        test::Terminal terminal(test::programPath(u"sbctl"_s), line.split(u' '),
+                                m_fixture->environmentOf(u"admin"_s));
+        if (!terminal.hasNext(warning) || !terminal.hasNext("[y/N]"))
+            return -1;
+        terminal.type(answer + '\n');
+        return terminal.exitCode();
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::SbctlFixture>();
+        m_fixture->login(u"admin"_s);
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void aPersonGetsTheSettingsAndTheirTest_data()
+    {
+        QTest::addColumn<QString>("option");
+        QTest::addColumn<QString>("login");
+        QTest::newRow("secret") << QString() << u"\nSB_AGENT_ID=.{36}\nSB_AGENT_SECRET=\n"_s;
+        QTest::newRow("token") << u"--token"_s << u"\nSB_ENROLLMENT_TOKEN=\n"_s;
+        QTest::newRow("identity-file")
+            << u"--identity-file %1/identity"_s.arg(m_dir.path()) << u"\nSB_IDENTITY_FILE=/etc"_s;
+        QTest::newRow("token-file")
+            << u"--token-file %1/token"_s.arg(m_dir.path()) << u"\nSB_ENROLLMENT_TOKEN_FILE=/etc"_s;
+    }
+
+    void aPersonGetsTheSettingsAndTheirTest()
+    {
+        QFETCH(QString, option);
+        QFETCH(QString, login);
+        const QString text = shown(u"agent create %1 --provider vault --store eu %2"_s.arg(
+            QString::fromLatin1(QTest::currentDataTag()), option));
+        VERIFY_MATCH(text, login);
+        VERIFY_MATCH(text, u"\nSB_CP_ENDPOINT="_s + m_fixture->server);
+        VERIFY_MATCH(text,
+                     u"\nSB_CLUSTER_NAME=eu\n#.*\nSB_VAULT_ADDR=\n#.*\nSB_VAULT_KV_MOUNT=\n"_s);
+        VERIFY_MATCH(text, u"sbctl job discover vault --store eu"_s);
+    }
+
+    void noStoreIsGuessed()
+    {
+        VERIFY_MATCH(shown(u"agent create any"_s), u"\nSB_CLUSTER_NAME=\n"_s);
+    }
+
+    void programsGetNoSettings()
+    {
+        VERIFY_MATCH(QString::fromUtf8(piped(u"agent create piped"_s).out),
+                     u"\\Aid .*\nsecret .*\n\\z"_s);
+        QVERIFY(!shown(u"agent create json -o json"_s).contains(u"SB_"));
+    }
+
+    void anUnknownTypeDoesNotUseUpTheName()
+    {
+        const QString line = u"agent create bao --provider openbao"_s;
+        QCOMPARE(answered(line, "For OpenBao, use “vault”", ""), 1);
+        QCOMPARE(answered(line, "no such type", "y"), 0);
+        VERIFY_MATCH(piped(u"agent create newer --provider newer"_s).ending(),
+                     u"^0 .*no such type"_s);
+    }
+
+    void revokingAsksFirst()
+    {
+        for (const QString &name : {u"asked"_s, u"unasked"_s})
+            QCOMPARE(piped(u"agent create "_s + name).exitCode, 0);
+        QCOMPARE(answered(u"agent revoke asked"_s, "never connect again", ""), 1);
+        QVERIFY(!piped(u"agent list"_s).out.contains("revoked"));
+        QCOMPARE(answered(u"agent revoke asked"_s, "never connect again", "y"), 0);
+        VERIFY_MATCH(shown(u"agent revoke unasked --yes"_s), u"Revoked agent"_s);
+        QCOMPARE(piped(u"agent list"_s).out.count("revoked"), 2);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlAgents)
+#include "tst_sbctl_agents.moc"
