@@ -111,6 +111,13 @@ add_dependencies(sb_thread_tests sb-server)
 add_custom_target(test_shell_settings)
 add_dependencies(test_shell_settings sb-server tst_run_sql)
 
+if(NOT SB_SANITIZE)
+    add_test(NAME test_key_file
+        COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/keys/test_key_file.py)
+    set_tests_properties(test_key_file PROPERTIES LABELS long TIMEOUT 900
+        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
+endif()
+
 # test_mixed_servers builds the last release first.
 if(NOT SB_SANITIZE)
     foreach(test test_rolling_upgrade test_mixed_servers)

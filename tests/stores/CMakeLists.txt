@@ -13,6 +13,11 @@ add_test(NAME test_restored_openbao
     COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_restored_openbao.py)
 set_tests_properties(test_restored_openbao PROPERTIES TIMEOUT 1200 LABELS all-only SKIP_RETURN_CODE 77
     ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};LC_ALL=C.UTF-8")
+foreach(test test_key_move test_openbao_mistakes)
+    add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
+    set_tests_properties(${test} PROPERTIES TIMEOUT 1200 LABELS all-only ENVIRONMENT
+        "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/e2e;LC_ALL=C.UTF-8")
+endforeach()
 add_test(NAME test_first_hour COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_hour.py)
 set_tests_properties(test_first_hour PROPERTIES TIMEOUT 1200 LABELS all-only SKIP_RETURN_CODE 77
     ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};LC_ALL=C.UTF-8")

@@ -1,9 +1,7 @@
 #!/usr/bin/env python3
 """What docs/operations.md says of a restore, a snapshot, a lost key and a replica, on a trial."""
 
-import base64
 import hashlib
-import hmac
 import json
 import os
 import re
@@ -15,19 +13,13 @@ import urllib.request
 
 from deadline import DEADLINE_SECONDS
 from desktop import wait_for
+from keys.authenticator import code_of
 from manual_pages import PASSWORD, assert_shows, recipes_of
 from trial_machine import TrialTest
 
 SETTINGS = "/etc/secret-broker/server.env"
 RESTORE = "systemctl stop sb-server; sb-server restore --replace --file backup.dump"
 ANOTHER_KEY = "//////////////////////////////////////////8="
-
-
-def code_of(key):
-    """RFC 6238."""
-    digest = hmac.digest(base64.b32decode(key.replace(" ", "").upper()), int(time.time() // 30).to_bytes(8, "big"), "sha1")
-    start = digest[-1] & 15
-    return f"{(int.from_bytes(digest[start:start + 4], 'big') & 0x7fffffff) % 10**6:06}"
 
 
 @unittest.skipUnless(os.geteuid() == 0, "needs root, whom PostgreSQL lets in as its administrator")
@@ -210,7 +202,7 @@ class Recovery(TrialTest):
         self.assertIn("the key service has failed", self.type(f"{new_key} --yes", exit_code=1))
         self.type(f"cp before.env {SETTINGS}")
         self.append(SETTINGS, f"SB_WRAP_MASTER_KEY={ANOTHER_KEY}\n")
-        self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. Only if .*{new_key}")
+        self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. .*Only if .*{new_key}")
         said = self.type(f"echo yes | {new_key}", exit_code=1)
         for loss in ("the second factor of ben@example.org", "the ArgoCD server “argo”", "add --yes"):
             self.assertIn(loss, said)
