@@ -292,7 +292,11 @@ WriteResult replaceAt(const Target &target, const Place &place, const StoredSecr
             return notWritten(systemFailure(u"The file of the secret cannot be created"_s));
         if (!keepReaders(file.number(), directory, place.name)) {
             const core::Failure why =
-                systemFailure(u"The owner and mode of the file cannot be kept"_s);
+                errno == EPERM
+                    ? failure(
+                          ErrorCode::InvalidValue,
+                          u"The owner and mode of the file cannot be kept, so an application might no longer read it. Make the agent's user its owner, and give it a group that has both the agent and the application."_s)
+                    : systemFailure(u"The owner and mode of the file cannot be kept"_s);
             ::unlinkat(directory, beside.constData(), 0);
             return notWritten(why);
         }

@@ -1,11 +1,16 @@
 #include "agent/file/file_rights.h"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
+#include <climits>
 #include <fcntl.h>
+#include <grp.h>
+#include <pwd.h>
 #include <sys/stat.h>
 #include <sys/xattr.h>
 #include <unistd.h>
+#include <vector>
 
 namespace sb::agent {
 
@@ -26,6 +31,23 @@ ssize_t copyAccessList(int from, int to)
         return errno == ENODATA || errno == ENOTSUP ? 0 : -1;
     const int set = ::fsetxattr(to, accessList, list.data(), static_cast<std::size_t>(size), 0);
     return set == 0 ? size : -1;
+}
+
+/// A container has no entry for the users of others. Such a user counts as a member only of the
+/// group with the same number.
+bool isUserInGroup(uid_t user, gid_t group)
+{
+    std::array<char, 16384> texts{};
+    passwd entry = {};
+    passwd *known = nullptr;
+    if (::getpwuid_r(user, &entry, texts.data(), texts.size(), &known) != 0 || !known)
+        return user == group;
+    int count = NGROUPS_MAX;
+    std::vector<gid_t> groups(NGROUPS_MAX);
+    if (::getgrouplist(entry.pw_name, entry.pw_gid, groups.data(), &count) < 0)
+        return false;
+    groups.resize(static_cast<std::size_t>(count));
+    return std::ranges::find(groups, group) != groups.end();
 }
 
 bool refused()
@@ -51,7 +73,9 @@ bool keepReaders(int made, int directory, const QByteArray &name)
         const bool isGroups = was.st_gid == is.st_gid || ::fchown(made, unchanged, was.st_gid) == 0;
         const bool isForAll = (was.st_mode & S_IROTH) != 0;
         const bool isForGroup = (was.st_mode & S_IRGRP) != 0;
-        if (!isForAll && ((isForGroup && !isGroups) || (!isOwners && !isForGroup)))
+        const bool canOwnerRead =
+            isOwners || was.st_uid == 0 || (isForGroup && isUserInGroup(was.st_uid, was.st_gid));
+        if (!isForAll && ((isForGroup && !isGroups) || !canOwnerRead))
             return refused();
         // Under another group, its members must not get more rights than all users had before.
         const mode_t group = isGroups ? was.st_mode & S_IRWXG : (was.st_mode & S_IRWXO) << 3;

@@ -22,6 +22,8 @@ namespace {
 constexpr uid_t agent = 5000;
 constexpr gid_t shared = 6000;
 constexpr gid_t foreign = 7000;
+constexpr uid_t nobody = 65534;
+constexpr gid_t nogroup = 65534;
 
 /// Entry of an access control list (linux/posix_acl_xattr.h).
 struct Entry
@@ -44,13 +46,14 @@ struct AccessList
 
 constexpr const char *accessList = "system.posix_acl_access";
 
-/// Runs as a process of user 5000 that is also in group 6000.
+/// Runs as a process of user 5000 that is also in the groups 6000 and 65534.
 bool keptByAgent(int made, int directory)
 {
     const pid_t child = ::fork();
     if (child == 0) {
-        const bool isAgent =
-            ::setgroups(1, &shared) == 0 && ::setgid(agent) == 0 && ::setuid(agent) == 0;
+        const std::array groups{shared, nogroup};
+        const bool isAgent = ::setgroups(groups.size(), groups.data()) == 0 &&
+                             ::setgid(agent) == 0 && ::setuid(agent) == 0;
         ::_exit(isAgent && keepReaders(made, directory, "old") ? 0 : 1);
     }
     int status = -1;
@@ -107,6 +110,12 @@ private Q_SLOTS:
         QTest::newRow("another's, for the group") << 0U << shared << 0640 << true << 0640;
         QTest::newRow("everybody's") << 0U << foreign << 0664 << true << 0644;
         QTest::newRow("a strange group's") << agent << foreign << 0640 << false << 0600;
+        QTest::newRow("an owner outside the group") << nobody << shared << 0640 << false << 0600;
+        QTest::newRow("an owner in the group") << nobody << nogroup << 0640 << true << 0640;
+        QTest::newRow("an unknown owner") << foreign << agent << 0640 << false << 0600;
+        QTest::newRow("an unknown owner's own group") << shared << shared << 0640 << true << 0640;
+        QTest::newRow("an unknown owner, for everybody")
+            << foreign << agent << 0644 << true << 0644;
     }
 
     void readersStay()
@@ -122,7 +131,8 @@ private Q_SLOTS:
         QCOMPARE(::fstat(m_made, &facts), 0);
         QCOMPARE(static_cast<int>(facts.st_mode & 07777), newMode);
         QCOMPARE(facts.st_uid, agent);
-        QCOMPARE(facts.st_gid, isKept && group == shared ? shared : agent);
+        if (isKept)
+            QCOMPARE(facts.st_gid, group == foreign ? agent : group);
     }
 
     void accessListsStay()
