@@ -47,6 +47,8 @@ struct OddKeys
     QStringList added = {};
     /// They hold a string now, and had another type of JSON value.
     QStringList retyped = {};
+    /// Their objects have lost fields. The names of those are part of the value.
+    QStringList reduced = {};
     /// They were to be removed, and the secret does not have them.
     QStringList absent = {};
 };
@@ -81,6 +83,7 @@ QString noteOnPatch(const PatchJob &run, const StoredSecret &before, const OddKe
             u"The secret did not exist%1, so the agent created it."_s.arg(placeText(before)));
     add(u"Stored as text, because the new value does not fit the JSON type of the old one"_s,
         keys.retyped);
+    add(u"Inner fields are gone, because a value replaces the whole object"_s, keys.reduced);
     add(u"Not removed, because the secret has no such key"_s, keys.absent);
     if (before.isDisabled)
         notes.append(u"The replaced version is disabled, and stays so."_s);
@@ -213,6 +216,8 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
         isChanged = isChanged || *change != Bundle::Change::None;
         if (*change == Bundle::Change::MadeText)
             odd.retyped.append(core::quoted(value.key));
+        if (*change == Bundle::Change::LostFields)
+            odd.reduced.append(core::quoted(value.key));
         if (*change == Bundle::Change::None && removed.contains(value.key))
             odd.absent.append(core::quoted(value.key));
     }

@@ -4,6 +4,7 @@
 #include "shared/core/base64_text.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string_view>
 
@@ -58,6 +59,25 @@ std::optional<SecretBytes> valueLike(const SecretBytes &like, const SecretBytes 
     const char type = typeOf(json.view());
     const bool isSame = type == '{' || type == '[' || json.equals(text);
     return isSame && type == typeOf(like.view()) ? std::optional(std::move(json)) : std::nullopt;
+}
+
+/// Returns whether the JSON value `before` is an object with a field that `after` lacks. Each level
+/// is parsed anew, so their number is limited.
+bool losesFields(const SecretBytes &before, const SecretBytes &after, int levels = 16)
+{
+    if (levels == 0 || typeOf(before.view()) != '{')
+        return false;
+    const auto had = codec::membersOf(viewOf(before));
+    const auto has = codec::membersOf(viewOf(after));
+    if (!had || !has)
+        return had && !had->empty();
+    std::map<QString, const SecretBytes *> kept;
+    for (const codec::ObjectMember &field : *has)
+        kept.emplace(field.name, &field.json);
+    return std::ranges::any_of(*had, [&](const codec::ObjectMember &field) {
+        const auto same = kept.find(field.name);
+        return same == kept.end() || losesFields(field.json, *same->second, levels - 1);
+    });
 }
 
 } // namespace
@@ -121,8 +141,11 @@ Result<Bundle::Change> Bundle::set(const QString &key, const SecretBytes &value)
         memberFor(key, value, known == m_members.end() ? nullptr : &*known);
     const bool isRetyped =
         known != m_members.end() && !known->text && member.text && known->json.view() != "null";
+    const bool hasLost = known != m_members.end() && losesFields(known->json, member.json);
     put(std::move(member));
-    return isRetyped ? Change::MadeText : Change::Made;
+    if (isRetyped)
+        return Change::MadeText;
+    return hasLost ? Change::LostFields : Change::Made;
 }
 
 void Bundle::put(codec::ObjectMember member)

@@ -31,6 +31,8 @@ public:
         Made,
         /// The key had another type of JSON value, and has a string now.
         MadeText,
+        /// The key had an object, and the new one lacks some of its fields.
+        LostFields,
     };
 
     /// Sets the value of a key. A number, boolean, object, array or null stays of its type if

@@ -99,6 +99,19 @@ private Q_SLOTS:
         QCOMPARE(*bundle->set(u"t"_s, secretOf("six")), Bundle::Change::Made);
     }
 
+    void lostInnerFieldsAreTold()
+    {
+        const auto changeBy = [](const char *value) {
+            return *Bundle::parse(secretOf(R"({"db":{"host":"h","tls":{"ca":1}}})"))
+                        ->set(u"db"_s, secretOf(value));
+        };
+        QCOMPARE(changeBy(R"({"tls":{"ca":2},"host":"i","new":1})"), Bundle::Change::Made);
+        QCOMPARE(changeBy(R"({"tls":{"ca":1},"new":1})"), Bundle::Change::LostFields);
+        QCOMPARE(changeBy(R"({"host":"h","tls":{}})"), Bundle::Change::LostFields);
+        QCOMPARE(changeBy(R"({"host":"h","tls":true})"), Bundle::Change::LostFields);
+        QCOMPARE(changeBy(R"({"host":"h",})"), Bundle::Change::MadeText);
+    }
+
     void theLayoutStays_data()
     {
         QTest::addColumn<QByteArray>("before");
