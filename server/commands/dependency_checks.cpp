@@ -9,6 +9,8 @@
 #include "server/platform/transactions/fingerprint_key.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
+#include <QThread>
 
 namespace sb::app {
 
@@ -18,6 +20,7 @@ using storage::Transaction;
 namespace {
 
 constexpr qint64 toleratedSkewSeconds = 5;
+constexpr std::chrono::seconds toleratedCommitWait(5);
 constexpr quint16 firstFreePort = 1024;
 
 bool checkSchema(CheckReport &report, const storage::Database &database, MissingMigrations missing)
@@ -51,12 +54,37 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
     return false;
 }
 
+/// Watches the oldest waiting commit. With `track_activities = off`, PostgreSQL does not tell since
+/// when it waits.
+bool isCommitStuck(const storage::Database &database)
+{
+    static const QString look = uR"(
+        SELECT backend_xid::text AS id FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND backend_xid IS NOT NULL
+        ORDER BY age(backend_xid) DESC LIMIT 1)"_s;
+    const auto oldest = [&] {
+        Transaction tx(database.connection(), storage::Access::OneSelect);
+        const auto row = tx.queryRow(look);
+        return row ? row->text("id"_L1) : QString();
+    };
+    const QString first = oldest();
+    for (const QDeadlineTimer end(toleratedCommitWait); !first.isEmpty() && oldest() == first;
+         QThread::msleep(100)) {
+        if (end.hasExpired())
+            return true;
+    }
+    return false;
+}
+
 /// A replica that is cut off has only its slot, or its place in DATABASE_URL.
 void checkReplication(CheckReport &report, const storage::Database &database)
 {
     static const QString look = uR"(
         SELECT EXISTS (SELECT FROM pg_stat_replication) OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical') AS has_replica,
                current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS waits)"_s;
+    if (isCommitStuck(database))
+        report.bad(
+            u"replication"_s,
+            u"Commits wait for a standby, so nobody can log in, request, vote or reveal. Start a standby that synchronous_standby_names allows."_s);
     Transaction tx(database.connection(), storage::Access::OneSelect);
     const auto row = tx.queryRow(look).value();
     const bool hasSeveralHosts =

@@ -126,8 +126,8 @@ class Manual(TrialTest):
         request = self.ask("app/db")
         # Through a pipe, the dump ends with data. In a file, pg_dump 17 appends a copy of its contents list, which nothing reads.
         self.type("(cd /; runuser -u postgres -- pg_dump --format custom secret_broker) | head --bytes -100 >cut.dump")
-        # This backup can be read, but only a superuser could load it.
-        self.sql("CREATE EXTENSION file_fdw", "secret_broker")
+        # This backup can be read, but only a superuser could load it. The function might be one of ours.
+        self.sql("CREATE FUNCTION sb_time() RETURNS timestamptz LANGUAGE internal AS 'now'", "secret_broker")
         self.type("sb-server backup --file refused.dump")
         restore = "sb-server restore --replace --file"
         # The command refuses before it loads anything.
@@ -164,7 +164,8 @@ class Manual(TrialTest):
                  "ALTER DATABASE template0 ALLOW_CONNECTIONS true")
         self.sql("ALTER SCHEMA public OWNER TO cloud_admin", "template0")
         self.addCleanup(self.sql, "ALTER SCHEMA public OWNER TO pg_database_owner", "template0")
-        self.replaced = {"db.example.org": "127.0.0.1", "password=…": "password=its-password", "--replace": "--replace --app-role sb_app"}
+        self.replaced = {"db.example.org": "127.0.0.1", "password=…": "password=its-password", "--replace": "--replace --app-role sb_app",
+                         "sslmode=verify-full": "sslmode=disable"}
         login = re.search("DATABASE_URL='.*?'", section_of("operations", "The database")).group()
         self.type(f"export {login}\n" + "".join(blocks_of("operations", "Restore")))
         self.log_in()

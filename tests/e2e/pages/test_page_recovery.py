@@ -152,6 +152,34 @@ class Recovery(TrialTest):
                          ['user_role.grant  developer benno@example.org {"secret_ref_prefix": "app/"} until 2097-01-10T12:00:00Z',
                           "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], said)
 
+    def test_a_restore_leaves_out_only_what_it_cannot_create(self):
+        self.sql("""CREATE EXTENSION pg_stat_statements; CREATE EXTENSION citext; CREATE SCHEMA watch;
+                    CREATE FUNCTION watch.statements() RETURNS SETOF pg_stat_statements LANGUAGE sql AS 'TABLE pg_stat_statements';
+                    CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
+                    CREATE TABLE watch.samples (id serial PRIMARY KEY, sample pg_stat_statements);
+                    CREATE TABLE watch.notes AS SELECT 'kept'::citext AS note;
+                    GRANT USAGE ON SCHEMA watch TO PUBLIC; GRANT SELECT ON watch.samples, watch.samples_id_seq, watch.notes TO PUBLIC""",
+                 "secret_broker")
+        # Some extensions have tables whose rows are in a backup.
+        self.sql("""CREATE TABLE plans AS SELECT 1 AS id; GRANT SELECT ON plans TO PUBLIC; ALTER EXTENSION pg_stat_statements ADD TABLE plans;
+                    UPDATE pg_extension SET extconfig = ARRAY['plans'::regclass], extcondition = ARRAY[''] WHERE extname = 'pg_stat_statements'""",
+                 "secret_broker")
+        said = self.type(f"sb-server backup --file backup.dump; {RESTORE}")
+        for name in ("EXTENSION - pg_stat_statements: permission denied", "watch statements()", "public slow", "watch samples", "public plans"):
+            self.assertIn(name, said)
+        self.assertEqual(self.sql("SELECT note FROM watch.notes WHERE note = 'KEPT'", "secret_broker"), "kept\n")
+        self.start_and_log_in()
+        self.change("restored")
+
+        # Monitoring may reach a new database before the restore does.
+        self.type("systemctl stop sb-server")
+        self.sql("DROP DATABASE secret_broker WITH (FORCE)")
+        self.sql("CREATE DATABASE secret_broker OWNER sb_owner ENCODING UTF8 TEMPLATE template0")
+        self.sql("CREATE EXTENSION pg_stat_statements", "secret_broker")
+        self.assertNotIn("watch", self.type("sb-server restore --file backup.dump"))
+        self.start_and_log_in()
+        self.change("again")
+
     def test_a_move_keeps_what_is_open(self):
         pending = self.ask(key_values={"PASSWORD": "moved"})
         self.type(f"systemctl stop sb-server; sb-server backup --file backup.dump; {RESTORE} --keep-open; systemctl start sb-server")
@@ -245,6 +273,21 @@ class Recovery(TrialTest):
         self.sql("ALTER SYSTEM SET synchronous_standby_names = '*'")
         self.sql("SELECT pg_reload_conf()")
         wait_for(lambda: "replication" not in self.type("sb-server doctor"), "doctor accepts synchronous replication")
+
+    def test_doctor_fails_while_commits_wait_for_a_standby(self):
+        # docs/install.md advises this setting, which hides the times of statements.
+        self.sql("ALTER ROLE sb_app SET track_activities = off")
+        self.type("systemctl restart sb-server")
+        self.addCleanup(self.sql, "SELECT pg_reload_conf()")
+        self.addCleanup(self.sql, "ALTER SYSTEM RESET synchronous_standby_names")
+        self.sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'")
+        self.sql("SELECT pg_reload_conf()")
+
+        def a_commit_waits():
+            self.type("timeout 2 sbctl project create p$RANDOM || true")
+            return self.sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'sb_app'")
+        wait_for(a_commit_waits, "a commit waits")
+        self.assertRegex(self.type("sb-server doctor", exit_code=1), "FAIL +replication *: Commits wait for a standby")
 
     def test_a_backup_with_an_older_client(self):
         self.append("/root/pg_dump", '#!/bin/sh\n[ "$1" = --version ] && echo "pg_dump (PostgreSQL) 14.9 (Debian 14.9-1)"\n')
