@@ -10,6 +10,8 @@
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
+#include <algorithm>
+
 #include <QHash>
 #include <QLoggingCategory>
 
@@ -23,6 +25,17 @@ using core::Result;
 namespace {
 
 Q_LOGGING_CATEGORY(admissionLog, "sb.login")
+
+/// Only logins count, because a proxy's own health checks have no client.
+bool isProxiedLoginWithout(const char *header, const http::Request &request,
+                           const TrustedProxies &proxies)
+{
+    return request.route->path == contract::routes::login &&
+           !request.header(QByteArray(header).toLower()) &&
+           std::ranges::any_of(proxies.networks, [&](const auto &network) {
+               return QHostAddress(request.call.peerAddress).isInSubnet(network);
+           });
+}
 
 Result<void> checkKind(const http::Request &request)
 {
@@ -109,6 +122,14 @@ Result<void> Admission::admit(http::Request &request) const
 /// all others out.
 void Admission::warnOfUnknownProxy(const http::Request &request) const
 {
+    const char *header =
+        m_rules.proxies.header == ProxyHeader::Forwarded ? "Forwarded" : "X-Forwarded-For";
+    if (isProxiedLoginWithout(header, request, m_rules.proxies) && !m_hasWarned.test_and_set())
+        qCWarning(admissionLog,
+                  "A login from %s, which is in SB_TRUSTED_PROXIES, lacks the header %s. If it "
+                  "came through your proxy, let that add the client's address. Otherwise, a few "
+                  "wrong passwords lock an account for everybody behind the proxy.",
+                  qUtf8Printable(request.call.peerAddress), header);
     if (!m_rules.proxies.networks.empty() || !request.header("x-forwarded-for") ||
         m_hasWarned.test_and_set())
         return;

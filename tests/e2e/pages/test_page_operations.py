@@ -6,8 +6,10 @@ import os
 import re
 import textwrap
 import unittest
+import urllib.request
 
-from manual_pages import assert_shows, recipes_of, section_of
+from deadline import DEADLINE_SECONDS
+from manual_pages import PASSWORD, assert_shows, recipes_of, section_of
 from trial_machine import TrialTest
 
 
@@ -78,6 +80,22 @@ class Operations(TrialTest):
         self.type(f"{rotate.replace('NAME', 'trial')} --grace 0s; mv identity.json /etc/secret-broker/; rm $MACHINE/agent/agent.key; "
                   "systemctl restart sb-agent")
         self.carry_out(self.ask("second"), "second")
+
+    def test_the_log_names_a_proxy_that_adds_no_address(self):
+        def warnings_after_a_login(**headers):
+            body = json.dumps({"email": "ada@example.org", "password": PASSWORD}).encode()
+            login = urllib.request.Request(f"http://{self.address}/api/v1/auth/login", body, {"Content-Type": "application/json", **headers})
+            self.systemctl("restart", "sb-server")
+            for _ in range(2):
+                urllib.request.urlopen(login, timeout=DEADLINE_SECONDS).close()
+            self.systemctl("stop", "sb-server")
+            return self.type("cat $MACHINE/sb-server.log").count("lacks the header Forwarded")
+
+        self.append("/etc/secret-broker/server.env", "SB_PROXY_HEADER=Forwarded\nSB_TRUSTED_PROXIES=127.0.0.2\n")
+        self.assertEqual(warnings_after_a_login(), 0)
+        self.append("/etc/secret-broker/server.env", "SB_TRUSTED_PROXIES=127.0.0.1\n")
+        self.assertEqual(warnings_after_a_login(Forwarded="for=192.0.2.1"), 0)
+        self.assertEqual(warnings_after_a_login(), 1)
 
 
 if __name__ == "__main__":
