@@ -82,7 +82,9 @@ void checkIdentityProvider(CheckReport &report, const config::ServerConfig &conf
                             .nonce = "sb-server-doctor",
                             .challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"});
     if (known)
-        report.good(u"login"_s, u"the identity provider answers and knows this client"_s);
+        report.good(
+            u"login"_s,
+            u"the identity provider answers. Only a login shows whether the client secret is right"_s);
     else
         report.bad(u"login"_s, known.error().message);
 }

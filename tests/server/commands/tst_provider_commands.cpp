@@ -45,7 +45,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("error");
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("right") << Settings() << QString()
-                               << "ok    login        : the identity provider answers and knows"_ba;
+                               << "ok    login        : the identity provider answers."_ba;
         QTest::newRow("client ID")
             << Settings{{u"SB_OIDC_CLIENT_ID"_s, u"shop"_s}} << QString()
             << "rejects the client “shop” or its redirect URL https://broker"_ba;
@@ -53,7 +53,7 @@ private Q_SLOTS:
                                 << "“invalid_client”"_ba;
         QTest::newRow("scope") << Settings() << u"invalid_scope"_s << "“invalid_scope”"_ba;
         QTest::newRow("nobody logged in")
-            << Settings() << u"login_required"_s << "knows this client"_ba;
+            << Settings() << u"login_required"_s << "Only a login shows"_ba;
     }
 
     void doctorTriesTheClient()
