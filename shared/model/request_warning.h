@@ -59,7 +59,10 @@ inline constexpr auto warningSentences = std::to_array<std::pair<QStringView, QS
      u"The store has deleted another version than the one that was approved. Somebody has "
      u"written the secret at the last moment."},
     {u"ends_undo", u"A request has deleted a secret of this name. If this change creates the "
-                   u"secret again, nobody can undo that delete."},
+                   u"secret again, nobody can undo that delete. The secret's page and "
+                   u"“sbctl show” say how to ask for an undo."},
+    {u"deleted_secret", u"A request has deleted this secret, so this read fails unless it is back. "
+                        u"The secret's page and “sbctl show” say how to ask for an undo."},
     {u"cannot_delete", u"This secret cannot be deleted through Secret Broker."},
     {u"replaces_whole_secret", u"This request replaces the whole secret. None of its keys stays."},
     {u"access_not_allowed", u"The workflow does not allow access for this time."},
@@ -111,6 +114,7 @@ inline QString warningLevel(const QString &code)
                                                                  u"changed_outside",
                                                                  u"changed_since",
                                                                  u"colleague_disabled",
+                                                                 u"deleted_secret",
                                                                  u"deleted_since",
                                                                  u"environment_gone",
                                                                  u"justification_required",

@@ -169,7 +169,7 @@ KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFa
         change.isSuspicious = hasKeys;
     } else {
         change.state = facts.isAbsent ? KeyState::Absent : KeyState::Present;
-        change.isSuspicious = facts.isAbsent;
+        change.isSuspicious = facts.isAbsent && !facts.isDeleted;
     }
     if (hasKeys)
         change.note = u"a JSON object with all its keys"_s;
@@ -245,6 +245,9 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
         changes.otherKeyCount.reset();
     for (KeyChange &change : changes.keys) {
         describeSimilar(change, sight);
+        // The read warns of the delete, and the spelling is not at fault.
+        if (facts.isDeleted && !request.isPatch())
+            change.isSuspicious = false;
         if (facts.keys.contains(change.keyName) && facts.setAt.contains(change.keyName)) {
             change.lastSetAt = facts.setAt.value(change.keyName);
             change.note = u"last set by a request "_s + agoText(*change.lastSetAt, now);

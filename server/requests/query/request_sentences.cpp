@@ -329,6 +329,10 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
     if (request.deletesSecret && code == "newer_change"_L1)
         return u"Another request has changed the secret meanwhile. This delete fails unless the "
                "secret still has the same version."_s;
+    if (request.restoresSecret && code == "other_request_waits"_L1)
+        return u"Another open request changes this secret. If it creates the secret first, this restore fails. A change that runs later overwrites restored values."_s;
+    if (request.restoresSecret && code == "newer_change"_L1)
+        return u"Another request has created or restored the secret meanwhile. This restore replaces no secret, so it will fail."_s;
     return model::warningText(code, aboutGroups);
 }
 
@@ -352,6 +356,8 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
     if (facts.isDeleted && request.isPatch() && !request.undoesId &&
         request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)
         addWarning(request, u"ends_undo"_s);
+    if (facts.isDeleted && !request.isPatch() && facts.goneAt <= request.createdAt)
+        addWarning(request, u"deleted_secret"_s);
     if (facts.isUnseen && !facts.isDeleted)
         warnOfUnseenSecret(request);
     if (facts.isChangedOutside)

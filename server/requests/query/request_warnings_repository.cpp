@@ -23,7 +23,8 @@ const QString secretHasRequest = uR"(
 
 const QString writesSameKey = uR"(
     n.type = 'patch' AND (jsonb_exists_any(n.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
-        OR n.deletes_secret OR r.deletes_secret OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
+        OR n.deletes_secret OR r.deletes_secret OR n.restores_secret OR r.restores_secret
+        OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
 /// SQL for `otherRequestIn`: a request `n` that writes a key of the patch `r`, and meets %1.
 const QString otherWriter = uR"(
@@ -100,9 +101,10 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-/// An undo has warnings of its own about earlier requests. No change overwrites a delete.
+/// The undo of a change has warnings of its own about earlier requests. No change overwrites a
+/// delete.
 const QString newerChange = otherWriter.arg(uR"(
-    n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR n.created_at > r.created_at)
+    n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR r.restores_secret OR n.created_at > r.created_at)
     AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
                             u" AS newer_change"_s;
 
@@ -289,7 +291,7 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
 {
     static const QString findRival = uR"(
         SELECT FROM (SELECT sb_same_secrets(?) AS same_ids, ?::jsonb AS target_keys, ?::jsonb AS target_provider_config,
-                            ?::boolean AS deletes_secret) AS r
+                            ?::boolean AS deletes_secret, false AS restores_secret) AS r
         WHERE )"_s + secretHasRequest.arg(writesSameKey + u" AND n.requester_id <> ? AND "_s +
                                           isStillOpen);
 

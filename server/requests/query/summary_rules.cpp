@@ -41,6 +41,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"undo_may_fail", .text = u"changed since"},
     {.code = u"weaker_rule", .text = u"weaker workflow"},
     {.code = u"ends_undo", .text = u"deleted secret"},
+    {.code = u"deleted_secret", .text = u"deleted secret"},
     {.code = u"deleted_since", .text = u"deleted secret"},
     {.code = u"newer_change", .text = u"outdated"},
     {.code = u"other_request_waits", .text = u"competing request"},

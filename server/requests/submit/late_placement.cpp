@@ -26,10 +26,11 @@ using storage::Transaction;
 
 namespace {
 
-core::Failure unplaceable(const QString &why)
+core::Failure unplaceable(const AccessRequest &request, const QString &why)
 {
     return failure(core::ErrorCode::ClusterAmbiguous,
-                   why + u" Nothing was done. Make a new request, and name the store."_s);
+                   why + u" Nothing was done. Make a new request"_s +
+                       (request.clusterName ? u"."_s : u", and name the store."_s));
 }
 
 bool isOwnerOfRequest(const domain::EnvironmentClaim *claim, const AccessRequest &request)
@@ -90,9 +91,10 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
 {
     const ScopeTarget seen = domain::placeOf(request);
     if (!context.meant && (request.undoesId || request.accessRequestId))
-        return unplaceable(u"It is not known which store the earlier request has reached."_s);
+        return unplaceable(request,
+                           u"It is not known which store the earlier request has reached."_s);
     if (!context.meant && context.stores.size() != 1)
-        return unplaceable(u"This request names no store, and there are several now."_s);
+        return unplaceable(request, u"This request names no store, and there are several now."_s);
     ScopeTarget place =
         domain::placeIn(context.meant ? *context.meant : context.stores.front(), seen.location);
     const NamedSecret named{.location = seen.location,
@@ -110,10 +112,12 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     place.isOwned = seen.isOwned;
     place.isDefaultMount = place.isDefaultMount || seen.isDefaultMount;
     if (!hasSameOwner(request, place, context))
-        return unplaceable(u"The store of this request is known now, and there the secret belongs "
+        return unplaceable(request,
+                           u"The store of this request is known now, and there the secret belongs "
                            "to another environment."_s);
     if (!hasSameWorkflow(tx, request, place))
-        return unplaceable(u"The store of this request is known now, and there another workflow "
+        return unplaceable(request,
+                           u"The store of this request is known now, and there another workflow "
                            "applies."_s);
     // The name in a request can mean a store with another name, but only while no rule uses the
     // request's name (sb_store_called). Such a rule may have existed at the submission, and have
@@ -121,8 +125,9 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     if (!isStoreOfSecret && request.clusterName &&
         !place.storeNames.contains(*request.clusterName) &&
         !fitsTodaysRules(tx, request, place, context))
-        return unplaceable(u"The name %1 now means a store for which other rules apply."_s.arg(
-            core::quoted(*request.clusterName)));
+        return unplaceable(request,
+                           u"The name %1 now means a store for which other rules apply."_s.arg(
+                               core::quoted(*request.clusterName)));
     return place;
 }
 

@@ -236,6 +236,7 @@ private Q_SLOTS:
         QCOMPARE(rename("old", u"prod"_s, true).status, 200);
         QVERIFY(next.claim().value("job_type"_L1) != "patch"_L1);
         QCOMPARE(m_fixture->statusOf(waiting), u"failed"_s);
+        QVERIFY(m_fixture->request(waiting)[u"failure_reason"].toString().endsWith(u"request."));
     }
 
     void aMergeLetsNoRequestPassATargetOfTheOtherStore()

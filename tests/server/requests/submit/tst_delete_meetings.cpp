@@ -304,6 +304,43 @@ private Q_SLOTS:
         QCOMPARE(broker.request(id)[u"status"], u"executed"_s);
     }
 
+    void aReadOfADeletedSecretPointsToTheUndo()
+    {
+        DeletingBroker broker;
+        const QString deletion = broker.executedDelete();
+        const QStringList reads{idIn(broker.trySubmit(broker.readOf(oldRef, {u"A"_s}))),
+                                idIn(broker.trySubmit(broker.readOf(oldRef, {})))};
+        for (const QString &id : reads)
+            QCOMPARE(broker.warningsOf(id), QStringList{u"deleted_secret"_s});
+        broker.executedRestore(deletion);
+        for (const QString &id : reads)
+            QCOMPARE(broker.warningsOf(id), QStringList());
+    }
+
+    void aRestoreAndAChangeWarnOfEachOther()
+    {
+        DeletingBroker broker;
+        const QString deletion = broker.executedDelete();
+        const QString change = idIn(broker.trySubmit(changeOfOld()));
+        const QString restore = idIn(broker.undo(deletion));
+        QVERIFY(broker.warningsOf(change).contains(u"other_request_waits"_s));
+        QVERIFY(broker.warningText(restore, u"other_request_waits"_s).contains(u"restore fails"));
+        QVERIFY(!broker.warningsOf(restore).contains(u"newer_change"_s));
+        broker.approve(restore);
+        broker.runRestore();
+        QVERIFY(broker.warningText(change, u"newer_change"_s).contains(u"would overwrite"));
+    }
+
+    void aRestoreWarnsOnceAnEarlierRequestHasTakenTheName()
+    {
+        DeletingBroker broker;
+        const QString deletion = broker.executedDelete();
+        broker.submitApproved(changeOfOld());
+        const QString restore = idIn(broker.undo(deletion));
+        broker.agent.write(broker.agent.claim(u"patch"_s), noSecret(), secretWith(8, {u"A"_s}));
+        QVERIFY(broker.warningText(restore, u"newer_change"_s).contains(u"it will fail"));
+    }
+
     void whereTheNameStaysTakenAChangeAdvisesTheUndo()
     {
         DeletingBroker broker;
