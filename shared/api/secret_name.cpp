@@ -248,6 +248,10 @@ core::Result<std::vector<NamedStore>> SecretNames::storesOf(const NameParts &par
                        u"%1 can mean several stores. Begin the name with %2."_s.arg(
                            core::quoted(*parts.store), core::alternatives(labels)));
     }
+    if (found.empty() && parts.store == u"arn"_s && parts.path.startsWith("aws"_L1))
+        return failure(
+            ErrorCode::InvalidTarget,
+            u"This is an ARN. Give the name of the secret, as AWS shows it under “Secret name”."_s);
     if (parts.store && (found.empty() || found.front()->isForgotten))
         return failure(ErrorCode::InvalidTarget,
                        u"There is no store "_s + core::quoted(storeLabelOf(parts).chopped(1)) +

@@ -75,7 +75,9 @@ QStringList valueHints(const core::SecretBytes &value)
     if (!isPlainText(text))
         return {tr("binary")};
     QStringList hints;
-    if (text.back() == '\n')
+    // Files with several lines end that way, and SSH keys must.
+    if (text.back() == '\n' &&
+        text.find_first_not_of("\r\n", text.find('\n')) == std::string_view::npos)
         hints.append(tr("ends with a line break"));
     if (hasBlankEdge(text.starts_with(mark) ? text.substr(mark.size()) : text))
         hints.append(tr("begins or ends with a space"));

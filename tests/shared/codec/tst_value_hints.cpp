@@ -21,6 +21,8 @@ private Q_SLOTS:
         QTest::newRow("binary") << QByteArray("\xff\x00", 2) << QStringList{u"binary"_s};
         QTest::newRow("PowerShell")
             << QByteArray("\xff\xfex\0", 4) << QStringList{u"UTF-16, as PowerShell writes it"_s};
+        QTest::newRow("several lines") << "-----BEGIN\nAAAA\n-----END\n"_ba << QStringList();
+        QTest::newRow("two line ends") << "x\n\n"_ba << QStringList{u"ends with a line break"_s};
         QTest::newRow("line end") << "x\n"_ba << QStringList{u"ends with a line break"_s};
         QTest::newRow("blank") << " x"_ba << QStringList{u"begins or ends with a space"_s};
         QTest::newRow("from a web page")
