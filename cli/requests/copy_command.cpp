@@ -16,6 +16,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
+#include "shared/client/inventory_api.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/value_hints.h"
 #include "shared/contract/limits.h"
@@ -286,17 +287,6 @@ Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
     }
 }
 
-/// Agents report a JSON object as keys, whichever member of AWS has it. An existing destination
-/// keeps its own member.
-void warnOfSecretBinary(const Copy &copy)
-{
-    if (copy.source.isInAws() && !copy.source.isOneValue() && copy.newName.isEmpty() &&
-        copy.destination.isInAws() && copy.destination.preview.secretForm.isEmpty())
-        printError(harmless(
-            u"Warning: A new secret in AWS gets all keys in SecretString. sbctl cannot see whether %1 has them in SecretBinary."_s
-                .arg(core::quoted(copy.source.target.name))));
-}
-
 /// Shows the warnings about both secrets, and returns the reason that the person has given.
 QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
 {
@@ -314,7 +304,6 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
         confirmForm(session, given, copy);
     }
-    warnOfSecretBinary(copy);
     RequestTargets destinations{copy.destination.target};
     confirmTargets(session, given, destinations, api::RequestType::Patch, copy.newKeys());
     copy.destination.target = destinations.front();
@@ -463,6 +452,14 @@ int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy,
         });
 }
 
+/// The agent reports with a failed read whether the secret exists.
+bool hasFoundNoSource(Session &session, const Copy &copy, const api::AccessRequest &read)
+{
+    return read.status == api::RequestStatus::Failed && read.secretId && !copy.source.isHidden() &&
+           session.call(client::InventoryApi(session.api()).details, *read.secretId).state ==
+               api::SecretState::Missing;
+}
+
 int copyValues(Session &session, const Invocation &given)
 {
     // An unset variable must not use up the values of the newest request.
@@ -476,21 +473,27 @@ int copyValues(Session &session, const Invocation &given)
             .trimmed();
     AwaitedReads reads;
     AwaitedRead &read = reads.emplace_back(session, copy.keys);
-    awaitReads(
-        reads, timeout, u"Nothing was copied."_s,
-        [&] {
-            if (given.has(copyRequest))
-                takeRead(given, copy, read);
-            else
-                read.request(draft);
-            checkDirection(given, copy, read.current().isProduction());
-            // With a lock file, this tells whose values these are, or refuses them.
-            (void)read.opener();
-        },
-        [&] {
-            checkBeforeReveal(session, given, copy, read);
-            askBeforeReveal(session, given, copy, read);
-        });
+    try {
+        awaitReads(
+            reads, timeout, u"Nothing was copied."_s,
+            [&] {
+                if (given.has(copyRequest))
+                    takeRead(given, copy, read);
+                else
+                    read.request(draft);
+                checkDirection(given, copy, read.current().isProduction());
+                // With a lock file, this tells whose values these are, or refuses them.
+                (void)read.opener();
+            },
+            [&] {
+                checkBeforeReveal(session, given, copy, read);
+                askBeforeReveal(session, given, copy, read);
+            });
+    } catch (const Stop &end) {
+        if (end.exitCode == exit_codes::refused && hasFoundNoSource(session, copy, read.current()))
+            return exit_codes::notFound;
+        throw;
+    }
     try {
         return revealAndSubmit(session, given, copy, read);
     } catch (const Stop &) {

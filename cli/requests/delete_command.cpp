@@ -49,7 +49,7 @@ int requestDelete(Session &session, const Invocation &given)
     stopAtRefusedPath(preview);
     if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
         stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + others,
-             exit_codes::conflict);
+             isMissing ? exit_codes::notFound : exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
     const bool asks = asksAboutDelete(given);
     QStringList lines = secretWarnings(preview);

@@ -136,6 +136,15 @@ void sayRequests(const QJsonArray &rows)
     }
 }
 
+void noteDeletesAndRestores(const QJsonArray &rows)
+{
+    for (const QJsonValue row : rows) {
+        if (const auto request = parsed<api::AccessRequest>(row.toObject());
+            request.deletesOrRestores())
+            printError(u"Listed as “patch”: "_s + requestTitle(request));
+    }
+}
+
 int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered)
 {
     std::vector<api::AccessRequest> requests;

@@ -17,6 +17,9 @@ void saySummary(const api::AccessRequest &request);
 /// request without a summary names its keys.
 void sayRequests(const QJsonArray &rows);
 
+/// Names them on standard error. The columns for programs show them as changes without keys.
+void noteDeletesAndRestores(const QJsonArray &rows);
+
 /// Prints a few lines for each request of the page, the most urgent first. Returns the exit
 /// code.
 [[nodiscard]] int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered);

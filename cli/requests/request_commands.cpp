@@ -103,6 +103,8 @@ int listRequests(Session &session, const Invocation &given)
     if (page && given.has(u"--search"_s))
         page = searchOn(session, given, query, std::move(*page));
     const client::JsonResponse found = session.orStop(std::move(page));
+    if (isInbox && !isForPerson && session.form() != OutputForm::Json)
+        noteDeletesAndRestores(found.value.toArray());
     if (!isForPerson || (!isInbox && found.value.toArray().isEmpty()))
         return showPage(session, found, requestListColumns());
     if (isInbox)

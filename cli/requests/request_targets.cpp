@@ -153,15 +153,26 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     askForReason(given, targets, hint, needsReason);
 }
 
+QString goneSecretText(Session &session, const RequestTarget &target,
+                       const api::RequestPreview &preview)
+{
+    if (target.state != api::SecretState::Missing || !preview.secretId)
+        return {};
+    const auto secret =
+        session.call(client::InventoryApi(session.api()).details, *preview.secretId);
+    if (secret.state != api::SecretState::Missing)
+        return {};
+    const QString name = core::quoted(target.name);
+    return secret.deletedText.isEmpty()
+               ? u"There is no secret %1.%2"_s.arg(name, nearSecretsText(session, target.name))
+               : u"%1: %2"_s.arg(name, api::withLocalTimes(secret.keysText));
+}
+
 void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview)
 {
-    if (target.state == api::SecretState::Missing && preview.secretId &&
-        session.call(client::InventoryApi(session.api()).details, *preview.secretId).state ==
-            api::SecretState::Missing)
-        stop(harmless(u"There is no secret %1.%2"_s.arg(core::quoted(target.name),
-                                                        nearSecretsText(session, target.name))),
-             exit_codes::notFound);
+    if (const QString text = goneSecretText(session, target, preview); !text.isEmpty())
+        stop(harmless(text), exit_codes::notFound);
 }
 
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)

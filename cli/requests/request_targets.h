@@ -41,8 +41,12 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
-/// Ends the command if the server knows that the secret is gone. A name that only the last
-/// discovery lacks may have a secret by now.
+/// Says that the secret is gone, and how to undo its delete. Is empty unless the server knows that
+/// it is gone: a name that only the last discovery lacks may have a secret by now.
+[[nodiscard]] QString goneSecretText(Session &session, const RequestTarget &target,
+                                     const api::RequestPreview &preview);
+
+/// Ends the command with that text, if there is one.
 void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview);
 

@@ -411,10 +411,11 @@ void warnOfKeys(const AccessRequest &request)
 {
     for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))
         printError(doubt);
-    // A change has had this warning before its values. A read has it only for a habit of typing.
-    if (const qsizetype at = request.warnings.indexOf("unseen_secret"_L1);
-        at >= 0 && !request.isPatch())
-        printError(u"Warning: "_s + harmless(api::warningLines(request).value(at)));
+    // A change has had its warnings about the secret before its values.
+    for (const auto code : {"unseen_secret"_L1, "deleted_secret"_L1}) {
+        if (const qsizetype at = request.warnings.indexOf(code); at >= 0 && !request.isPatch())
+            printError(u"Warning: "_s + harmless(api::warningLines(request).value(at)));
+    }
 }
 
 int showRequest(Session &session, const AccessRequest &request)

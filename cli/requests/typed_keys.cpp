@@ -35,7 +35,10 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
         return;
     const QString name = core::quoted(target.name);
     QString cause;
-    if (target.state == api::SecretState::Missing) {
+    if (preview.warnings.contains("deleted_secret"_L1) &&
+        target.state == api::SecretState::Missing) {
+        cause = goneSecretText(session, target, preview);
+    } else if (target.state == api::SecretState::Missing) {
         const QString others = nearSecretsText(session, target.name);
         cause = u"Agents have seen no secret %1."_s.arg(name) +
                 (others.isEmpty() ? u" If it is new, name its keys with --key KEY."_s : others);

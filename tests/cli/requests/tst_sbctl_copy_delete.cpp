@@ -259,9 +259,35 @@ private Q_SLOTS:
     {
         store(u"shop/fresh"_s, {{u"USER"_s, u"shop"_s}});
         VERIFY_MATCH(developer(u"delete shop/fresh --reason x"_s).ending(),
-                     u"^6 .*No agent has seen"_s);
+                     u"^5 .*No agent has seen"_s);
         VERIFY_MATCH(copy(u"shop/fresh shop/fresher"_s).ending(),
                      u"(?s)^0 .*when an agent last looked"_s);
+    }
+
+    void aCopyTellsAnAbsentSourceFromOtherFailures()
+    {
+        VERIFY_MATCH(copy(u"shop/never shop/new"_s).ending(), u"(?s)^5 .*does not exist"_s);
+        const QString file = m_fixture->programs.filePath(u"shop/link"_s);
+        QVERIFY(QFile::link(u"db.json"_s, file));
+        VERIFY_MATCH(copy(u"shop/link shop/new"_s).ending(), u"(?s)^1 .*is a link"_s);
+        QVERIFY(QFile::remove(file));
+    }
+
+    void anArnIsNoName()
+    {
+        VERIFY_MATCH(developer(u"delete arn:aws:secretsmanager:eu-west-1:1:secret:shop/db-a1B2c3"_s)
+                         .ending(),
+                     u"^1 .*This is an ARN. Give the name"_s);
+    }
+
+    void lostInnerFieldsGetANote()
+    {
+        store(u"shop/part"_s, {{u"DB"_s, QJsonObject{{u"user"_s, 1}}}});
+        store(u"shop/whole"_s, {{u"DB"_s, QJsonObject{{u"user"_s, 2}, {u"host"_s, 3}}}});
+        QCOMPARE(copy(u"shop/part shop/whole"_s).exitCode, 0);
+        carryOutNewest();
+        QCOMPARE(developer(u"request show -o json "_s + newestId()).json()[u"note"].toString(),
+                 u"Inner fields are gone, because a value replaces the whole object: “DB”."_s);
     }
 
     void aRuleFromAfterTheReadCostsNoReveal()
@@ -356,6 +382,7 @@ private Q_SLOTS:
         VERIFY_MATCH(made.ending() + QString::fromUtf8(made.out),
                      u"(?s)^0 .*deletes secret: +(yes|true)"_s);
         const QString id = newestId();
+        VERIFY_MATCH(QString::fromUtf8(approver(u"inbox"_s).error), u"DELETE shop/old"_s);
         for (const QString &option : {QString(), u"--yes"_s})
             VERIFY_MATCH(approver(u"approve %1 %2"_s.arg(id, option)).ending(),
                          u"(?s)^2 .*DELETE shop/old.*add --delete"_s);
@@ -365,9 +392,15 @@ private Q_SLOTS:
         QCOMPARE(newest()[u"approve_count"].toInt(), 0);
         carryOutNewest(u"--delete"_s);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/old"_s)));
-        VERIFY_MATCH(developer(u"delete shop/old"_s).ending(), u"^5 .*no secret “shop/old”"_s);
+        const QString undo = u" .*“shop/old”.* deleted it .*sbctl request undo "_s + id;
+        VERIFY_MATCH(developer(u"delete shop/old"_s).ending(), u"^5"_s + undo);
         VERIFY_MATCH(developer(u"copy shop/old shop/new --reason x --timeout 1s"_s).ending(),
-                     u"^5 .*no secret “shop/old”"_s);
+                     u"^5"_s + undo);
+        VERIFY_MATCH(developer(u"read shop/old USER"_s).ending(), u"^2"_s + undo);
+        for (const QString &line : {u"read shop/old %1"_s, u"read shop/old --key USER %1"_s,
+                                    u"run --secret shop/old --key USER %1 -- true"_s})
+            VERIFY_MATCH(developer(line.arg(u"--reason x --timeout 1s"_s)).ending(),
+                         u"(?s)^(?!.*no key).*has deleted this secret.*sbctl show"_s);
         VERIFY_MATCH(developer(u"show shop/old"_s).ending(), u"sbctl request undo "_s + id);
         VERIFY_MATCH(developer(u"undelete shop/old"_s).ending(), u"^2 .*sbctl request undo"_s);
         VERIFY_MATCH(developer(u"change shop/old --remove USER"_s).ending(),
@@ -449,7 +482,7 @@ private Q_SLOTS:
         const SbctlRun fromBytes = copy(u"aws:shop/bytes aws:shop/text"_s);
         carryOutNewest();
         QVERIFY(!aws.isBinary(u"shop/text"_s));
-        VERIFY_MATCH(fromBytes.ending(), u"Warning: .*SecretString.*SecretBinary"_s);
+        VERIFY_MATCH(fromBytes.ending(), u"(?s)^0 (?!.*SecretBinary)"_s);
     }
 };
 

@@ -57,6 +57,7 @@ class Requests(DailyUse):
         self.follow(approve, "ben")
         self.sbctl("dora", "request", "watch", self.newest())
         self.assertIn("shop/old", self.type("sbctl secrets --status missing"))
+        self.replaced = {undo.commands.split()[3]: self.newest(), **self.replaced}
         self.follow(undo, "dora")
         self.carry_out()
         self.assertEqual(self.stored("shop/old"), {"A": "1"})
