@@ -118,9 +118,9 @@ if(NOT SB_SANITIZE)
         ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
 endif()
 
-# test_mixed_servers builds the last release first.
+# test_mixed_servers and test_script_promise build the last release first.
 if(NOT SB_SANITIZE)
-    foreach(test test_rolling_upgrade test_mixed_servers)
+    foreach(test test_rolling_upgrade test_mixed_servers test_script_promise)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
         set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")

@@ -1,0 +1,140 @@
+#!/usr/bin/python3
+"""Scripts keep working, as docs/compatibility.md promises: the last release and today's programs play released/commands.txt alike."""
+
+import collections
+import json
+import os
+import pathlib
+import re
+import socket
+import subprocess
+import unittest
+
+from deadline import DEADLINE_SECONDS
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, built_release, wait_for
+
+# What differs from the last release on purpose, and why. The changelog names each. A release empties this list.
+INTENDED = {
+    ("delete open/never --reason x", "exit code 6 is now 5"): "0.7.0 had changed the code for an absent secret, which was right",
+    ("copy open/never open/new --reason x", "exit code 1 is now 5"): "the same",
+}
+
+Step = collections.namedtuple("Step", "person mark command")
+STEPS = [Step(*line.split(None, 2)) for line in pathlib.Path(f"{SOURCE}/tests/e2e/released/commands.txt").read_text("utf-8").splitlines()
+         if line and not line.startswith("#")]
+
+
+def members_of(value, path=""):
+    """Yields the path of each member, and its type unless it is null."""
+    yield path
+    if value is not None:
+        yield f"{path} as {type(value).__name__.replace('float', 'int')}"
+    if isinstance(value, dict):
+        for name, member in value.items():
+            yield from members_of(member, f"{path}.{name}")
+    elif isinstance(value, list):
+        for element in value:
+            yield from members_of(element, f"{path}[]")
+
+
+def json_in(output):
+    """Returns the values of one JSON text, or of one in each line."""
+    for texts in ([output], output.splitlines()):
+        try:
+            return [json.loads(text) for text in texts]
+        except json.JSONDecodeError:
+            continue
+    return []
+
+
+def shape_of(step, output):
+    """Returns what must stay as it is, and the members, to which a release may add."""
+    if values := json_in(output):
+        return [], {member for value in values for member in members_of(value)}
+    if step.mark == "=":
+        return [output], set()
+    if "-o csv" in step.command:
+        return output.splitlines()[:1], set()
+    headings = [re.split(" {2,}", line.strip()) for line in output.splitlines() if re.fullmatch(r"[A-Z][^a-z0-9]* {2}[^a-z0-9]+", line)]
+    # Some objects have no colons after their labels. Beside a table, such a line would be one of its rows.
+    labels = r"^([a-z]+(?:[ _-][A-Za-z]+)*):(?: |$)" + ("" if headings else r"|^([A-Za-z]+(?:[ -][a-z]+)*):? {2}")
+    return headings, {found[found.lastindex] for found in re.finditer(labels, output, re.MULTILINE)}
+
+
+def differences(step, old, new):
+    if old.returncode != new.returncode:
+        yield f"exit code {old.returncode} is now {new.returncode}"
+    (old_columns, old_members), (new_columns, new_members) = shape_of(step, old.stdout), shape_of(step, new.stdout)
+    if old_columns != new_columns:
+        yield f"{old_columns} is now {new_columns}"
+    for member in sorted(old_members - new_members):
+        yield f"“{member}” is gone"
+
+
+class Installation(DatabaseTest):
+    """A server and an agent of one version."""
+
+    def play(self, programs, options):
+        """Returns the ended process of each step."""
+        try:
+            self.setUp()
+            self.install(programs)
+            self.start(programs, SB_GITOPS_ENABLED="true")
+            self.log_in("admin")
+            for name in ("shop/db", "shop/old", "open/db"):
+                file = pathlib.Path(f"{self.folder}/secrets/{name}.json")
+                file.parent.mkdir(parents=True, exist_ok=True)
+                file.write_text('{"USER": "shop", "PASSWORD": "first"}', "utf-8")
+            self.start_agent(programs, self.create_agent("file"))
+            wait_for(lambda: self.ask(200, "admin", "GET /stores"), "the agent has reported its store")
+            with socket.socket() as closed:
+                closed.bind(("127.0.0.1", 0))
+                settings = {"PATH": f"{os.path.abspath(programs)}:{os.environ['PATH']}", "LANG": "C.UTF-8", "PASSWORD": PASSWORD,
+                            "SB_SERVER": f"http://127.0.0.1:{self.port}", "CLOSED": f"https://127.0.0.1:{closed.getsockname()[1]}"}
+                return [self.run_step(step, options, settings) for step in STEPS]
+        finally:
+            self.doCleanups()
+
+    def run_step(self, step, options, settings):
+        # What a command shows must not depend on the agent's speed.
+        wait_for(lambda: not self.sql("SELECT id FROM sync_jobs WHERE status IN ('queued', 'claimed')"), "the agent is idle")
+        home = f"{self.folder}/{step.person}"
+        os.makedirs(home, mode=0o700, exist_ok=True)
+        newest = {name: self.sql(f"SELECT id FROM {table} ORDER BY created_at DESC LIMIT 1")
+                  for name, table in (("REQUEST", "access_requests"), ("JOB", "sync_jobs")) if f"${name}" in step.command}
+        line = step.command if step.mark == "$" else f"sbctl {'' if ' -o ' in step.command else options} {step.command}"
+        return subprocess.run(["bash", "-c", line], cwd=self.folder, env={"HOME": home, "XDG_RUNTIME_DIR": home, **settings, **newest},
+                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False, timeout=DEADLINE_SECONDS,
+                              start_new_session=True)
+
+
+class ScriptPromise(unittest.TestCase):
+    maxDiff = None
+
+    def test_every_released_command_is_played(self):
+        commands = re.findall(r"(?m)^#+ sbctl (?!commands$)(.+)", subprocess.check_output([f"{RELEASED}/sbctl", "help", "--markdown"], text=True))
+        self.assertIn("request list", commands)
+        self.assertEqual([name for name in commands if not any(f"{step.command} ".startswith(f"{name} ") for step in STEPS)], [])
+
+    def test_only_new_members_and_texts_may_differ(self):
+        for old, new, is_same in (('{"a": [{"b": 1}]}', '{"a": [{"b": 2, "c": 3}]}', True), ('{"a": [{"b": 1}]}', '{"a": [{"c": 1}]}', False),
+                                  ('{"a": 1}\n{"b": 1}', '{"a": 1}\n{"b": "1"}', False), ("ID  LAST SEEN\n1", "ID    LAST SEEN\n234", True),
+                                  ("ID  NAME\n", "ID  NAME  AGE\n", False), ("ID  NAME\n", "NAME  ID\n", False),
+                                  ("status: ok", "state: ok", False), ("Done.", "Saved.", True)):
+            ended = (subprocess.CompletedProcess([], 0, output) for output in (old, new))
+            self.assertEqual(not list(differences(Step("", ".", ""), *ended)), is_same, new)
+
+    def test_both_versions_answer_alike(self):
+        found = set()
+        for options in ("", "-o json"):
+            before = Installation().play(RELEASED, options)
+            # Two versions would also agree on a step with a typing error.
+            self.assertEqual([(step, old.stderr) for step, old in zip(STEPS, before) if bool(old.returncode) != (step.mark == "!")], [])
+            for step, old, new in zip(STEPS, before, Installation().play(NEW, options)):
+                found |= {(step.command, difference) for difference in differences(step, old, new)}
+        self.assertEqual(found, set(INTENDED))
+
+
+if __name__ == "__main__":
+    RELEASED = built_release()
+    unittest.main()
