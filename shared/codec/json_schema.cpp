@@ -53,6 +53,21 @@ QString pointerOf(const std::vector<std::string> &context)
     return pointer;
 }
 
+bool isValid(const valijson::Schema &schema, const TreeAdapter &target,
+             valijson::ValidationResults *results)
+{
+    // A validator caches regular expressions and is not thread-safe.
+    thread_local valijson::Validator validator(valijson::Validator::kStrongTypes);
+    try {
+        return validator.validate(schema, target, results);
+    } catch (const std::runtime_error &fault) {
+        // valijson throws for a list or an object in the place of a text with a `format`.
+        if (results)
+            results->pushError({}, fault.what());
+        return false;
+    }
+}
+
 } // namespace
 
 struct JsonSchema::Compiled
@@ -78,13 +93,11 @@ JsonSchema::~JsonSchema() = default;
 
 core::Result<void> JsonSchema::check(const JsonNode &node) const
 {
-    // A validator caches regular expressions and is not thread-safe.
-    thread_local valijson::Validator validator(valijson::Validator::kStrongTypes);
     const TreeAdapter target(*static_cast<const JsonTreeValue *>(node.m_value));
-    if (validator.validate(m_compiled->schema, target, nullptr))
+    if (isValid(m_compiled->schema, target, nullptr))
         return {};
     valijson::ValidationResults results;
-    static_cast<void>(validator.validate(m_compiled->schema, target, &results));
+    static_cast<void>(isValid(m_compiled->schema, target, &results));
     core::Error error{.code = core::ErrorCode::InvalidField};
     QSet<QString> told;
     for (const valijson::ValidationResults::Error &fault : results) {

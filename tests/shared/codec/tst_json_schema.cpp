@@ -51,6 +51,14 @@ private Q_SLOTS:
         QCOMPARE(placesIn(R"({"name":"x","parts":[],"values":{"a":"b"}})"), QStringList());
     }
 
+    void anObjectIsNoFormattedText()
+    {
+        const JsonSchema schema(R"({"properties": {"id": {"type": "string", "format": "uuid"}}})");
+        const auto checked = schema.check(JsonDocument::parse(R"({"id": {"a": 1}})")->root());
+        QVERIFY(!checked && !checked.error().details.empty());
+        QCOMPARE(checked.error().code, core::ErrorCode::InvalidField);
+    }
+
     void whatDoesNot_data()
     {
         QTest::addColumn<QByteArray>("body");
