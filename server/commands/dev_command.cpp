@@ -36,6 +36,11 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
         }
         config->listen = *address;
     }
+    // Invitations need it for their links. With port 0, the address is not known yet.
+    if (config->publicUrl.isEmpty() && config->listen.isLoopback() && config->listen.port != 0) {
+        config->publicUrl = (config->tls ? u"https://"_s : u"http://"_s) + config->listen.toText();
+        config->pagesUrl = config->hasPages ? config->publicUrl : QString();
+    }
     return std::move(*config);
 }
 

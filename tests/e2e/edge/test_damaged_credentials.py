@@ -2,7 +2,6 @@
 
 import base64
 import hashlib
-import hmac
 import http.server
 import json
 import re
@@ -16,6 +15,7 @@ import urllib.request
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
 
+from keys.authenticator import code_of
 from released_server import NEW, PASSWORD
 from watched_server import WatchedServerTest
 
@@ -102,9 +102,7 @@ class DamagedSecurityKeys(WatchedServerTest):
     def begin_adding(self):
         """Returns the challenge for a new key."""
         secret = self.ask(200, "developer", "POST /auth/second-factor", {"password": PASSWORD})["secret"]
-        digest = hmac.digest(base64.b32decode(secret), int(time.time() / 30).to_bytes(8, "big"), "sha1")
-        code = int.from_bytes(digest[digest[-1] & 15:][:4], "big") % 2**31 % 10**6
-        codes = self.ask(200, "developer", "POST /auth/second-factor/confirm", {"code": f"{code:06}"})["recovery_codes"]
+        codes = self.ask(200, "developer", "POST /auth/second-factor/confirm", {"code": code_of(secret)})["recovery_codes"]
         return re.search("#([^/]+)", self.ask(200, "developer", f"POST {KEYS_PATH}", {"password": PASSWORD, "code": codes[0]})["url"]).group(1)
 
     def response(self, kind, challenge, flags, rest):

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 
 from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from released_server import NEW, SOURCE, DatabaseTest
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, free_port
 
 # None of this exists.
 FOREIGN = {"DATABASE_URL": "postgresql:///foreign?host=/nonexistent", "PGSERVICE": "foreign", "SB_TOKEN": "foreign", "VAULT_TOKEN": "foreign"}
@@ -53,8 +53,8 @@ class Scripts(DatabaseTest):
 
 
 class Dev(DatabaseTest):
-    def start_dev(self, stream, **settings):
-        dev = subprocess.Popen([f"{NEW}/sb-server", "dev", "--data-dir", f"{self.folder}/data", "--listen", "127.0.0.1:0"], text=True,
+    def start_dev(self, stream, port=0, **settings):
+        dev = subprocess.Popen([f"{NEW}/sb-server", "dev", "--data-dir", f"{self.folder}/data", "--listen", f"127.0.0.1:{port}"], text=True,
                                env={"PATH": os.environ["PATH"], **PATIENT_SERVER, **settings}, stdin=stream, stdout=subprocess.PIPE, stderr=stream)
         self.addCleanup(dev.__exit__, None, None, None)
         self.addCleanup(dev.kill)
@@ -103,8 +103,15 @@ class Dev(DatabaseTest):
         os.write(terminal, b" Y\n")
         self.run_until_ready(dev)
 
-    def test_the_private_database_ignores_the_variables_of_libpq(self):
-        self.assertNotIn("Using the database", self.run_until_ready(self.start_dev(subprocess.PIPE, PGSERVICE="foreign", PGPORT="1")))
+    def test_with_a_private_database_it_ignores_the_variables_of_libpq_and_can_invite(self):
+        self.port = free_port()
+        dev = self.start_dev(subprocess.PIPE, self.port, PGSERVICE="foreign", PGPORT="1", SB_DEV_SEED_PASSWORD=PASSWORD)
+        self.assertIn("listens on", dev.stdout.readline())
+        token = self.ask(200, None, "POST /auth/login", {"email": "admin@secret-broker.dev", "password": PASSWORD})["token"]
+        invitation = self.ask(201, None, "POST /invitations", {"email": "new@example.org"}, {"Authorization": f"Bearer {token}"})
+        self.assertIn(f"http://127.0.0.1:{self.port}/invitation", invitation["url"])
+        dev.terminate()
+        self.assertNotIn("Using the database", dev.communicate(timeout=DEADLINE_SECONDS)[1])
 
 
 if __name__ == "__main__":
