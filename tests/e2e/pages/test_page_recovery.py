@@ -197,12 +197,18 @@ class Recovery(TrialTest):
         self.sql("CREATE DATABASE snapshot TEMPLATE secret_broker OWNER sb_owner")
         self.type(f"systemctl start sb-server sb-agent; timeout 120 sbctl request watch {approved}")
         self.change("new")
-        self.type("systemctl stop sb-server")
-        self.sql("DROP DATABASE secret_broker WITH (FORCE)")
-        self.sql("ALTER DATABASE snapshot RENAME TO secret_broker")
 
-        self.assertIn("Ended all that was open: 1 request,", self.type("sb-server recover"))
-        self.start_and_log_in()
+        def put_back():
+            self.sql("DROP DATABASE secret_broker WITH (FORCE)")
+            self.sql("ALTER DATABASE snapshot RENAME TO secret_broker")
+        steps = {"Stop all servers": lambda: self.type("systemctl stop sb-server"), "Recover PostgreSQL": put_back,
+                 "Run `sb-server recover`": lambda: self.assertIn("Ended all that was open: 1 request,", self.type("sb-server recover")),
+                 "Start the servers": self.start_and_log_in}
+        with open(f"{os.environ['SB_SOURCE_DIR']}/docs/operations.md", encoding="utf-8") as page:
+            section = page.read().partition("### Snapshots and point-in-time recovery")[2]
+        for step in re.findall(rf"(?m)^\d\. \**({'|'.join(steps)})", section)[:len(steps)]:
+            steps.pop(step)()
+        self.assertEqual(list(steps), [])
         self.executed(self.ask(key_values={"OTHER": "key"}))
         self.assertEqual(self.stored(), "new")
 
