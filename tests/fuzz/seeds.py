@@ -87,6 +87,8 @@ def certificates():
 def other_formats():
     nonce = 12 * b"n"
     return [*certificates(), b"bYWI=", b"qotpauth://totp/ada?secret=ABC234", "pé e\u0301 한 \ufb2c".encode(),
+            b"d" + compact({"type": "webauthn.get", "challenge": b"abc", "origin": "https://host", "crossOrigin": False}),
+            b"zEurope/Berlin", b"zUTC+05:30", b"zCET-1CEST,M3.5.0,M10.5.0/3", b"z<+01>-1<+02>,J60/2:30,300",
             b"|".join([b"e" + SECRET, nonce, AESGCM(SECRET).encrypt(nonce, b"value", None)])]
 
 

@@ -1,10 +1,13 @@
-// Tokens, keys, signatures and certificates. The first byte chooses the format. The target applies
-// base64 itself, so that mutations reach the inner parsers.
+// Tokens, keys, signatures, certificates, and other small formats that a library reads. The first
+// byte chooses the format. The target applies base64 itself, so that mutations reach the inner
+// parsers.
+#include "server/identity/second_factor/security_key_rules.h"
 #include "server/platform/crypto/ca_certificates.h"
 #include "server/platform/crypto/jwt.h"
 #include "server/platform/crypto/security_key.h"
 #include "server/platform/crypto/signed_text.h"
 #include "server/platform/crypto/unicode_form.h"
+#include "server/requests/query/calendar_days.h"
 #include "shared/core/base64_text.h"
 #include "shared/crypto/dek_envelope.h"
 #include "shared/crypto/sealed_envelope.h"
@@ -145,6 +148,22 @@ void checkPassword(const QByteArray &input)
             "both forms of a password get one hash");
 }
 
+void checkClientData(const QByteArray &input)
+{
+    const auto isFor = [&](domain::KeyUse use) {
+        return domain::challengeIn(input, use, QStringLiteral("https://host")).has_value();
+    };
+    require(!isFor(domain::KeyUse::LogIn) || !isFor(domain::KeyUse::Create),
+            "client data has one use");
+}
+
+void checkTimeZone(const QByteArray &input)
+{
+    const auto now = core::Timestamp::fromSeconds(1'800'000'000);
+    if (const QTimeZone zone = domain::timeZoneFrom(QString::fromUtf8(input)); zone.isValid())
+        require(domain::lastDays(now, 2, zone).size() == 2, "each zone has its days");
+}
+
 void checkQrCode(const QByteArray &input)
 {
     const auto code = qr::qrCodeOf(input);
@@ -159,7 +178,8 @@ void checkInput(const QByteArray &input)
         {"t", checkLoginToken},   {"j", checkIssuerToken}, {"w", checkSecurityKey},
         {"s", checkSshSignature}, {"k", checkSshKey},      {"o", checkOrder},
         {"b", checkBase64},       {"c", checkCertificate}, {"e", checkEnvelopes},
-        {"q", checkQrCode},       {"p", checkPassword}};
+        {"q", checkQrCode},       {"p", checkPassword},    {"d", checkClientData},
+        {"z", checkTimeZone}};
     if (const auto check = checks.find(input.left(1)); check != checks.end())
         check->second(input.sliced(1));
 }

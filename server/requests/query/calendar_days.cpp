@@ -16,4 +16,11 @@ std::vector<CalendarDay> lastDays(core::Timestamp now, int count, const QTimeZon
     return days;
 }
 
+QTimeZone timeZoneFrom(const QString &name)
+{
+    // Qt opens the name as a path below the system's zones, while it holds a lock for all threads.
+    // With “..”, that could be any file, even a pipe that never ends.
+    return name.contains(u"..") || name.startsWith(u'/') ? QTimeZone() : QTimeZone(name.toUtf8());
+}
+
 } // namespace sb::domain

@@ -23,4 +23,7 @@ struct CalendarDay
 [[nodiscard]] std::vector<CalendarDay> lastDays(core::Timestamp now, int count,
                                                 const QTimeZone &zone);
 
+/// Takes a caller's text. Returns an invalid zone if it names none.
+[[nodiscard]] QTimeZone timeZoneFrom(const QString &name);
+
 } // namespace sb::domain

@@ -1,5 +1,6 @@
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
+#include "server/requests/query/calendar_days.h"
 #include "server/requests/query/overview_query.h"
 #include "server/requests/routes.h"
 
@@ -26,7 +27,7 @@ int daysOf(const Request &request)
 QTimeZone zoneOf(const Request &request)
 {
     const auto name = request.queryText(names::timeZone);
-    QTimeZone zone = name ? QTimeZone(name->toUtf8()) : QTimeZone::utc();
+    QTimeZone zone = name ? domain::timeZoneFrom(*name) : QTimeZone::utc();
     if (!zone.isValid())
         http::refuse(ErrorCode::InvalidQuery,
                      u"must be the name of a time zone, such as Europe/Berlin"_s, names::timeZone);

@@ -163,7 +163,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("query");
         for (const char *query : {"days=0", "days=32", "days=all", "time_zone=Middle/Earth",
-                                  "since=2020-01-01T00:00:00Z"})
+                                  "time_zone=Europe/../UTC", "since=2020-01-01T00:00:00Z"})
             QTest::newRow(query) << QString::fromLatin1(query);
     }
 
