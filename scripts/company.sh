@@ -24,7 +24,9 @@ start() { # NAME [SETTING=VALUE…] /PROGRAM…
         while shift && [[ $1 != /* ]]; do
             export "${1?}"
         done
-        exec setpriv --pdeathsig TERM setsid "$@"
+        # Bash passes on exported functions and names such as “a.b”, although it lists neither as a variable.
+        mapfile -d '' unlisted < <(env -0 | cut -z -d = -f 1 | sed -zE '/^[A-Za-z_][A-Za-z0-9_]*$/d')
+        exec env "${unlisted[@]/#/--unset=}" setpriv --pdeathsig TERM setsid "$@"
     ) </dev/null >"$data/$1.out" 2>"$data/$1.log" &
     pids+=($!)
 }

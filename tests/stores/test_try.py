@@ -24,7 +24,8 @@ from trial import TRY, Recorder, Trial, fact_of
 
 # None of it exists, so a program fails if it gets any.
 FOREIGN = {"DATABASE_URL": "postgresql:///shop?host=/foreign", "SB_STORES_FILE": "/foreign", "SB_TOKEN_FILE": "/foreign", "SB_PUBLIC_URL": "/foreign",
-           "GOOGLE_APPLICATION_CREDENTIALS": "/foreign", "AZURE_FEDERATED_TOKEN_FILE": "/foreign", "ANYTHING": "/foreign"}
+           "GOOGLE_APPLICATION_CREDENTIALS": "/foreign", "AZURE_FEDERATED_TOKEN_FILE": "/foreign", "ANYTHING": "/foreign",
+           "any.thing": "/foreign", "BASH_FUNC_anything%%": "() { echo /foreign; }"}
 QUESTION = r"Use this login\? \[y/N\] "
 
 
@@ -205,6 +206,16 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         self.assertTrue(trial.files())
         trial.process.kill()
         until(lambda: not trial.files() and not any(fact_of(process, "cmdline") for process in running), "all is gone")
+
+    def test_a_script_that_is_killed_during_the_build_leaves_nothing(self):
+        building = Path(f"{self.directory}/building")
+        self.imitate("cmake", {"*": f"trap '' HUP; touch {building}; while [ -e {building} ]; do sleep 0.1; done"})
+        trial = self.start("--yes", *self.arguments)
+        until(building.exists, "the build runs")
+        self.addCleanup(building.unlink)
+        self.assertTrue(trial.files())
+        trial.process.kill()
+        until(lambda: not trial.files(), "all is gone")
 
     def test_a_rejection_changes_nothing(self):
         trial = self.start("--yes", *self.arguments)
