@@ -21,8 +21,9 @@ SMTP_MOMENTS = {"before the greeting": None, "before the response": b"", "in the
 
 
 class Peer:
-    def __init__(self, scheme, context, way, response):
+    def __init__(self, scheme, context, way, response, is_for_qt):
         self.scheme, self.context, self.way, self.response = scheme, context, way, response
+        self.is_for_qt = is_for_qt
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.url = f"{scheme}{'s' if context else ''}://127.0.0.1:{self.listener.getsockname()[1]}"
         # The connections that have reached the peer's moment. The list also keeps them open.
@@ -44,17 +45,17 @@ class Peer:
                 connection.send(self.response.replace(b"json", b"x-ndjson\r\nPreference-Applied: end-line") if b"end-line" in head else self.response)
             self.left.append(connection)
             connection.leave(self.way)
-            if self.way == "close_notify":
+            if self.way == "close_notify" and self.is_for_qt:
                 # Qt's client overlooks a goodbye before the body. The call would fail only at its timeout, after up to a minute.
                 time.sleep(0.5)
                 connection.socket.close()
 
 
-def start_peers(certificate, key, scheme="http"):
+def start_peers(certificate, key, scheme="http", is_for_qt=True):
     """Returns the peers by a name for people."""
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificate, key)
-    return {f"{'TLS' if context else 'plain'}, {way} {moment}": Peer(scheme, context, way, response)
+    return {f"{'TLS' if context else 'plain'}, {way} {moment}": Peer(scheme, context, way, response, is_for_qt)
             for context, ways in ((None, PLAIN_WAYS), (tls, TLS_WAYS)) for way in ways
             for moment, response in (SMTP_MOMENTS if scheme == "smtp" else HTTP_MOMENTS).items()}
 

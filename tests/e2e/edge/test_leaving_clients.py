@@ -105,13 +105,16 @@ class LeavingClients(WatchedServerTest):
 
     def begin_all(self):
         """Returns clients whose calls wait, or have the start of their response."""
-        clients = self.connect_all()
-        for client, call, status in clients:
+        clients = []
+        for call, status in itertools.chain(*map(self.calls, ENDINGS)):
+            client = self.connect()
+            clients.append(client)
+            self.open.append(client)
             client.send(call)
             if status:
                 self.assertIn(b"HTTP/1.1 %d " % status, client.receive_until(b"\r\n"), call[:60])
         self.catch_up()
-        return [client for client, _, _ in clients]
+        return clients
 
     @staticmethod
     def send_and_leave(clients, way):

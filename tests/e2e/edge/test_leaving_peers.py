@@ -21,8 +21,8 @@ class LeavingPeers(WatchedServerTest):
         super().setUp()
         self.certificate, self.key = make_certificate(self.folder)
 
-    def check_each(self, check):
-        peers = start_peers(self.certificate, self.key)
+    def check_each(self, check, is_for_qt=True):
+        peers = start_peers(self.certificate, self.key, is_for_qt=is_for_qt)
         # The programs mostly pause between their attempts.
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             for name, checked in [(name, pool.submit(check, peer)) for name, peer in peers.items()]:
@@ -64,7 +64,7 @@ class LeavingPeers(WatchedServerTest):
     def test_server_with_its_identity_provider_mail_server_and_key_service(self):
         """`doctor` makes these calls with the server's own clients, and prints each result."""
         self.migrate(NEW)
-        mail_peers = start_peers(self.certificate, self.key, "smtp")
+        mail_peers = start_peers(self.certificate, self.key, "smtp", is_for_qt=False)
         next_mail_peer = itertools.cycle(mail_peers.values())
 
         def check(peer):
@@ -77,7 +77,7 @@ class LeavingPeers(WatchedServerTest):
             self.assertEqual(done.returncode, 1, done.stderr)
             for service in ("login", "mail", "kms"):
                 self.assertRegex(done.stdout, rf"FAIL +{service} *: \w")
-        self.check_each(check)
+        self.check_each(check, is_for_qt=False)
         self.assertEqual([name for name, peer in mail_peers.items() if not peer.left], [])
 
 
