@@ -1,6 +1,7 @@
 #include "shared/client/proxy_lookup.h"
 
 #include "shared/client/http_client.h"
+#include "shared/core/domain_list.h"
 
 #include <mutex>
 
@@ -31,11 +32,23 @@ QUrl serverOf(const QUrl &url)
                         QUrl::RemoveFragment);
 }
 
+/// The system reads `no_proxy` too, with its ports and networks. But it may ignore `*`, and the
+/// hosts in a domain that has no dot in front.
+bool needsNoProxy(const QString &host)
+{
+    QStringList domains = core::entriesOfHostList(qEnvironmentVariable("no_proxy") + u',' +
+                                                  qEnvironmentVariable("NO_PROXY"));
+    for (QString &entry : domains)
+        entry = core::domainOfEntry(entry);
+    return isThisMachine(host) ||
+           core::isInDomains(host.endsWith(u'.') ? host.chopped(1) : host, domains);
+}
+
 } // namespace
 
 void lookUpProxies(const QUrl &server, QObject *context, const std::function<void()> &done)
 {
-    if (isThisMachine(server.host()))
+    if (needsNoProxy(server.host()))
         return done();
     QThread *thread = QThread::create([server = serverOf(server)] {
         const auto found = QNetworkProxyFactory::systemProxyForQuery(QNetworkProxyQuery(server));
@@ -49,7 +62,7 @@ void lookUpProxies(const QUrl &server, QObject *context, const std::function<voi
 
 QList<QNetworkProxy> proxiesFor(const QNetworkProxyQuery &query)
 {
-    if (isThisMachine(query.peerHostName()))
+    if (needsNoProxy(query.peerHostName()))
         return {QNetworkProxy::NoProxy};
     {
         const std::scoped_lock lock(known().mutex);

@@ -12,11 +12,12 @@
 namespace sb::client {
 
 /// Looks up the proxies in a thread of its own and caches them for proxiesFor(). `done` runs in the
-/// calling thread, but not if `context` is destroyed first. For this machine itself `done` runs at
-/// once.
+/// calling thread, but not if `context` is destroyed first. For this machine and the names in
+/// `no_proxy`, `done` runs at once.
 void lookUpProxies(const QUrl &server, QObject *context, const std::function<void()> &done);
 
-/// Returns the cached proxies, else queries the system. Returns no proxy for this machine itself.
+/// Returns the cached proxies, else queries the system. Returns no proxy for this machine and the
+/// names in `no_proxy`.
 [[nodiscard]] QList<QNetworkProxy> proxiesFor(const QNetworkProxyQuery &query);
 
 } // namespace sb::client
