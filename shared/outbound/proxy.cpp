@@ -1,12 +1,12 @@
 #include "shared/outbound/proxy.h"
 
+#include "shared/core/domain_list.h"
 #include "shared/core/wording.h"
 #include "shared/process/setting_source.h"
 
 #include <algorithm>
 #include <mutex>
 
-#include <QRegularExpression>
 #include <QUrl>
 
 namespace sb::outbound {
@@ -21,12 +21,10 @@ std::shared_ptr<const Proxy> proxyOfProcess;
 /// Adds a name, an address or a network. Returns false if `entry` is none of them.
 bool addHost(HostList &list, const QString &entry)
 {
-    static const QRegularExpression name(
-        u"\\A(?:\\*?\\.)?(\\*|[a-z0-9_-]+(?:\\.[a-z0-9_-]+)*)\\.?\\z"_s);
     if (const Network network = QHostAddress::parseSubnet(entry); !network.first.isNull())
         list.networks.push_back(network);
-    else if (const auto match = name.match(entry.toLower()); match.hasMatch())
-        list.names.append(match.captured(1));
+    else if (const QString domain = core::domainOfEntry(entry); !domain.isEmpty())
+        list.names.append(domain);
     else
         return false;
     return true;
@@ -50,15 +48,12 @@ const HostList &metadataServices()
 
 bool hasName(const HostList &list, const QString &name)
 {
-    return std::any_of(list.names.begin(), list.names.end(), [&](const QString &entry) {
-        return entry == "*"_L1 || name == entry || name.endsWith(u'.' + entry);
-    });
+    return core::isInDomains(name, list.names);
 }
 
 QStringList hostsOfSetting(process::SettingSource &settings, const QString &name)
 {
-    static const QRegularExpression separator(u"[,\\s]+"_s);
-    return settings.text(name).value_or(QString()).split(separator, Qt::SkipEmptyParts);
+    return core::entriesOfHostList(settings.text(name).value_or(QString()));
 }
 
 HostList exceptionsFrom(process::SettingSource &settings)
