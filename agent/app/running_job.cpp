@@ -195,22 +195,24 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         told.wroteNothing = !m_state.isInDoubt;
         told.secret = m_state.isInDoubt ? std::nullopt : m_state.lastRead;
     }
-    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .max = 5s});
+    ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
             api.complete(m_job.claim, told, context, std::move(callback));
         });
         if (answer)
             return told.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
-        // A firewall or proxy may object to the names of keys. The outcome must still arrive.
-        const bool isRefused = !answer.error().isTransient() &&
-                               answer.error().error.code != core::ErrorCode::ClaimLost;
-        if (isRefused && dropKeys(told))
-            continue;
+        const client::ApiError &error = answer.error();
         const bool isTooLate = BootClock::now() > m_leaseEndsAt.load() + completionGrace;
+        // The same outage may have caused the failure. Without a report, the job runs again.
+        const bool isInOutage = !told.succeeded && error.isStandIn();
         // During a shutdown there is only time for one attempt.
-        if (!answer.error().isTransient() || isTooLate ||
-            !client::pauseFor(backoff.next(answer.error().error.retryAfterSeconds), stop))
+        if (!isTooLate && !isInOutage && retry.allowsRetryAfter(error, stop))
+            continue;
+        // A firewall or proxy may object to the names of keys. The outcome must still arrive.
+        const bool isRefused = (!error.isTransient() || error.isStandIn()) &&
+                               error.error.code != core::ErrorCode::ClaimLost;
+        if (!isRefused || !dropKeys(told))
             return JobOutcome::Lost;
     }
 }
@@ -220,7 +222,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
 JobOutcome RunningJob::release(const client::AgentApi &api, const QString &storeTrouble,
                                const std::stop_token &stop) const
 {
-    client::Backoff backoff(m_surroundings.random, {.first = 200ms, .max = 5s});
+    ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
             api.release(m_job.claim,
@@ -229,8 +231,7 @@ JobOutcome RunningJob::release(const client::AgentApi &api, const QString &store
         });
         if (answer)
             return JobOutcome::Released;
-        if (!answer.error().isTransient() ||
-            !client::pauseFor(backoff.next(answer.error().error.retryAfterSeconds), stop))
+        if (!retry.allowsRetryAfter(answer.error(), stop))
             return JobOutcome::Lost;
     }
 }

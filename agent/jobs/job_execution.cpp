@@ -43,7 +43,7 @@ Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Wor
                           const Bundle::Value &value, const QString &what,
                           const std::stop_token &stop)
 {
-    client::Backoff backoff(tools.random, {});
+    ServerRetry retry(tools.random, {});
     for (int spent = 0;;) {
         const auto dek = callWithRetry<client::IssuedDek>(
             tools.random, stop, [&](QObject *context, ApiCallback<client::IssuedDek> callback) {
@@ -70,9 +70,10 @@ Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Wor
             return fault;
         const bool isSpent = posted.error().error.code == ErrorCode::DekSpent;
         spent += isSpent ? 1 : 0;
-        const bool mayTryAgain = isSpent ? spent <= maxSpentKeys : posted.error().isTransient();
-        if (!mayTryAgain ||
-            !client::pauseFor(backoff.next(posted.error().error.retryAfterSeconds), stop))
+        const bool mayTryAgain =
+            isSpent ? spent <= maxSpentKeys && retry.pauseAfter(posted.error(), stop)
+                    : retry.allowsRetryAfter(posted.error(), stop);
+        if (!mayTryAgain)
             return serverRefusal(what, posted);
     }
 }

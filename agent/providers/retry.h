@@ -13,18 +13,44 @@
 
 namespace sb::agent {
 
-/// Awaits `start(context, callback)`. Retries transient errors until `stop` is requested. Only for
-/// idempotent calls.
+/// Decides about the retries of one call to the server.
+class ServerRetry
+{
+public:
+    ServerRetry(crypto::RandomSource &random, client::BackoffLimits limits)
+        : m_backoff(random, limits)
+    {}
+
+    /// Waits and returns true after a transient error, unless `stop` is requested.
+    [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error, const std::stop_token &stop)
+    {
+        // A firewall may answer only this call with its page, while the lease is renewed for ever.
+        constexpr int maxStandIns = 5;
+        m_standIns += error.isStandIn() ? 1 : 0;
+        return error.isTransient() && (!error.isStandIn() || m_standIns < maxStandIns) &&
+               pauseAfter(error, stop);
+    }
+
+    [[nodiscard]] bool pauseAfter(const client::ApiError &error, const std::stop_token &stop)
+    {
+        return client::pauseFor(m_backoff.next(error.error.retryAfterSeconds), stop);
+    }
+
+private:
+    client::Backoff m_backoff;
+    int m_standIns = 0;
+};
+
+/// Awaits `start(context, callback)`, with the retries of ServerRetry. Only for idempotent calls.
 template <typename T, typename Start>
 client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop_token &stop,
                                    Start start)
 {
-    client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(200), .max = std::chrono::seconds(10)});
+    ServerRetry retry(random,
+                      {.first = std::chrono::milliseconds(200), .max = std::chrono::seconds(10)});
     for (;;) {
         auto answer = client::await<T>(start, stop);
-        if (answer || !answer.error().isTransient() ||
-            !client::pauseFor(backoff.next(answer.error().error.retryAfterSeconds), stop))
+        if (answer || !retry.allowsRetryAfter(answer.error(), stop))
             return answer;
     }
 }

@@ -12,7 +12,8 @@
 #include "shared/api/trust.h"
 #include "shared/api/user.h"
 #include "shared/client/await.h"
-#include "shared/codec/json_reader.h"
+#include "shared/client/base_url.h"
+#include "shared/client/proxy_lookup.h"
 #include "shared/contract/routes.h"
 #include "shared/core/build_version.h"
 #include "shared/core/clock.h"
@@ -55,18 +56,32 @@ public:
 
     void warn(const QString &what, const QString &detail) { add(u"warn"_s, what, detail); }
 
-    void bad(const QString &what, const QString &detail)
+    /// The first fault decides the exit code.
+    void bad(const QString &what, const QString &detail, int exitCode = exit_codes::refused)
     {
-        m_isGood = false;
+        if (m_exitCode == exit_codes::done)
+            m_exitCode = exitCode;
         add(u"FAIL"_s, what, detail);
     }
 
-    /// Returns `exitCode` after a fault.
-    [[nodiscard]] int finish(int exitCode = exit_codes::refused) const
+    /// For a check whose call has failed.
+    void miss(const QString &what, const client::ApiError &error)
+    {
+        m_isServerAway = m_isServerAway || error.isServerAway();
+        if (error.kind != client::ApiError::Kind::Refused || error.isTransient())
+            bad(what, error.toText(), exit_codes::unavailable);
+        else if (!client::isMissingFeature(error))
+            warn(what, error.toText());
+    }
+
+    /// Each further check would wait for the same error.
+    [[nodiscard]] bool isServerAway() const { return m_isServerAway; }
+
+    [[nodiscard]] int finish() const
     {
         if (m_session.form() == OutputForm::Json)
             (void)writeOutput(QJsonDocument(m_findings).toJson());
-        return m_isGood ? exit_codes::done : exitCode;
+        return m_exitCode;
     }
 
 private:
@@ -81,16 +96,28 @@ private:
 
     const Session &m_session;
     QJsonArray m_findings;
-    bool m_isGood = true;
+    int m_exitCode = exit_codes::done;
+    bool m_isServerAway = false;
 };
 
-ApiResult<HttpResponse> ask(const Session &session, client::HttpClient &http, const char *route)
+/// Returns the server's own answer with any status, because a probe's 503 names the faults.
+ApiResult<HttpResponse> ask(Session &session, const char *route,
+                            QByteArrayView type = "application/json")
 {
-    QUrl url = session.server();
-    url.setPath(url.path() + QString::fromLatin1(route));
-    return client::await<HttpResponse>([&](QObject *context, client::HttpCallback done) {
-        http.send({.method = "GET", .url = url}, context, std::move(done));
+    const QUrl url(client::baseOf(session.server()) + QLatin1StringView(route));
+    auto answer = client::await<HttpResponse>([&](QObject *context, client::HttpCallback done) {
+        session.http().send({.url = url, .headers = {{"Accept"_ba, type.toByteArray()}}}, context,
+                            std::move(done));
     });
+    const auto error = answer ? client::errorIn(*answer, type) : std::nullopt;
+    if (error && error->kind != client::ApiError::Kind::Refused)
+        return client::apiFailure(*error);
+    return answer;
+}
+
+QJsonObject bodyOfProbe(const HttpResponse &answer)
+{
+    return QJsonDocument::fromJson(answer.text().toByteArray()).object();
 }
 
 void checkClock(Report &report, const HttpResponse &answer)
@@ -114,6 +141,7 @@ void checkCertificate(Report &report, const Session &session)
     if (session.server().scheme() != "https"_L1)
         return;
     QSslSocket socket;
+    socket.setProxy(client::proxiesFor(QNetworkProxyQuery(session.server())).value(0));
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     if (!session.transport().caCertificates.isEmpty())
         tls.setCaCertificates(session.transport().caCertificates);
@@ -132,25 +160,24 @@ void checkCertificate(Report &report, const Session &session)
         report.good(u"certificate"_s, until);
 }
 
-/// Prints one line for each readiness check that failed on the server.
-void checkReadiness(Report &report, const ApiResult<HttpResponse> &answer)
+/// Prints one line for each readiness check that failed on the server. Returns false if that of
+/// the database did.
+bool checkReadiness(Report &report, const ApiResult<HttpResponse> &answer)
 {
-    if (answer && answer->status == 200) {
-        report.good(u"readiness"_s, u"Database, schema, audit trail and key service work"_s);
-        return;
-    }
+    const QString what = u"readiness"_s;
     if (!answer) {
-        report.bad(u"readiness"_s, answer.error().toText());
-        return;
+        report.bad(what, answer.error().toText());
+        return true;
     }
-    const auto body = codec::JsonDocument::parseObject(answer->text());
-    const auto failures = body ? body->root().member(u"failures") : std::nullopt;
-    if (!failures || !failures->isObject() || failures->members().empty()) {
-        report.bad(u"readiness"_s, u"The server is not ready"_s);
-        return;
-    }
-    for (const auto &[check, reason] : failures->members())
-        report.bad(u"readiness"_s, check + u": "_s + reason.toText());
+    const QJsonObject body = bodyOfProbe(*answer);
+    const QJsonObject failures = body[u"failures"].toObject();
+    if (body[u"status"] == "ready"_L1)
+        report.good(what, u"Database, schema, audit trail and key service work"_s);
+    else if (failures.isEmpty())
+        report.bad(what, u"The server is not ready"_s);
+    for (const QString &check : failures.keys())
+        report.bad(what, check + u": "_s + failures[check].toString());
+    return !failures.contains("postgres"_L1);
 }
 
 /// Returns the values of one metric, by label text.
@@ -206,7 +233,7 @@ void checkMetrics(Report &report, const ApiResult<HttpResponse> &answer)
             u"The server cannot load the new certificate files. It uses the old certificate until that expires."_s);
 }
 
-/// Reads all pages. After an error, warns and returns nullopt, so that the other checks go on.
+/// Reads all pages. After an error, reports it and returns nullopt, so that the other checks go on.
 template <typename Object>
 std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session,
                                                 const QString &what, const char *route,
@@ -217,8 +244,7 @@ std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session
     for (;;) {
         const auto page = session.tryGet(contract::pathOf(route, arguments), query);
         if (!page) {
-            if (!client::isMissingFeature(page.error()))
-                report.warn(what, page.error().toText());
+            report.miss(what, page.error());
             return std::nullopt;
         }
         for (const QJsonValue &object : page->value.toArray())
@@ -229,15 +255,10 @@ std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session
     }
 }
 
-void checkTrusts(Report &report, Session &session)
+void checkTrusts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"trusts"_s;
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (!me) {
-        report.warn(what, me.error().toText());
-        return;
-    }
-    if (!mayList(routes::users, [&] { return me->value; })) {
+    if (!mayList(routes::users, [&] { return me; })) {
         report.pass(what, u"Not checked, because you may not list users"_s);
         return;
     }
@@ -260,19 +281,17 @@ void checkTrusts(Report &report, Session &session)
 }
 
 /// Warns of accounts that can get around the identity provider.
-void checkAccounts(Report &report, Session &session)
+void checkAccounts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"accounts"_s;
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (me && !mayList(routes::accessReport, [&] { return me->value; })) {
+    if (!mayList(routes::accessReport, [&] { return me; })) {
         report.pass(what, u"Not checked, because you may not read the access report"_s);
         return;
     }
     const auto answer = session.tryGet(contract::pathOf(routes::accessReport),
                                        {{QString(api::onlyWarningsQuery), u"true"_s}});
     if (!answer) {
-        if (!client::isMissingFeature(answer.error()))
-            report.warn(what, answer.error().toText());
+        report.miss(what, answer.error());
         return;
     }
     for (const QJsonValue &warning : answer->value[u"warnings"].toArray())
@@ -311,14 +330,9 @@ bool warnOfTroubles(Report &report, const api::Agent &agent)
     return !storesByTrouble.empty();
 }
 
-void checkAgents(Report &report, Session &session)
+void checkAgents(Report &report, Session &session, const QJsonValue &me)
 {
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (!me) {
-        report.warn(u"agents"_s, me.error().toText());
-        return;
-    }
-    if (!mayList(routes::agents, [&] { return me->value; })) {
+    if (!mayList(routes::agents, [&] { return me; })) {
         report.pass(u"agents"_s, u"Not checked, because you may not list agents"_s);
         return;
     }
@@ -362,19 +376,17 @@ QString productionWarning(const api::CoverageRow &row)
            "approvers."_s.arg(row.folder, lack);
 }
 
-void checkCoverage(Report &report, Session &session)
+void checkCoverage(Report &report, Session &session, const QJsonValue &me)
 {
     constexpr qsizetype maxWarnings = 10;
     const QString what = u"rules"_s;
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (me && !mayList(routes::secrets, [&] { return me->value; })) {
+    if (!mayList(routes::secrets, [&] { return me; })) {
         report.pass(what, u"Not checked, because you may not list secrets"_s);
         return;
     }
     const auto answer = session.tryGet(contract::pathOf(routes::coverage));
     if (!answer) {
-        if (!client::isMissingFeature(answer.error()))
-            report.warn(what, answer.error().toText());
+        report.miss(what, answer.error());
         return;
     }
     const auto coverage = parsed<api::Coverage>(answer->value.toObject());
@@ -400,17 +412,16 @@ void checkCoverage(Report &report, Session &session)
 }
 
 /// People leave and grants end without any edit of a rule, so nothing else runs the lint then.
-void checkApprovers(Report &report, Session &session)
+void checkApprovers(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"approvers"_s;
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (me && !mayList(routes::policiesLint, [&] { return me->value; })) {
+    if (!mayList(routes::policiesLint, [&] { return me; })) {
         report.pass(what, u"Not checked, because you may not edit policies"_s);
         return;
     }
     const auto answer = session.tryGet(contract::pathOf(routes::policiesLint));
     if (!answer) {
-        report.warn(what, answer.error().toText());
+        report.miss(what, answer.error());
         return;
     }
     bool areEnough = true;
@@ -426,17 +437,11 @@ void checkApprovers(Report &report, Session &session)
 }
 
 /// Checks the caller's tokens and those of service accounts. Nobody may list another person's.
-void checkTokens(Report &report, Session &session)
+void checkTokens(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"tokens"_s;
-    const auto me = session.tryGet(contract::pathOf(routes::me));
-    if (!me) {
-        report.warn(what, me.error().toText());
-        return;
-    }
-    std::map<QString, QString> owners{
-        {me->value[u"email"].toString(), me->value[u"id"].toString()}};
-    if (mayList(routes::users, [&] { return me->value; })) {
+    std::map<QString, QString> owners{{me[u"email"].toString(), me[u"id"].toString()}};
+    if (mayList(routes::users, [&] { return me; })) {
         const auto users = fetchToCheck<api::User>(report, session, what, routes::users);
         for (const api::User &user : users.value_or(std::vector<api::User>())) {
             if (user.isService() && user.enabled)
@@ -461,31 +466,43 @@ void checkTokens(Report &report, Session &session)
     }
 }
 
+void checkAsUser(Report &report, Session &session)
+{
+    if (!session.hasLogin())
+        return report.warn(u"agents"_s, u"Not checked without a login"_s);
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (!me)
+        return report.miss(u"agents"_s, me.error());
+    for (const auto check :
+         {checkAgents, checkAccounts, checkTrusts, checkCoverage, checkApprovers, checkTokens}) {
+        if (!report.isServerAway())
+            check(report, session, me->value);
+    }
+}
+
 int doctor(Session &session, const Invocation &)
 {
     Report report(session);
     report.good(u"sbctl"_s, core::versionText());
-    client::HttpClient http(session.transport());
-    const auto alive = ask(session, http, routes::healthz);
-    if (!alive || alive->status != 200) {
-        report.bad(u"server"_s, alive ? u"Status %1"_s.arg(alive->status) : alive.error().toText());
-        return report.finish(exit_codes::unavailable);
+    const auto alive = ask(session, routes::healthz);
+    if (!alive || bodyOfProbe(*alive).value(u"status") != "ok"_L1) {
+        report.bad(
+            u"server"_s,
+            alive ? u"%1 does not answer like the server (status %2). Check the address."_s.arg(
+                        session.server().toDisplayString(), QString::number(alive->status))
+                  : alive.error().toText(),
+            exit_codes::unavailable);
+        return report.finish();
     }
     report.good(u"server"_s, session.server().toDisplayString());
     checkClock(report, *alive);
     checkCertificate(report, session);
-    checkReadiness(report, ask(session, http, routes::readyz));
-    checkMetrics(report, ask(session, http, routes::metrics));
-    if (session.hasLogin()) {
-        checkAgents(report, session);
-        checkAccounts(report, session);
-        checkTrusts(report, session);
-        checkCoverage(report, session);
-        checkApprovers(report, session);
-        checkTokens(report, session);
-    } else {
-        report.warn(u"agents"_s, u"Not checked without a login"_s);
-    }
+    const bool hasDatabase = checkReadiness(report, ask(session, routes::readyz));
+    checkMetrics(report, ask(session, routes::metrics, "text/plain"));
+    if (hasDatabase)
+        checkAsUser(report, session);
+    else
+        report.pass(u"agents"_s, u"Not checked without the database"_s);
     report.pass(u"more"_s, u"“sb-server doctor” on the server's host checks settings and disks"_s);
     return report.finish();
 }

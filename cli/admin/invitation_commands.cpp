@@ -185,12 +185,17 @@ int inviteUsers(Session &session, const Invocation &given)
                 made.push_back(std::move(*answer));
                 continue;
             }
-            exitCode = session.complain(answer.error());
+            exitCode = session.tellCause(answer.error());
             // An error that is not about this person would only be repeated.
             const core::Error &error = answer.error().error;
             isHopeless =
                 error.code != core::ErrorCode::Escalation &&
                 std::ranges::count(error.details, u"/email"_s, &core::ErrorDetail::pointer) == 0;
+            if (answer.error().isInDoubt || error.code == core::ErrorCode::AlreadyDone) {
+                printError(harmless(u"Perhaps invited: %1. Check it: sbctl user invitations"_s.arg(
+                    core::quoted(address))));
+                continue;
+            }
         }
         refused.append(core::quoted(address));
     }

@@ -70,7 +70,10 @@ QJsonArray fetchActors(Session &session)
 {
     const QString path = contract::pathOf(contract::routes::auditActors);
     const auto probe = session.tryGet(path, {{names::limit, u"1"_s}});
-    return !probe && probe.error().status == 404 ? QJsonArray() : fetchAll(session, path);
+    if (!probe && probe.error().status == 404)
+        return {};
+    (void)session.orStop(probe);
+    return fetchAll(session, path);
 }
 
 /// Converts `type:name` to `type:id`. An e-mail address alone is a user. Other texts, such as

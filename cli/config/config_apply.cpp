@@ -4,6 +4,7 @@
 #include "cli/core/effect_notice.h"
 #include "cli/core/parsed_object.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/client/call_series.h"
 
 #include <algorithm>
 #include <set>
@@ -145,13 +146,10 @@ int complainOfScript(const Session &session, client::ApiError error, const StepS
         error.error.message =
             u"Stopped at %1. %2"_s.arg(titleOf(step.object, step.name), error.error.message);
     }
-    const int code = session.complain(error);
-    // An earlier attempt may have lost only its answer.
-    const bool isCertain = error.kind == client::ApiError::Kind::Refused && !error.isTransient() &&
-                           error.error.code != core::ErrorCode::InProgress;
-    printError(isCertain
-                   ? u"Nothing was changed."_s
-                   : u"The server has saved all changes or none. To see which, run sbctl diff."_s);
+    const int code = session.tellCause(error);
+    printError(client::mayHaveWorked(error)
+                   ? u"The server has saved all changes or none. To see which, run sbctl diff."_s
+                   : u"Nothing was changed."_s);
     return pointer == "/fail_if_weaker"_L1 ? exit_codes::weaker : code;
 }
 

@@ -384,6 +384,7 @@ void ConfigState::fetchGroupRoles(Session &session)
     const auto probe = session.tryGet(contract::pathOf(routes::groupRoles), {{u"limit"_s, u"1"_s}});
     if (!probe && probe.error().status == 404)
         return;
+    (void)session.orStop(probe);
     const auto roles = fetchAll(session, contract::pathOf(routes::groupRoles));
     std::map<QString, QJsonObject> all;
     for (const QJsonValue &one : roles) {
@@ -401,6 +402,7 @@ void ConfigState::fetchMappings(Session &session)
         session.tryGet(contract::pathOf(routes::argocdEndpoints), {{u"limit"_s, u"1"_s}});
     if (!probe && probe.error().status == 404)
         return;
+    (void)session.orStop(probe);
     const auto endpoints = fetchAll(session, contract::pathOf(routes::argocdEndpoints));
     const auto mappings = fetchAll(session, contract::pathOf(routes::gitopsAppMappings));
     for (const QJsonValue &value : endpoints)

@@ -109,9 +109,9 @@ QByteArray wireFormOf(const PlainResponse &answer)
     if (answer.status == 204)
         return text + "\r\n";
     const QByteArray body = QJsonDocument(answer.body).toJson(QJsonDocument::Compact);
-    return text +
-           "Content-Type: application/json\r\nContent-Length: " + QByteArray::number(body.size()) +
-           "\r\n\r\n" + body;
+    const QByteArray type = answer.status < 400 ? "application/json" : "application/problem+json";
+    return text + "Content-Type: " + type +
+           "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
 }
 
 } // namespace

@@ -154,7 +154,7 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
                                        {{contract::query_names::secretName, text}});
     const bool isPlain = api::isPlainPath(text);
     if (!answer) {
-        if (answer.error().isTransient())
+        if (answer.error().isTransient() || answer.error().isForeign())
             throw Stop{session.complain(answer.error())};
         if (answer.error().status == 422 && !isPlain && withPath.empty())
             stop(harmless(answer.error().error.message), exit_codes::notFound);
@@ -283,6 +283,8 @@ QString lookUpAskingRequest(Session &session, const QString &text)
     if (text.size() >= listedIdPart && !core::uuidFromText(text)) {
         // Older servers do not have this list.
         const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
+        if (!wanted && wanted.error().isForeign())
+            throw Stop{session.complain(wanted.error())};
         for (const QJsonValue &value : wanted ? wanted->value.toArray() : QJsonArray()) {
             if (QString id = value[u"request_id"].toString(); id.startsWith(text.toLower()))
                 return id;

@@ -207,6 +207,14 @@ QString Session::loginCommand() const
 
 int Session::complain(const client::ApiError &error) const
 {
+    const int exitCode = tellCause(error);
+    if (error.isInDoubt)
+        printError(u"The server may have done this. Check before you repeat it."_s);
+    return exitCode;
+}
+
+int Session::tellCause(const client::ApiError &error) const
+{
     if (client::isMissingFeature(error)) {
         printError(error.error.message);
         return exit_codes::refused;
@@ -214,9 +222,9 @@ int Session::complain(const client::ApiError &error) const
     // The code is for scripts and for docs/errors.md.
     const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
     printError(harmless(textFor(error.error) + code));
-    if (error.kind == client::ApiError::Kind::Unreachable)
+    if (error.kind == client::ApiError::Kind::Unreachable || error.isForeign())
         sayIfServerIsDefault(m_settings);
-    if (error.status >= 500)
+    if (std::max(error.status, error.foreignStatus) >= 500 && !error.correlationId.isEmpty())
         printError(harmless(u"Correlation ID for the server's log: "_s + error.correlationId));
     if (error.error.code == core::ErrorCode::PasswordChangeRequired)
         printError(u"Change your password: sbctl passwd"_s);

@@ -133,9 +133,17 @@ public:
     template <typename T, typename Start>
     [[nodiscard]] client::ApiResult<T> waitWithRetry(const Start &start) const
     {
+        bool wasInDoubt = false;
         for (RetryPolicy policy;;) {
             client::ApiResult<T> answer = wait<T>(start);
-            if (answer || !policy.allowsRetryAfter(answer.error()))
+            if (answer)
+                return answer;
+            client::ApiError &error = answer.error();
+            // Only the server's verdict settles what an earlier attempt has done.
+            if (wasInDoubt && (error.isForeign() || error.isTransient()))
+                error.isInDoubt = true;
+            wasInDoubt = error.isInDoubt;
+            if (!policy.allowsRetryAfter(error))
                 return answer;
         }
     }
@@ -201,6 +209,8 @@ public:
 
     /// Prints why a call failed and returns the exit code for it.
     [[nodiscard]] int complain(const client::ApiError &error) const;
+    /// The same for a caller that says itself what the server may have done.
+    [[nodiscard]] int tellCause(const client::ApiError &error) const;
 
     /// Print a list or an object in the requested format. Return `done`.
     [[nodiscard]] int showList(const QJsonValue &list, const std::vector<Column> &columns);

@@ -120,8 +120,9 @@ std::vector<Option> browserLoginOptions()
 LoginSession logInWithBrowser(Session &session, const Invocation &given)
 {
     auto methods = session.tryGet(contract::pathOf(contract::routes::authMethods));
-    // Older servers do not have this route.
-    const bool isOld = !methods && methods.error().status == 404;
+    // Older servers do not have this route. At a wrong path, no version is known either.
+    const bool isOld = !methods && methods.error().status == 404 &&
+                       !session.hasFeature(QLatin1StringView(contract::routes::userIdentity));
     const QJsonValue known = isOld ? QJsonValue() : session.orStop(std::move(methods)).value;
     if (known["identity_provider"_L1].isUndefined())
         stop(u"%1 has no login with an identity provider. Use: sbctl login <email>"_s.arg(

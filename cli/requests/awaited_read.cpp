@@ -186,7 +186,7 @@ void AwaitedRead::withdraw() const
         m_session.tryCall(m_session.requests().cancel, m_request.id, client::makeIdempotencyKey());
     if (withdrawn)
         return printError(u"The request %1 is withdrawn."_s.arg(id));
-    (void)m_session.complain(withdrawn.error());
+    (void)m_session.tellCause(withdrawn.error());
     printError(u"The request may still be open. Withdraw it: sbctl request cancel "_s + id);
 }
 

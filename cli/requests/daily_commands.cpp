@@ -79,7 +79,8 @@ bool meansRequest(Session &session, const QString &text)
 {
     // Whoever may not see something gets no answer about it. Other failures leave the meaning open.
     const auto isFound = [&](const auto &answer) {
-        if (!answer && (answer.error().isTransient() || answer.error().status == 401))
+        if (!answer && (answer.error().isTransient() || answer.error().isForeign() ||
+                        answer.error().status == 401))
             throw Stop{session.complain(answer.error())};
         return answer.has_value();
     };

@@ -117,7 +117,7 @@ api::RequestPreview previewBeforeValues(Session &session, const client::RequestD
         tryPreview(session, previewDraftOf(draft, api::RequestType::Patch, {}), end);
     if (preview)
         return *preview;
-    if (preview.error().isTransient() && !lockOf(draft))
+    if ((preview.error().isTransient() || preview.error().isForeign()) && !lockOf(draft))
         printError(harmless(
             u"Warning: sbctl cannot check whether “%1” is locked (%2). The server will see the values that you send."_s
                 .arg(draft.targetSecretRef, preview.error().toText())));

@@ -75,7 +75,7 @@ void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
     } else {
         printError(u"Not %1: %2"_s.arg(m_done, nameOfRow(row)));
     }
-    const int exitCode = m_session.complain(error);
+    const int exitCode = m_session.tellCause(error);
     if (m_exitCode == exit_codes::done)
         m_exitCode = exitCode;
     m_isOver = client::endsSeries(error);

@@ -4,6 +4,10 @@ namespace sb::cli::exit_codes {
 
 int of(const client::ApiError &error)
 {
+    // These are about the call itself, such as its size, so a later attempt fails alike.
+    if (error.isForeign() && !error.isTransient() &&
+        (error.foreignStatus == 400 || error.foreignStatus > 404))
+        return refused;
     if (error.kind != client::ApiError::Kind::Refused || error.isTransient())
         return unavailable;
     switch (error.status) {

@@ -149,7 +149,7 @@ protected:
         session().apis().inventory.summary(m_summaryCall, [this](const auto &answer) {
             m_summary = answer.value_or(api::SecretsSummary());
             // The window tells of an ended session and of a server that is away.
-            const bool isTold = answer || answer.error().kind != client::ApiError::Kind::Refused ||
+            const bool isTold = answer || !client::isRefusal(answer.error()) ||
                                 answer.error().status == 401 ||
                                 client::isMissingFeature(answer.error());
             m_summaryProblem = isTold ? QString() : problemText(answer.error());

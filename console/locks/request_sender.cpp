@@ -59,8 +59,8 @@ ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> answer, const lo
 /// True if the same call may get an answer later.
 bool mayPass(const client::ApiError &error)
 {
-    return client::endsSeries(error) || error.status >= 500 || error.status == 408 ||
-           error.status == 429;
+    return client::endsSeries(error) || error.isForeign() || error.status >= 500 ||
+           error.status == 408 || error.status == 429;
 }
 
 } // namespace

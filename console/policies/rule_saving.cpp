@@ -307,7 +307,7 @@ void RuleDialog::saveBoth(const RuleDraft &draft, const QByteArray &policyTag, Q
         m_sentName = workflowOf(draft).name;
     const auto finish = [=, this](const client::ApiResult<api::EffectAnswer> &saved) {
         if (!saved) {
-            if (saved.error().status / 100 == 4)
+            if (saved.error().status / 100 == 4 || saved.error().foreignStatus / 100 == 4)
                 m_sentName.clear();
             return done(client::apiFailure(saved));
         }

@@ -247,7 +247,7 @@ void RequestDetail::fetch()
             answer.error().kind == client::ApiError::Kind::Cancelled)
             return;
         // The offline banner explains why a shown request gets no news.
-        if (answer.error().kind == client::ApiError::Kind::Refused || !hasArrived()) {
+        if (client::isRefusal(answer.error()) || !hasArrived()) {
             m_problem = problemText(answer.error());
             render();
         }

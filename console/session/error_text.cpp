@@ -117,6 +117,8 @@ QString missingPermissionText(const ApiError &error)
 QString silenceText(const ApiError &error)
 {
     static const QRegularExpression call(u"^[A-Z]+ \\S+: "_s);
+    if (error.error.message.contains(" through the proxy "_L1))
+        return tr("The server did not respond. %1").arg(error.error.message);
     if (error.error.message.endsWith(" did not respond in time."_L1))
         return tr("The server did not respond in time.");
     return tr("The server did not respond. %1")
@@ -153,6 +155,8 @@ QString problemText(const ApiError &error)
                    : tr("The server's certificate is not trusted. %1").arg(said(error));
     case ApiError::Kind::Refused:
         return refusalText(error);
+    case ApiError::Kind::Foreign:
+        return error.error.message;
     case ApiError::Kind::Malformed:
         return tr("Unexpected response from the server. %1").arg(said(error));
     case ApiError::Kind::Cancelled:

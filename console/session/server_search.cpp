@@ -23,10 +23,10 @@ struct Probe final : QObject
 };
 
 /// True when the reply comes from a Secret Broker. Without a token, it rejects the call with an
-/// error code of its own.
+/// error code of its own. With 404, the address has a wrong path.
 bool isBroker(const client::ApiResult<api::SignedInUser> &answer)
 {
-    return answer || !answer.error().codeName.isEmpty();
+    return answer || (!answer.error().codeName.isEmpty() && answer.error().status != 404);
 }
 
 ApiError strangerAt(const QUrl &server, int status)
@@ -55,8 +55,8 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
         if (tried.server != profile.server)
             return findServer(profile, true, context, callback);
         const ApiError &error = answer.error();
-        callback(client::apiFailure(error.isServerAway() ? error
-                                                         : strangerAt(tried.server, error.status)));
+        const bool isStranger = error.kind == ApiError::Kind::Malformed && error.status < 300;
+        callback(client::apiFailure(isStranger ? strangerAt(tried.server, error.status) : error));
     };
     // The lookup may use the network and must not block the window.
     client::lookUpProxies(tried.server, context, [=] { probe->apis.users.me(context, decide); });

@@ -313,7 +313,7 @@ void Session::noticeEnd()
 void Session::goOffline(const ApiError &error)
 {
     m_settle.stop();
-    m_offlineStatus = error.status;
+    m_offlineStatus = error.isForeign() ? error.foreignStatus : error.status;
     if (!m_offlineSince)
         m_offlineSince = core::SystemClock().now();
     if (!m_retry.isActive())

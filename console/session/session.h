@@ -103,7 +103,7 @@ public:
     /// Start of the current connection failure, or nothing while the server is reachable.
     [[nodiscard]] std::optional<core::Timestamp> offlineSince() const { return m_offlineSince; }
 
-    /// HTTP status of the failure (502, 503, 504), or 0 without any reply.
+    /// HTTP status of the failure, also of a proxy, or 0 without any reply.
     [[nodiscard]] int offlineStatus() const { return m_offlineStatus; }
 
     /// Time until the next attempt to reach the server.

@@ -33,7 +33,9 @@ void OfflineBanner::tick()
     const QString next =
         left.count() > 0 ? tr("Next attempt in %1.").arg(remainingText(left)) : tr("Trying now…");
     const QString what = m_status == 0 ? tr("The server cannot be reached.")
-                                       : tr("The server is not available (%1).").arg(m_status);
+                         : m_status < 500
+                             ? tr("A proxy answers in place of the server (%1).").arg(m_status)
+                             : tr("The server is not available (%1).").arg(m_status);
     show(Tone::Warning,
          tr("%1 The displayed data is at least %2 old. %3")
              .arg(what, remainingText(std::max(age, std::chrono::seconds(1))), next),

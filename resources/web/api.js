@@ -67,11 +67,14 @@ function messageIn({detail, errors = []}) {
 
 /** @param {Response} reply */
 async function problemOf(reply) {
+  const told = reply.headers.get('Content-Type') === 'application/problem+json' && await reply.json().catch(() => undefined);
   // A proxy answers in another format.
-  if (reply.headers.get('Content-Type') !== 'application/problem+json') {
-    return reply.status >= 500 ? apiFailure() : new Problem('proxy', `A proxy has refused the call with status ${reply.status}.`);
+  if (typeof told?.error !== 'string') {
+    if (reply.status >= 500) return apiFailure();
+    // Gateways send a page or 404 while they have no server.
+    const text = `A proxy or another service has answered in place of the server, with the status ${reply.status}.`;
+    return new Problem(reply.ok || reply.status === 404 ? 'offline' : 'proxy', text);
   }
-  const told = await reply.json();
   const reference = told.error === 'internal_error' ? ` ${told.correlation_id}` : '';
   const problem = new Problem(told.error, messageIn(told) + reference, told.errors);
   problem.maxAge = Number(/max_age="?(\d+)/.exec(reply.headers.get('WWW-Authenticate') ?? '')?.[1] ?? 0);
@@ -94,7 +97,8 @@ export async function send(path, {method = 'GET', body, key, prefer, signal = ti
   const reply = await fetch(new URL(`api/v1/${path}`, root), {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'})
     .catch(() => Promise.reject(apiFailure()));
   setServerTime(reply.headers.get('Date'));
-  if (!reply.ok) throw await problemOf(reply);
+  const isOfApi = reply.status === 204 || /^(application\/json|text\/event-stream)\b/.test(reply.headers.get('Content-Type') ?? '');
+  if (!reply.ok || !isOfApi) throw await problemOf(reply);
   return reply;
 }
 

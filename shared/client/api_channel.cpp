@@ -1,7 +1,10 @@
 #include "shared/client/api_channel.h"
 
 #include "shared/client/base_url.h"
+#include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
+
+#include <algorithm>
 
 namespace sb::client {
 
@@ -11,6 +14,22 @@ namespace {
 
 /// Enough for a page of 1,000 requests with a justification of 4,000 characters each.
 constexpr qint64 maxResponseSize = 32 * 1024 * 1024;
+
+/// A POST without a key only asks, such as a preview, or does no harm when it is repeated.
+bool isChangingCall(const ApiCall &call)
+{
+    return (call.method != "GET" && call.method != "POST") ||
+           std::ranges::count(call.headers, "Idempotency-Key"_ba, &HttpHeaders::value_type::first) >
+               0;
+}
+
+/// People give the address of the API, or of a page, as that of the server.
+void nameUnknownPath(ApiError &error, const QUrl &url)
+{
+    if (error.status == 404 && error.error.message.startsWith("There is no such path."_L1))
+        error.error.message +=
+            u" The call went to %1."_s.arg(url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
+}
 
 } // namespace
 
@@ -30,18 +49,18 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
     m_client.send(request, context,
-                  [requestId, callback = std::move(callback)](ApiResult<HttpResponse> answer) {
-                      if (answer && (answer->status < 200 || answer->status >= 300)) {
-                          answer =
-                              apiFailure(answer->status >= 400
-                                             ? refusalOf(*answer)
-                                             : ApiError::malformed(
-                                                   u"The server sent an unexpected response."_s,
-                                                   answer->status));
-                      }
-                      if (!answer && answer.error().correlationId.isEmpty())
-                          answer.error().correlationId = requestId;
-                      callback(std::move(answer));
+                  [requestId, url = request.url, isChange = isChangingCall(call),
+                   callback = std::move(callback)](ApiResult<HttpResponse> answer) {
+                      auto error = answer ? errorIn(*answer, "application/json")
+                                          : std::optional(answer.error());
+                      if (!error)
+                          return callback(std::move(answer));
+                      if (error->correlationId.isEmpty())
+                          error->correlationId = requestId;
+                      error->isInDoubt =
+                          isChange && error->refusedCertificate.isEmpty() && mayHaveWorked(*error);
+                      nameUnknownPath(*error, url);
+                      callback(apiFailure(std::move(*error)));
                   });
 }
 

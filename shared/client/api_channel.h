@@ -29,8 +29,8 @@ public:
     /// must outlive this object.
     ApiChannel(HttpClient &client, const QUrl &server);
 
-    /// The callback receives 2xx answers. Every other status is an error, and a redirect counts as
-    /// malformed. Each call has its own X-Request-Id. `context` works as in HttpClient::send.
+    /// The callback receives the server's 2xx answers. Anything else is an error, see
+    /// errorIn(). Each call has its own X-Request-Id. `context` works as in HttpClient::send.
     void call(const ApiCall &call, QObject *context, HttpCallback callback) const;
 
 private:

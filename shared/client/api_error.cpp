@@ -50,16 +50,64 @@ ErrorCode codeOfStatus(int status)
     }
 }
 
-/// For an answer without a message. The server's own 413 has one, and it never sends 504.
-QString messageOfStatus(int status)
+bool hasMediaType(const HttpResponse &response, QByteArrayView type)
 {
+    const QByteArray given = response.header("content-type").value_or(QByteArray());
+    return given.split(';').first().trimmed().toLower() == type;
+}
+
+/// True for an error of the API, of SCIM or of a probe. Gateways also send JSON with `error`.
+bool isRefusalOfServer(const HttpResponse &response)
+{
+    const auto document = codec::JsonDocument::parseObject(response.text());
+    const auto textOf = [&](QStringView name) {
+        const auto member = document ? document->root().member(name) : std::nullopt;
+        return member && member->isString() ? member->toText() : QString();
+    };
+    if (textOf(u"error").isEmpty())
+        return response.status == 503 && textOf(u"status") == "not_ready"_L1;
+    return hasMediaType(response, "application/problem+json") ||
+           !textOf(u"correlation_id").isEmpty();
+}
+
+QString adviceOnForeign(const HttpResponse &response)
+{
+    const int status = response.status;
+    if (const auto location = response.header("location"); location && status / 100 == 3) {
+        // The other parts may hold a gateway's tokens.
+        const QString target = QUrl(QString::fromUtf8(*location))
+                                   .toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery |
+                                             QUrl::RemoveFragment | QUrl::FullyEncoded);
+        return u"It redirects to %1. Check the server's address and the rules of the proxy."_s.arg(
+            core::quoted(target.left(maxQuotedTextLength)));
+    }
     if (status == 413)
-        return u"A proxy in front of the server refuses calls of this size. Raise its limit to "
-               "32 MiB. In nginx, that is client_max_body_size."_s;
+        return u"It refuses calls of this size. Raise its limit to 32 MiB. In nginx, that is "
+               "client_max_body_size."_s;
     if (status == 504)
-        return u"A proxy in front of the server has not got its answer in time. Check the server "
-               "and the time limit of the proxy."_s;
-    return u"The server responded with the status %1."_s.arg(status);
+        return u"Check the server and the time limit of the proxy."_s;
+    if (status / 100 == 4 && status != 404)
+        return u"Check the rules of the proxy or firewall."_s;
+    return u"Check that the server runs, and that its address is right."_s;
+}
+
+ApiError foreignError(const HttpResponse &response)
+{
+    ApiError foreign{
+        .kind = ApiError::Kind::Foreign,
+        .error = {.code = ErrorCode::Unavailable,
+                  .message = u"A proxy or another service has answered in place of the server, "
+                             "with the status %1. %2"_s.arg(QString::number(response.status),
+                                                            adviceOnForeign(response))},
+        .foreignStatus = response.status};
+    foreign.error.retryAfterSeconds = response.retryAfterSeconds();
+    return foreign;
+}
+
+/// Returns the status of an answer that says no, whoever has sent it. Otherwise returns 0.
+int refusingStatusOf(const ApiError &error)
+{
+    return error.kind == ApiError::Kind::Refused ? error.status : error.foreignStatus;
 }
 
 /// Copies the fields of a problem+json body. Any other body leaves the error unchanged.
@@ -106,16 +154,21 @@ int maxAgeOf(const HttpResponse &response)
 
 } // namespace
 
+bool ApiError::isStandIn() const
+{
+    return foreignStatus / 100 == 2 || foreignStatus == 404;
+}
+
 bool ApiError::isTransient() const
 {
-    if (kind == Kind::Unreachable)
-        return true;
-    return kind == Kind::Refused && (status == 429 || (status >= 500 && status != 501));
+    const int told = refusingStatusOf(*this);
+    return isServerAway() || told == 429 || (told >= 500 && told != 501);
 }
 
 bool ApiError::isServerAway() const
 {
-    return kind == Kind::Unreachable || (kind == Kind::Refused && status >= 502 && status <= 504);
+    const int told = refusingStatusOf(*this);
+    return kind == Kind::Unreachable || isStandIn() || (told >= 502 && told <= 504);
 }
 
 QString ApiError::toText() const
@@ -153,13 +206,31 @@ ApiError refusalOf(const HttpResponse &response)
         .kind = ApiError::Kind::Refused,
         .status = response.status,
         .error = {.code = codeOfStatus(response.status),
-                  .message = messageOfStatus(response.status)},
+                  .message = u"The server responded with the status %1."_s.arg(response.status)},
         .correlationId = QString::fromLatin1(response.header("x-request-id").value_or(""_ba)),
     };
     readProblem(response, refusal);
     refusal.error.retryAfterSeconds = response.retryAfterSeconds();
     refusal.error.maxAgeSeconds = maxAgeOf(response);
     return refusal;
+}
+
+std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView accepted)
+{
+    const int status = response.status;
+    // A stream is never 204.
+    if (status == 204 ? accepted == "application/json"_ba
+                      : status / 100 == 2 && hasMediaType(response, accepted))
+        return std::nullopt;
+    if (status >= 400 && isRefusalOfServer(response))
+        return refusalOf(response);
+    // Released servers mark their redirect only by this text.
+    if (status == 308 && response.text().startsWith("Behind a proxy, a path must not"))
+        return ApiError::malformed(
+            u"The server has got a path with // or escaped letters. Check its address, and how "
+            "the proxy rewrites paths."_s,
+            status);
+    return foreignError(response);
 }
 
 } // namespace sb::client

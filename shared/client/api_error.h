@@ -1,10 +1,11 @@
-// The reason why a call failed: no answer, an error answer of the server (docs/errors.md), or an
-// answer that the client cannot use.
+// The reason why a call failed: no answer, an error answer of the server (docs/errors.md), an
+// answer of something else, or an answer that the client cannot use.
 #pragma once
 
 #include "shared/client/http_message.h"
 #include "shared/core/error.h"
 
+#include <optional>
 #include <tl/expected.hpp>
 #include <utility>
 
@@ -19,14 +20,16 @@ struct ApiError
         Unreachable,
         /// The server answered with a status of 4xx or 5xx.
         Refused,
-        /// The answer violates the API: a redirect, broken JSON, or a body that is too long.
+        /// A proxy or another service answered. That says nothing about a login or an object.
+        Foreign,
+        /// The answer violates the API: broken JSON, or a body that is too long.
         Malformed,
         /// The caller cancelled the call.
         Cancelled,
     };
 
     Kind kind = Kind::Unreachable;
-    /// 0 when no answer arrived.
+    /// 0 when no answer of the server arrived, so also for Kind::Foreign.
     int status = 0;
     /// Error code as the server sent it, even if this program does not have it. Empty without an
     /// answer.
@@ -38,11 +41,19 @@ struct ApiError
     QString correlationId = {};
     /// The untrusted certificate (DER) that the server presented. No request was sent in that case.
     QByteArray refusedCertificate = {};
+    /// Only for Kind::Foreign.
+    int foreignStatus = 0;
+    /// The call changes something, and the server may have done that.
+    bool isInDoubt = false;
 
-    /// True if a retry may succeed: no answer, 429, or 5xx except 501.
+    [[nodiscard]] bool isForeign() const { return kind == Kind::Foreign; }
+
+    /// True for a foreign 2xx or 404. Gateways send them while they have no server. So does a
+    /// wrong address, for ever.
+    [[nodiscard]] bool isStandIn() const;
+    /// True if a retry may succeed: no answer, a stand-in, 429, or 5xx except 501.
     [[nodiscard]] bool isTransient() const;
-    /// True if the server is unavailable: no answer, 503 from the server, or 502 or 504 from a
-    /// proxy.
+    /// True if the server is unavailable: no answer, a stand-in, or 502 to 504.
     [[nodiscard]] bool isServerAway() const;
     /// One line for users and logs, without secrets: `409 claim_lost: the claim is gone`.
     [[nodiscard]] QString toText() const;
@@ -52,8 +63,19 @@ struct ApiError
     static ApiError cancelled();
 };
 
+/// True if the server has refused the call, or something else has while the server is not away.
+[[nodiscard]] inline bool isRefusal(const ApiError &error)
+{
+    return error.kind == ApiError::Kind::Refused || (error.isForeign() && !error.isServerAway());
+}
+
 /// Reads an error from a 4xx or 5xx answer: from its problem+json body, else from the status alone.
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
+
+/// Judges an answer from the server's address. Empty for a 2xx of the media type `accepted`, whose
+/// body it does not need.
+[[nodiscard]] std::optional<ApiError> errorIn(const HttpResponse &response,
+                                              QByteArrayView accepted);
 
 /// A value or an ApiError. Code that ignores an ApiResult does not compile.
 template <typename T> class [[nodiscard]] ApiResult : public tl::expected<T, ApiError>

@@ -84,6 +84,7 @@ void EventStream::open()
     m_stream->setParent(this);
     connect(m_stream, &HttpStream::opened, this, [this] {
         m_isConnected = true;
+        m_wasConnected = true;
         Q_EMIT connected();
     });
     connect(m_stream, &HttpStream::received, this, &EventStream::read);
@@ -123,8 +124,10 @@ void EventStream::read(const QByteArray &bytes)
 void EventStream::lose(const ApiError &error)
 {
     close();
-    const bool mayRetry = error.kind != ApiError::Kind::Refused || error.isTransient();
-    if (!mayRetry) {
+    const bool isRefused = error.kind == ApiError::Kind::Refused || error.foreignStatus >= 400;
+    // Until the server has answered once, the address may be wrong.
+    const bool mayPass = error.isStandIn() ? m_wasConnected : error.isTransient();
+    if (isRefused && !mayPass) {
         m_isRunning = false;
         Q_EMIT refused(error);
         return;

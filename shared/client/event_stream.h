@@ -82,6 +82,7 @@ private:
     QTimer m_retry;
     bool m_isRunning = false;
     bool m_isConnected = false;
+    bool m_wasConnected = false;
 };
 
 } // namespace sb::client

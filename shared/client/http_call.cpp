@@ -1,6 +1,7 @@
 #include "shared/client/http_call.h"
 
 #include <QDateTime>
+#include <QNetworkProxyFactory>
 #include <QSslCertificate>
 
 namespace sb::client {
@@ -22,7 +23,7 @@ bool isAnswer(const QNetworkReply &reply)
 QString placeOfReply(const QNetworkReply &reply)
 {
     const QString given = reply.property(placeProperty).toString();
-    return given.isEmpty() ? placeOf(reply.url()) : given;
+    return given.isEmpty() ? placeOf(reply.url()) + systemProxyText(reply) : given;
 }
 
 /// Qt would send the body again on a new connection. This client's bodies can be sent only once,
@@ -56,7 +57,8 @@ QString adviceFor(const QNetworkReply &reply)
     // Qt has no common error code for a proxy that refuses a tunnel either.
     if (reply.property(placeProperty).isValid() &&
         reply.errorString().contains("proxy"_L1, Qt::CaseInsensitive))
-        return u". Check the address, the password and the rules of the proxy"_s;
+        return u". Check the address, the password and the rules of the proxy. Only Basic "
+               "authentication works, not NTLM or Kerberos"_s;
     return schemeAdvice(reply);
 }
 
@@ -65,6 +67,17 @@ QString adviceFor(const QNetworkReply &reply)
 QString placeOf(const QUrl &url)
 {
     return url.toString(QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveUserInfo);
+}
+
+QString systemProxyText(const QNetworkReply &reply)
+{
+    QNetworkProxyFactory *system = reply.manager()->proxyFactory();
+    if (!system)
+        return {};
+    const QNetworkProxy proxy = system->queryProxy(QNetworkProxyQuery(reply.url())).value(0);
+    return proxy.hostName().isEmpty()
+               ? QString()
+               : u" through the proxy %1:%2"_s.arg(proxy.hostName(), QString::number(proxy.port()));
 }
 
 std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply)

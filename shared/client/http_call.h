@@ -27,6 +27,9 @@ inline constexpr char placeProperty[] = "sb_place";
 /// Returns scheme, host and port.
 [[nodiscard]] QString placeOf(const QUrl &url);
 
+/// Returns ` through the proxy HOST:PORT` if the system has chosen one for the reply, or nothing.
+[[nodiscard]] QString systemProxyText(const QNetworkReply &reply);
+
 /// Returns an error if the reply failed because of its certificate.
 [[nodiscard]] std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply);
 

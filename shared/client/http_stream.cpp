@@ -39,6 +39,14 @@ int HttpStream::status() const
     return m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
 }
 
+std::optional<ApiError> HttpStream::takeError()
+{
+    HttpResponse response{.status = status(), .body = core::SecretBytes::takeFrom(m_refusal)};
+    for (const auto &[name, value] : m_reply->rawHeaderPairs())
+        response.headers.emplace_back(name.toLower(), value);
+    return errorIn(response, m_reply->request().rawHeader("Accept"));
+}
+
 void HttpStream::read()
 {
     const int answered = status();
@@ -48,10 +56,12 @@ void HttpStream::read()
     if (answered < 200 || answered >= 300) {
         m_refusal += m_reply->readAll();
         if (m_refusal.size() > largestRefusal)
-            fail(ApiError::malformed(u"The response of the server is too long."_s, answered));
+            fail(takeError().value());
         return;
     }
     if (!m_isOpen) {
+        if (const auto error = takeError())
+            return fail(*error);
         m_isOpen = true;
         Q_EMIT opened();
     }
@@ -64,17 +74,11 @@ void HttpStream::finish()
     read();
     if (m_isOver)
         return;
-    const int answered = status();
-    if (answered >= 400) {
-        HttpResponse response{.status = answered};
-        for (const auto &[name, value] : m_reply->rawHeaderPairs())
-            response.headers.emplace_back(name.toLower(), value);
-        response.body = core::SecretBytes::takeFrom(m_refusal);
-        fail(refusalOf(response));
-    } else if (answered >= 300) {
-        fail(ApiError::malformed(u"The server sent an unexpected response."_s, answered));
+    if (status() >= 300) {
+        fail(takeError().value());
     } else if (m_reply->error() != QNetworkReply::NoError) {
-        fail(certificateErrorOf(*m_reply).value_or(ApiError::unreachable(m_reply->errorString())));
+        fail(certificateErrorOf(*m_reply).value_or(
+            ApiError::unreachable(m_reply->errorString() + systemProxyText(*m_reply))));
     } else {
         m_isOver = true;
         m_silence.stop();

@@ -23,12 +23,12 @@ public:
     ~HttpStream() override;
 
 Q_SIGNALS:
-    /// The headers of a 2xx answer have arrived.
+    /// The headers of a 2xx answer have arrived, with the type that the request accepts.
     void opened();
     void received(const QByteArray &bytes);
     /// The answer is complete.
     void ended();
-    /// Refused for a 4xx or 5xx status. Unreachable if the connection broke or the `silence` limit
+    /// The result of errorIn(). Unreachable if the connection broke or the `silence` limit
     /// passed.
     void failed(const sb::client::ApiError &error);
 
@@ -38,6 +38,7 @@ private:
     void fallSilent();
     void fail(const ApiError &error);
     [[nodiscard]] int status() const;
+    [[nodiscard]] std::optional<ApiError> takeError();
 
     QNetworkReply *m_reply;
     QTimer m_silence;

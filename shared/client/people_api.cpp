@@ -319,17 +319,21 @@ void PeopleApi::revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds
 {
     auto take = [=, this, callback = std::move(callback)](ApiResult<RevealedValue> answer) {
         constexpr std::chrono::milliseconds maxPause(4'000);
-        constexpr int badGateway = 502;
-        constexpr int gatewayTimeout = 504;
-        // In these cases, the server may have revealed the value.
-        const bool isLost =
-            !answer && answer.error().refusedCertificate.isEmpty() &&
-            (answer.error().kind == ApiError::Kind::Unreachable ||
-             answer.error().status == badGateway || answer.error().status == gatewayTimeout);
-        if (!isLost || end.remainingTime() < pause.count())
+        if (answer || !answer.error().isTransient() || !answer.error().refusedCertificate.isEmpty())
             return callback(std::move(answer));
-        QTimer::singleShot(pause, context, [=, this] {
-            revealUntil(end, std::min(pause * 2, maxPause), call, context, callback);
+        const auto wait = std::max<std::chrono::milliseconds>(
+            pause, std::chrono::seconds(answer.error().error.retryAfterSeconds));
+        if (end.remainingTime() < wait.count())
+            return callback(std::move(answer));
+        // This attempt may have used up the value, whatever the later ones get.
+        const auto finish = [callback,
+                             wasInDoubt = answer.error().isInDoubt](ApiResult<RevealedValue> last) {
+            if (!last && wasInDoubt)
+                last.error().isInDoubt = true;
+            callback(std::move(last));
+        };
+        QTimer::singleShot(wait, context, [=, this] {
+            revealUntil(end, std::min(pause * 2, maxPause), call, context, finish);
         });
     };
     send<RevealedValue>(call, context, std::move(take), revealedValue);

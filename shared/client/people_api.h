@@ -93,7 +93,7 @@ struct CallReport
     std::optional<core::Timestamp> serverTime = {};
 };
 
-/// For this time, PeopleApi::reveal repeats a call that the server does not answer.
+/// For this time, PeopleApi::reveal repeats a call after a transient error.
 inline constexpr std::chrono::seconds revealTimeout{50};
 
 /// Asks the person to prove their identity again. Calls `done` at most once, with whether they did.
@@ -151,7 +151,7 @@ public:
     /// Sends any call that returns JSON or nothing. Adds the bearer token.
     void exchange(ApiCall call, QObject *context, PeopleCallback<DocumentResponse> callback) const;
 
-    /// Works once per value: the server deletes the value afterwards. If the connection breaks, the
+    /// Works once per value: the server deletes the value afterwards. After a transient error, the
     /// call is repeated, because the server gives the same value again for a minute.
     /// The values of a request with an order need `isSealed`.
     void reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,

@@ -167,7 +167,7 @@ void ServerFeatures::fetchVersion(QObject *context,
         {.path = contract::pathOf(routes::openApi)}, context,
         [kept = m_version, callback = std::move(callback)](const ApiResult<HttpResponse> &result) {
             const auto version = result ? versionInDescription(*result) : QVersionNumber();
-            if (result || !result.error().isTransient())
+            if (result || (!result.error().isTransient() && !result.error().isForeign()))
                 *kept = version;
             callback(version);
         });

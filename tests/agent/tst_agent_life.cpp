@@ -375,7 +375,12 @@ private Q_SLOTS:
         m_fixture->start();
         QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
         const auto isOn = std::make_shared<std::atomic<bool>>(true);
+        // The 401 of a gateway says nothing about the secret.
         respondWith("/api/", ScriptedResponse{.status = 401, .body = "{}"}, isOn);
+        const int before = m_fixture->plane.count("/heartbeat");
+        QTRY_VERIFY(m_fixture->plane.count("/heartbeat") > before + 2);
+        QCOMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
+        respondWith("/api/", {.status = 401, .body = R"({"error":"agent_auth_rejected"})"}, isOn);
         QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         // An error 503 does not mean that the server accepts the secret again.
         respondWith("/api/", unavailable, isOn);

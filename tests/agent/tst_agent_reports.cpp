@@ -494,12 +494,21 @@ private Q_SLOTS:
         }
     }
 
+    void aRefusedCompletionIsSentWithoutKeys_data()
+    {
+        QTest::addColumn<int>("status");
+        for (const int status : {200, 403, 404})
+            QTest::addRow("%d", status) << status;
+    }
+
     void aRefusedCompletionIsSentWithoutKeys()
     {
+        QFETCH(int, status);
         m_stores->put(u"file"_s, {u"A"_s});
-        m_stores->plane.intercept([](const ScriptedRequest &request) {
+        m_stores->plane.intercept([status](const ScriptedRequest &request) {
             return request.body.contains(R"("keys":[)")
-                       ? std::optional(ScriptedResponse{.status = 403})
+                       ? std::optional(ScriptedResponse{.status = status,
+                                                        .headers = {{"Content-Type", "text/html"}}})
                        : std::nullopt;
         });
         const JobEnd end = m_stores->patch(u"file"_s, u"A"_s);

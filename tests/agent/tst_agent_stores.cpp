@@ -71,8 +71,10 @@ private:
             m_fixture->plane.beOld();
         m_fixture->plane.intercept([isStrictServer](const ScriptedRequest &request) {
             const bool isWish = request.target.endsWith("/jobs/claim") && !request.body.isEmpty();
-            return isStrictServer && isWish ? std::optional(ScriptedResponse{.status = 400})
-                                            : std::nullopt;
+            return isStrictServer && isWish
+                       ? std::optional(ScriptedResponse{.status = 400,
+                                                        .body = R"({"error":"invalid_field"})"})
+                       : std::nullopt;
         });
     }
 

@@ -102,6 +102,7 @@ class Service:
                 status, answer = service.answer(self.command, self.path, json.loads(body or "{}"))
                 text = json.dumps(answer).encode() if answer else b""
                 self.send_response(status)
+                self.send_header("Content-Type", "application/json" if status < 400 else "application/problem+json")
                 self.send_header("Content-Length", str(len(text)))
                 self.end_headers()
                 self.wfile.write(text)

@@ -45,7 +45,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
                 headers["content-type"] = "application/json"
         if name in self.server.failures:
             # sbctl does not wait so long.
-            status, answer, headers["retry-after"] = self.server.failures[name], b"", "60"
+            status, answer, headers["retry-after"] = self.server.failures[name], b'{"error":"scripted","correlation_id":"1"}', "60"
         self.server.calls.append(Call(name, body, answer))
         self.server.logins[name] = self.headers.get("Authorization")
         self.send_response_only(status)

@@ -316,14 +316,17 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     broker().sql(
         "UPDATE sessions SET proven_at = now() - interval '1 hour' WHERE program = 'Chrome'");
     person.type(u"Comment"_s, u"agreed by phone"_s);
-    // Notes the keys of the votes, and loses the answer to the first one that counts.
+    // Notes the keys of the votes, and loses the answer to the first one that counts. A gateway
+    // answers the next.
     person.browser.evaluate(uR"(
         const real = fetch;
         window.keys = [];
         window.fetch = async (url, options) => {
             const reply = await real(url, options);
             if (!url.href.endsWith('/approve')) return reply;
-            return keys.push(options.headers.get('Idempotency-Key')) === 2 ? Promise.reject(new TypeError()) : reply;
+            keys.push(options.headers.get('Idempotency-Key'));
+            if (keys.length === 3) return new Response('404 page not found', {status: 404});
+            return keys.length === 2 ? Promise.reject(new TypeError()) : reply;
         };)"_s);
     submitTwice();
     person.see(u"Confirm that it is you"_s);
@@ -332,7 +335,7 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     person.pressKey(enterKey);
     person.see(u"An agent has written 1 value."_s);
     person.see(u"agreed by phone"_s);
-    person.expect(u"keys.length === 3 && new Set(keys).size === 1"_s);
+    person.expect(u"keys.length === 4 && new Set(keys).size === 1"_s);
     person.look(u"executed"_s);
     QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
 }

@@ -42,7 +42,8 @@ private:
             const QByteArray page =
                 R"({"items":[)" + row + R"(],"archive_note":"Some were archived."})";
             if (request.target.contains("cursor=next"))
-                return {.status = status, .body = status == 200 ? page : "{}"_ba};
+                return {.status = status,
+                        .body = status == 200 ? page : R"({"error":"forbidden"})"_ba};
             return {.headers = {{"Link", R"(</api/v1/reports/access?cursor=next>; rel="next")"}},
                     .body = page};
         });

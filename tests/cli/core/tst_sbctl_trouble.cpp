@@ -35,6 +35,13 @@ QByteArray httpDate(qint64 secondsFromNow)
         .toLatin1();
 }
 
+QByteArray healthyBody(const QByteArray &target)
+{
+    return target == "/healthz"  ? R"({"status":"ok"})"
+           : target == "/readyz" ? R"({"status":"ready"})"
+                                 : "{}";
+}
+
 struct Run
 {
     int exitCode = -1;
@@ -272,11 +279,15 @@ private Q_SLOTS:
             QTest::newRow(name) << part << answer << exitCode << told;
         };
         row("nothing", "none", {}, 0, "ok    sweepers:");
-        row("a clock that is late", "/healthz", {.headers = {{"Date", httpDate(-90)}}}, 1,
+        row("a clock that is late", "/healthz",
+            {.headers = {{"Date", httpDate(-90)}}, .body = healthyBody("/healthz")}, 1,
             "FAIL  clock:");
         row("what is not ready", "/readyz",
             {.status = 503, .body = R"({"status":"not_ready","failures":{"kms":"sealed"}})"}, 1,
             "FAIL  readiness:     kms: sealed");
+        row("no database", "/readyz",
+            {.status = 503, .body = R"({"status":"not_ready","failures":{"postgres":"is away"}})"},
+            1, "Not checked without the database");
         row("a sweeper that fails", "/metrics",
             {.body = goodRuns + R"(sb_sweeper_runs_total{outcome="failure",task="wraps"} 3)"}, 1,
             "FAIL  sweepers:      Tasks that never succeeded: wraps.");
@@ -300,7 +311,8 @@ private Q_SLOTS:
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (asked.target.contains(part))
                 return answer;
-            ScriptedResponse good{.headers = {{"Date", httpDate(0)}}, .body = "{}"};
+            ScriptedResponse good{.headers = {{"Date", httpDate(0)}},
+                                  .body = healthyBody(asked.target)};
             if (asked.target == "/metrics")
                 good.body = goodRuns;
             if (asked.target.contains("/users/me"))
@@ -340,7 +352,10 @@ private Q_SLOTS:
         tls.setLocalCertificate(QSslCertificate(issued.certificate));
         tls.setPrivateKey(QSslKey(issued.key, QSsl::Ec));
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedResponse{.body = "{}"}; }, tls);
+            [](const ScriptedRequest &asked) {
+                return ScriptedResponse{.body = healthyBody(asked.target)};
+            },
+            tls);
         const Run found = run(server, {u"doctor"_s},
                               writeFile(m_dir.path(), u"ca.pem"_s, authority.certificate()));
         QVERIFY2(found.out.contains(told), (found.out + found.error).constData());

@@ -54,7 +54,9 @@ ScriptedResponse oldResponse(const ScriptedRequest &asked)
         return {.status = asked.method == "GET" ? 200 : 201,
                 .body = asked.method == "GET" ? '[' + workflow + ']' : workflow};
     const QByteArrayList known{"roles", "policies", "projects", "environments", "permissions"};
-    return known.contains(path) ? ScriptedResponse{.body = "[]"} : ScriptedResponse{.status = 404};
+    return known.contains(path)
+               ? ScriptedResponse{.body = "[]"}
+               : ScriptedResponse{.status = 404, .body = R"({"error":"not_found"})"};
 }
 
 QByteArray oldRequest()
@@ -267,8 +269,9 @@ private Q_SLOTS:
         QFETCH(const QByteArray, command);
         QFETCH(const int, exitCode);
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
-            return asked.target.endsWith("openapi.json") ? ScriptedResponse{.body = description}
-                                                         : ScriptedResponse{.status = 404};
+            return asked.target.endsWith("openapi.json")
+                       ? ScriptedResponse{.body = description}
+                       : ScriptedResponse{.status = 404, .body = R"({"error":"not_found"})"};
         });
         const Run refused = run(server, wordsOf(command));
         QCOMPARE(refused.exitCode, exitCode);

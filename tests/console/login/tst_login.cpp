@@ -110,7 +110,7 @@ private Q_SLOTS:
         QTest::newRow("words") << u"our server"_s << u"not an address"_s;
         QTest::newRow("another scheme") << u"ftp://broker.example.org"_s << u"https://"_s;
         QTest::newRow("nobody there") << u"http://127.0.0.1:1"_s << u"did not respond"_s;
-        QTest::newRow("another server") << u"other"_s << u"not a Secret Broker"_s;
+        QTest::newRow("another server") << u"other"_s << u"another service has answered"_s;
     }
 
     void aWrongAddressIsToldAtTheField()

@@ -147,7 +147,8 @@ private Q_SLOTS:
             "selector":{"secret_ref_prefix":"shop/"},"priority":1,"enabled":true,"is_system":false,
             "created_at":"2026-05-04T09:30:00Z","updated_at":"2026-05-04T09:30:00Z","workflow_id":")" +
                      workflow + "\"}]"});
-        m_fixture->proxy.spoil("GET /api/v1/coverage", {.status = 404});
+        m_fixture->proxy.spoil("GET /api/v1/coverage",
+                               {.status = 404, .body = R"({"error":"not_found"})"});
         console::ObjectPage *page = rulesFor(u"admin"_s);
         const QString story = storyOf(page, u"Folder shop/"_s);
         QCOMPARE(lacking(story, {u"A request in folder shop/ needs\n1 of team-leads and"_s}),

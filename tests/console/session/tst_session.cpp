@@ -121,7 +121,8 @@ private Q_SLOTS:
     void aStreamThatIsRefusedForTheTokenEndsTheSession()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 401});
+        broker.answer("GET /api/v1/events",
+                      {.status = 401, .body = R"({"error":"unauthenticated"})"});
         ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return console.app.session().state() == Session::State::Expired; }));
@@ -137,7 +138,8 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return session.isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        broker.answer("GET /api/v1/requests", {.status = 401});
+        broker.answer("GET /api/v1/requests",
+                      {.status = 401, .body = R"({"error":"unauthenticated"})"});
         auto change = std::make_unique<QObject>();
         session.expectEnd(change.get());
         inbox->refresh();
@@ -322,7 +324,9 @@ private Q_SLOTS:
         QTest::newRow("429") << 429 << problem("rate_limited") << u"too many calls"_s;
         QTest::newRow("500") << 500 << problem("internal_error") << u"internal problem"_s;
         QTest::newRow("503") << 503 << problem("unavailable") << u"hat the server says"_s;
-        QTest::newRow("500, no JSON") << 500 << "<html>"_ba << u"internal problem"_s;
+        QTest::newRow("500, no JSON") << 500 << "<html>"_ba << u"A proxy"_s;
+        for (const int status : {302, 401, 403, 404})
+            QTest::addRow("%d of a gateway", status) << status << "<html>"_ba << u"A proxy"_s;
         QTest::newRow("not JSON") << 200 << "<html>"_ba << u"Unexpected response"_s;
         QTest::newRow("no list") << 200 << "{}"_ba << u"Unexpected response"_s;
         QTest::newRow("broken element") << 200 << "[{\"id\":3}]"_ba << u"[0].id"_s;

@@ -159,7 +159,7 @@ private Q_SLOTS:
         const auto answer = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.release(claim, {}, context, callback);
         });
-        QCOMPARE(answer.error().kind, ApiError::Kind::Malformed);
+        QCOMPARE(answer.error().kind, ApiError::Kind::Foreign);
         QCOMPARE(fixture.server.requests().size(), 1U);
         QCOMPARE(fixture.server.requests().at(0).body, ""_ba);
     }

@@ -87,14 +87,63 @@ private Q_SLOTS:
         QVERIFY(!error.error.message.isEmpty());
     }
 
+    void onlyTheServersAnswerHasAStatus_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("type");
+        QTest::addColumn<QByteArray>("body");
+        QTest::addColumn<bool>("isForeign");
+        const QByteArray json = "application/json";
+        const QByteArray problem = "application/problem+json";
+        QTest::newRow("a problem") << 404 << problem << R"({"error":"new_word"})"_ba << false;
+        QTest::newRow("SCIM") << 401 << "application/scim+json"_ba
+                              << R"({"error":"unauthenticated","correlation_id":"c"})"_ba << false;
+        QTest::newRow("a probe") << 503 << json << R"({"status":"not_ready"})"_ba << false;
+        QTest::newRow("our redirect")
+            << 308 << "text/plain"_ba
+            << "Behind a proxy, a path must not contain // or escaped letters."_ba << false;
+        QTest::newRow("another redirect") << 308 << "text/plain"_ba
+                                          << "Moved"_ba << true;
+        QTest::newRow("a page") << 200 << "text/html"_ba
+                                << "<html>"_ba << true;
+        QTest::newRow("nothing") << 200 << ""_ba
+                                 << ""_ba << true;
+        QTest::newRow("one of our codes") << 404 << json << R"({"error":"not_found"})"_ba << true;
+        QTest::newRow("another problem") << 401 << problem << R"({"title":"No"})"_ba << true;
+    }
+
+    void onlyTheServersAnswerHasAStatus()
+    {
+        QFETCH(int, status);
+        QFETCH(QByteArray, type);
+        QFETCH(QByteArray, body);
+        QFETCH(bool, isForeign);
+        const auto error = client::errorIn(
+            responseOf(status, body.toStdString(), {{"content-type", type}}), "application/json");
+        QVERIFY(error);
+        QCOMPARE(error->isForeign(), isForeign);
+        QCOMPARE(error->status, isForeign ? 0 : status);
+    }
+
+    void aProxyMayAddACharset()
+    {
+        QVERIFY(!client::errorIn(
+            responseOf(200, "{}", {{"content-type", "Application/JSON; charset=utf-8"}}),
+            "application/json"));
+    }
+
     void aLimitOfAProxyIsNamed()
     {
         const auto textOf = [](int status, std::string_view body) {
-            return client::refusalOf(responseOf(status, body)).error.message;
+            return client::errorIn(responseOf(status, body), "application/json")
+                .value()
+                .error.message;
         };
         QVERIFY(textOf(413, "<html>").contains(u"client_max_body_size"));
         QVERIFY(textOf(504, "upstream request timeout").contains(u"A proxy"));
-        QCOMPARE(textOf(413, R"({"error":"payload_too_large","message":"Ours."})"), u"Ours."_s);
+        QCOMPARE(
+            textOf(413, R"({"error":"payload_too_large","message":"Ours.","correlation_id":"c"})"),
+            u"Ours."_s);
     }
 
     void aLongMessageIsCut()

@@ -128,6 +128,20 @@ private Q_SLOTS:
         QCOMPARE(server.requests()[1].header("last-event-id"), "5-0"_ba);
     }
 
+    void aGateways404IsFinalOnlyAtTheStart()
+    {
+        int calls = 0;
+        ScriptedHttpServer server([&calls](const ScriptedRequest &) {
+            return ScriptedResponse{.status = ++calls == 2 ? 200 : 404};
+        });
+        Follower follower(server.url());
+        follower.stream.start();
+        QTRY_COMPARE(follower.refusals.size(), std::size_t(1));
+        follower.stream.start();
+        QTRY_VERIFY(server.requests().size() > 3);
+        QCOMPARE(follower.refusals.size(), std::size_t(1));
+    }
+
     void aRefusalIsFinal()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {

@@ -223,6 +223,59 @@ private Q_SLOTS:
         HttpClient client({});
         QVERIFY(exchange(client, {.url = server, .timeout = test::deadlineTime}).has_value());
         QCOMPARE(proxy.requests().at(0).target, "http://broker.test/"_ba);
+        const QString named = u"through the proxy "_s + proxy.url().authority();
+        proxy.goAway();
+        const auto failed = exchange(client, {.url = server, .timeout = test::deadlineTime});
+        QVERIFY(!failed);
+        QVERIFY2(failed.error().toText().contains(named), qPrintable(failed.error().toText()));
+    }
+
+    void aTunnelNeedsBasicAuthentication()
+    {
+        for (const QByteArray &scheme : {"Basic realm=\"proxy\""_ba, "Negotiate"_ba}) {
+            const ScriptedHttpServer proxy([&](const ScriptedRequest &) {
+                return ScriptedResponse{.status = 407, .headers = {{"Proxy-Authenticate", scheme}}};
+            });
+            const QString host = proxy.url().host();
+            const client::Way way{
+                .proxy = {QNetworkProxy::HttpProxy, host, quint16(proxy.url().port())},
+                .target = host};
+            HttpClient client({.wayTo = [&](const QString &) { return std::optional(way); }});
+            const auto failed =
+                exchange(client, {.url = QUrl(u"https://"_s + proxy.url().authority()),
+                                  .timeout = test::deadlineTime});
+            QVERIFY(!failed);
+            QVERIFY2(failed.error().toText().contains(u"Only Basic"),
+                     qPrintable(failed.error().toText()));
+        }
+    }
+
+    void noProxyCoversADomain_data()
+    {
+        QTest::addColumn<QByteArray>("variable");
+        QTest::addColumn<QByteArray>("list");
+        QTest::addColumn<bool>("isDirect");
+        QTest::newRow("plain") << "no_proxy"_ba
+                               << "corp.test"_ba << true;
+        QTest::newRow("all") << "no_proxy"_ba
+                             << "*"_ba << true;
+        QTest::newRow("in a list") << "NO_PROXY"_ba
+                                   << "10.0.0.0/8, *.Corp.Test"_ba << true;
+        QTest::newRow("others") << "no_proxy"_ba
+                                << "10.0.0.0/8,,other.test"_ba << false;
+    }
+
+    void noProxyCoversADomain()
+    {
+        QFETCH(QByteArray, variable);
+        QFETCH(QByteArray, list);
+        qputenv("http_proxy", "http://127.0.0.1:1");
+        qputenv(variable.constData(), list);
+        const auto proxies =
+            client::proxiesFor(QNetworkProxyQuery(QUrl(u"http://broker.corp.test"_s)));
+        qunsetenv("http_proxy");
+        qunsetenv(variable.constData());
+        QTEST(proxies.first().type() == QNetworkProxy::NoProxy, "isDirect");
     }
 
     void aTooLongAnswerIsNotTaken()

@@ -129,7 +129,7 @@ void TestRequestApi::aPageThatFailsFailsTheTimeline()
 {
     Fixture fixture([](const ScriptedRequest &request) {
         if (request.target.contains("cursor="))
-            return ScriptedResponse{.status = 503, .body = "{}"};
+            return ScriptedResponse{.status = 503, .body = R"({"error":"unavailable"})"};
         return ScriptedResponse{.headers = {{"Link"_ba, "</x?cursor=abc>; rel=\"next\""_ba}},
                                 .body = R"([{"type":"request.submit"}])"};
     });

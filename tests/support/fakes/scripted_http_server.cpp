@@ -35,6 +35,21 @@ std::optional<ScriptedRequest> takeRequest(QByteArray &buffer)
     return request;
 }
 
+/// Clients know our server by its media types. An error without a code stays that of a proxy.
+ScriptedResponse withUsualType(ScriptedResponse answer, const ScriptedRequest &request)
+{
+    for (const auto &[name, value] : answer.headers) {
+        if (name.toLower() == "content-type")
+            return answer;
+    }
+    if (answer.status >= 400 && answer.body.contains(R"("error":)"))
+        answer.headers.emplace_back("Content-Type", "application/problem+json");
+    else if (const QByteArray type = request.header("accept");
+             answer.status < 204 && !type.isEmpty() && !type.contains('*'))
+        answer.headers.emplace_back("Content-Type", type);
+    return answer;
+}
+
 QByteArray wireFormOf(const ScriptedResponse &answer)
 {
     QByteArray text = "HTTP/1.1 " + QByteArray::number(answer.status) + " Scripted\r\n";
@@ -125,7 +140,7 @@ private:
                 const std::scoped_lock lock(m_owner.m_mutex);
                 m_owner.m_requests.push_back(*request);
             }
-            const ScriptedResponse answer = m_owner.m_handler(*request);
+            const ScriptedResponse answer = withUsualType(m_owner.m_handler(*request), *request);
             const QPointer<QTcpSocket> target(socket);
             QTimer::singleShot(answer.delay, this, [target, answer] {
                 // A closed socket exists until the event loop deletes it.
