@@ -19,6 +19,9 @@ public:
     [[nodiscard]] client::ApiResult<client::RevealedValue>
     open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> answer);
 
+    /// For a key whose value an earlier command has opened and saved.
+    void noteOpened(const QString &key) { m_unopened.removeAll(key); }
+
     /// Names the keys of the order that were not opened.
     void tellMissing() const;
     /// Deletes the order's key once no value is left.

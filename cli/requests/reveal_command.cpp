@@ -7,6 +7,7 @@
 #include "cli/locks/value_opener.h"
 #include "cli/requests/repeat_reveal.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/saved_parts.h"
 #include "cli/terminal/host.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
@@ -18,6 +19,7 @@
 #include "shared/core/clock.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 #include "shared/process/terminal.h"
 
@@ -232,6 +234,150 @@ void warnBeforeReveal(const Session &session, const QUuid &id, const api::Access
         warnOfRead(*request);
 }
 
+template <typename Keyed> QStringList keyNamesOf(const std::vector<Keyed> &all)
+{
+    QStringList keys;
+    for (const Keyed &each : all)
+        keys.append(each.keyName);
+    return keys;
+}
+
+/// The file of one key is whole or untouched anyway.
+bool usesParts(const Invocation &given)
+{
+    return given.has(u"--out"_s) && !given.has(u"--key"_s);
+}
+
+/// Returns the values that failed reveals have saved. Ends the command unless the wraps have all
+/// the rest.
+std::vector<RevealedValue> savedValues(const QString &file, const QString &requestId,
+                                       const std::vector<WrapInfo> &wraps)
+{
+    SavedParts parts = orStop(readParts(file, requestId), exit_codes::refused);
+    for (const WrapInfo &wrap : wraps) {
+        if (!wrap.consumed)
+            parts.missing.removeAll(wrap.keyName);
+    }
+    if (!parts.missing.isEmpty())
+        stop(harmless(u"%1 is unchanged, because these keys can no longer be revealed: %2. Request "
+                      "the values again. Then delete %3, with the secrets that had arrived."_s.arg(
+                          file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
+             exit_codes::conflict);
+    return std::move(parts.values);
+}
+
+void refuseKeysForShell(const QStringList &keys)
+{
+    for (const QString &key : keys) {
+        if (!isVariableName(key))
+            stop(harmless(u"“%1” cannot be the name of a variable. Reveal this key with "
+                          u"--key, or all keys with -o json."_s.arg(key)));
+    }
+}
+
+struct RevealProgress
+{
+    std::vector<RevealedValue> values = {};
+    QStringList missing = {};
+    /// This command has used up a value, or may have.
+    bool hasUsedUp = false;
+};
+
+/// Reveals the wraps until one fails. Returns the exit code.
+int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
+               const std::vector<WrapInfo> &wraps, RevealProgress &progress)
+{
+    try {
+        for (const WrapInfo &wrap : wraps) {
+            auto answer = session.wait<RevealedValue>(
+                [&](QObject *context, PeopleCallback<RevealedValue> callback) {
+                    tellIfOverdue(context);
+                    session.api().reveal(requestId, wrap.id, context, std::move(callback),
+                                         opener.isSealed());
+                });
+            progress.hasUsedUp = progress.hasUsedUp || answer || answer.error().isInDoubt;
+            auto value = opener.open(wrap, std::move(answer));
+            if (!value) {
+                const int exitCode = session.tellCause(value.error());
+                if (value.error().isInDoubt)
+                    printError(harmless(
+                        u"The server may have used up the value of %1."_s.arg(wrap.keyName)));
+                return exitCode;
+            }
+            progress.values.push_back(std::move(*value));
+            progress.missing.removeOne(wrap.keyName);
+        }
+    } catch (const Stop &stopped) {
+        // A pipeline could not log in again.
+        return stopped.exitCode;
+    }
+    return exit_codes::done;
+}
+
+void keepAsPart(const Invocation &given, const QString &requestId, const RevealProgress &progress)
+{
+    const QString file = given.value(u"--out"_s);
+    const auto path = savePart(file, requestId, progress.values, progress.missing);
+    if (!path)
+        return printError(harmless(u"The revealed values are lost. "_s + path.error().message));
+    printError(
+        harmless((progress.values.empty()
+                      ? u"%1 is unchanged. %2 lists the missing keys."_s
+                      : u"%1 is unchanged. What has arrived is in %2, which holds secrets."_s)
+                     .arg(file, *path)));
+    printError(
+        u"To get the rest and the whole file, run “sbctl reveal %1” with the same -o and --out. That deletes the part."_s
+            .arg(shortenedId(requestId)));
+}
+
+/// Reveals what is left of the wraps, and outputs it. Returns the exit code.
+int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
+               const QString &requestId, std::vector<WrapInfo> wraps,
+               const api::AccessRequest &known)
+{
+    const QString file = given.value(u"--out"_s);
+    RevealProgress progress;
+    if (usesParts(given))
+        progress.values = savedValues(file, requestId, wraps);
+    const QStringList saved = keyNamesOf(progress.values);
+    for (const QString &key : saved)
+        opener.noteOpened(key);
+    std::erase_if(wraps, [&](const WrapInfo &wrap) { return saved.contains(wrap.keyName); });
+    QStringList revealedBefore = keyNamesOf(wraps);
+    std::erase_if(wraps, [](const WrapInfo &wrap) { return wrap.consumed; });
+    progress.missing = keyNamesOf(wraps);
+    revealedBefore.removeIf([&](const QString &key) { return progress.missing.contains(key); });
+    if (wraps.empty() && saved.isEmpty())
+        explainNothing(session, requestId, !revealedBefore.isEmpty());
+    if (given.value(outputOption) == forShell)
+        refuseKeysForShell(saved + progress.missing);
+    // A value can be revealed only once. Check first that it can be written.
+    if (given.has(u"--out"_s))
+        orStop(core::probePrivateFile(file, roomFor(progress.values.size() + wraps.size())),
+               exit_codes::refused);
+    warnBeforeReveal(session, QUuid(requestId), known);
+    if (!revealedBefore.isEmpty())
+        printError(harmless(u"The output lacks the keys that were revealed before: %1."_s.arg(
+            revealedBefore.join(u", "_s))));
+    const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
+    if (exitCode == exit_codes::done) {
+        const int handed = hand(session, given, progress.values);
+        if (!given.has(u"--key"_s))
+            opener.tellMissing();
+        opener.finish();
+        return handed;
+    }
+    // The server has deleted the values that have arrived, so they must go somewhere.
+    if (!progress.values.empty())
+        printError(
+            harmless(u"These keys have not arrived: %1."_s.arg(progress.missing.join(u", "_s))));
+    if (usesParts(given) && progress.hasUsedUp)
+        keepAsPart(given, requestId, progress);
+    else if (!given.has(u"--out"_s) && !progress.values.empty())
+        (void)hand(session, given, progress.values);
+    return exitCode;
+}
+
 } // namespace
 
 int revealValues(Session &session, const Invocation &given, const api::AccessRequest &known)
@@ -256,51 +402,16 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
         });
+    const QString namedId = requestId;
     if (const QString look =
             isAnyMissing && !opener.isSealed() ? lookAgain(session, requestId, key) : QString();
         !look.isEmpty()) {
         requestId = look;
         wraps = wrapsOf(session, look, key);
     }
-    const bool wasAny = !wraps.empty();
-    std::erase_if(wraps, [](const WrapInfo &wrap) { return wrap.consumed; });
-    if (wraps.empty())
-        explainNothing(session, requestId, wasAny);
-    if (given.value(outputOption) == forShell) {
-        const auto other = std::find_if(wraps.begin(), wraps.end(), [](const WrapInfo &wrap) {
-            return !isVariableName(wrap.keyName);
-        });
-        if (other != wraps.end())
-            stop(harmless(u"“%1” cannot be the name of a variable. Reveal this key with "
-                          u"--key, or all keys with -o json."_s.arg(other->keyName)));
-    }
-    // A value can be revealed only once. Check first that it can be written.
-    if (given.has(u"--out"_s))
-        orStop(core::probePrivateFile(given.value(u"--out"_s), roomFor(wraps.size())),
-               exit_codes::refused);
-    warnBeforeReveal(session, QUuid(requestId), known);
-    std::vector<RevealedValue> values;
-    for (const WrapInfo &wrap : wraps) {
-        auto answer = session.wait<RevealedValue>(
-            [&](QObject *context, PeopleCallback<RevealedValue> callback) {
-                tellIfOverdue(context);
-                session.api().reveal(QUuid(requestId), wrap.id, context, std::move(callback),
-                                     opener.isSealed());
-            });
-        auto value = opener.open(wrap, std::move(answer));
-        if (!value) {
-            // The server has already deleted the values before this one, so they must be output.
-            const int code = session.complain(value.error());
-            if (!values.empty())
-                (void)hand(session, given, values);
-            return code;
-        }
-        values.push_back(std::move(*value));
-    }
-    const int exitCode = hand(session, given, values);
-    if (key.isEmpty())
-        opener.tellMissing();
-    opener.finish();
+    const int exitCode = revealRest(session, given, opener, requestId, std::move(wraps), known);
+    if (exitCode == exit_codes::done && usesParts(given))
+        removeParts(given.value(u"--out"_s), namedId);
     return exitCode;
 }
 
