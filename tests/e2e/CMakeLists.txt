@@ -26,6 +26,14 @@ if(NOT SB_SANITIZE)
     set_tests_properties(test_nginx PROPERTIES LABELS long TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endif()
 
+if(NOT SB_SANITIZE)
+    foreach(test test_foreign_answers test_haproxy test_spoiled_calls)
+        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/gateways/${test}.py)
+        set_tests_properties(${test} PROPERTIES LABELS "long;e2e/gateways" TIMEOUT 1200
+            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
+    endforeach()
+endif()
+
 add_test(NAME test_dishonest_server COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_dishonest_server.py)
 set_tests_properties(test_dishonest_server PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 

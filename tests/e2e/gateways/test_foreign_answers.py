@@ -1,0 +1,111 @@
+"""What the programs make of a gateway's own answers, and what `--out` keeps of a failed reveal."""
+
+import json
+import os
+import re
+import unittest
+from pathlib import Path
+
+from gateway import BLOCKED, CONSUME, FOREIGN, LINES, LOST, OUTAGE, PAGE, Call, Fault, GatewayTest
+
+JSON = {"Content-Type": "application/json"}
+
+
+class ForeignAnswers(GatewayTest):
+    def test_sbctl_names_the_gateway(self):
+        moved = Fault(302, headers={"Location": "https://login.example.org/start?state=canary"})
+        for fault in (PAGE, moved, Fault(401, headers=JSON, body=b'{"error":"unauthenticated"}'), BLOCKED, Fault(404), Fault(413)):
+            self.gateway.spoil(lambda _, fault=fault: fault)
+            for line in ("login a@example.org --password-stdin", "show abcd1234", "audit export"):
+                with self.subTest(status=fault.status, line=line):
+                    run = self.attempt(line, "a password")
+                    self.check(run, 1 if fault.status == 413 else 7, FOREIGN, str(fault.status))
+                    self.assertNotRegex(run.stdout + run.stderr, "Log in again|too old|canary|html")
+                    self.assertEqual("https://login.example.org/start" in run.stderr, fault == moved)
+        with self.subTest("JSON is neither an export nor a sign of health"):
+            self.gateway.spoil(lambda _: Fault(200, headers=JSON, body=b'{"message":"Back soon"}\n'))
+            self.check(self.attempt("audit export"), 7, FOREIGN)
+            self.check(self.attempt("doctor"), 7)
+        for name, fault in (("GET /group-roles", Fault(404)), ("GET /argocd-endpoints", OUTAGE)):
+            with self.subTest("a failed probe ends an export", name=name):
+                self.gateway.spoil(lambda call, name=name, fault=fault: fault if call.name == name and call.number <= (1 if fault == OUTAGE else 4)
+                                   else None)
+                self.check(self.attempt("export --grants"), 7, FOREIGN)
+        self.gateway.spoil()
+        self.check(self.attempt("whoami"), 0)
+        for line in ("login a@example.org --password-stdin", "login --sso"):
+            with self.subTest("a wrong path is named", line=line):
+                self.check(self.attempt(f"{line} --server {self.url}/api", "a password"), 5, f"{self.url}/api/api/v1/auth/")
+
+    def test_outages(self):
+        with self.subTest("a command that waits outlasts 404"):
+            self.gateway.spoil(lambda call: Fault(404) if call.name == "GET /requests/ID" and call.number <= 5 else None)
+            run = self.attempt("run --secret files:db --key A --reason test -- printenv A")
+            self.check(run, 0, "keeps waiting")
+            self.assertEqual(run.stdout, "one\n")
+        for fault in (BLOCKED, Fault(413), PAGE):
+            with self.subTest("a firewall fails a read", status=fault.status):
+                self.agents_gateway.spoil(lambda call, fault=fault: fault if call.name == "POST /agents/ID/wraps" else None)
+                self.assertRegex(self.end_of(self.ready_read()).get("failure_reason", ""), f"{FOREIGN}.*{fault.status}")
+        for line in ("token create me ci", "agent rotate first"):
+            with self.subTest("a later refusal does not settle a lost write", line=line):
+                self.gateway.spoil(lambda call: call.name.startswith("POST") and (LOST if call.number == 1 else BLOCKED))
+                self.check(self.attempt(line), 7, "The server may have done this")
+
+    def fail_second_value(self, request):
+        self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
+        run = self.attempt(f"reveal {request} -o env --out {self.file}")
+        self.gateway.spoil()
+        return run
+
+    def parts_of(self, request):
+        return {path: json.loads(path.read_bytes()) for path in Path(self.folder).glob(f".env.{request}.*.part")}
+
+    def test_one_key_and_later_the_rest(self):
+        request = self.ready_read()
+        self.check(self.attempt(f"reveal {request} --key B --out {self.file}"), 0)
+        self.check(self.attempt(f"reveal {request} --out {self.file}"), 0, "revealed before: B.")
+        self.assertEqual(Path(self.file).read_bytes(), b"A=one\nC=three\n")
+        request = self.ready_read()
+        self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
+        first, second = self.attempt(f"reveal {request}"), self.attempt(f"reveal {request}")
+        self.check(first, 7, "not arrived: B, C.")
+        self.check(second, 0, "revealed before: A.")
+        self.assertEqual(first.stdout + second.stdout, LINES)
+
+    def test_a_running_access_reads_all_values_anew(self):
+        for workflow in self.sbctl_json("admin", "workflow", "list"):
+            self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h")
+        request = self.ready_read("--for", "1h")
+        for _ in range(2):
+            advised = re.search("sbctl (reveal [0-9a-f]+)", self.fail_second_value(request).stderr)[1]
+            self.check(self.attempt(f"{advised} --out {self.file}"), 0)
+            self.assertEqual((Path(self.file).read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
+
+    def test_parts_are_kept_until_the_file_is_whole(self):
+        request = self.ready_read()
+        run = self.fail_second_value(request)
+        self.assertFalse(os.path.exists(self.file))
+        [(part, content)] = self.parts_of(request).items()
+        self.check(run, 7, str(part), "holds secrets", "not arrived: B, C.", f"sbctl reveal {request[:8]}")
+        self.assertEqual((content, part.stat().st_mode & 0o777), ({"A": "b25l", "B": None, "C": None}, 0o600))
+
+        self.check(self.fail_second_value(request), 7, "not arrived: C.")
+        self.check(self.attempt(f"reveal {self.ready_read()} --out {self.file}"), 0)
+        self.assertEqual((len(self.parts_of(request)), self.parts_of(request)[part]), (2, content))
+
+        again = f"reveal {request[:8]} --out {self.folder}/another"
+        part.write_bytes(b"damaged")
+        self.check(self.attempt(again), 1, "Nothing was revealed")
+        part.write_text(json.dumps(content), encoding="utf-8")
+        if os.geteuid() == 0:
+            os.chown(part, 1, -1)
+            self.check(self.attempt(again), 1, "Nothing was revealed")
+            os.chown(part, 0, -1)
+        run = self.attempt(again)
+        self.assertEqual((run.returncode, run.stderr, self.parts_of(request)), (0, "", {}))
+        self.assertEqual(Path(f"{self.folder}/another").read_text(encoding="utf-8"), LINES)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,111 @@
+"""One server behind Debian's HAProxy, with packaging/examples/haproxy.cfg except for its addresses and TLS."""
+
+import http.client
+import os
+import re
+import signal
+import subprocess
+import unittest
+from pathlib import Path
+
+import programs
+from deadline import DEADLINE_SECONDS
+from desktop import wait_for
+from test_nginx import free_port, is_open
+
+EXAMPLE = Path(os.environ["SB_SOURCE_DIR"], "packaging/examples/haproxy.cfg")
+
+
+def get(port, path):
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE_SECONDS)
+    try:
+        connection.request("GET", path)
+        response = connection.getresponse()
+        return response.status, response.read().decode()
+    finally:
+        connection.close()
+
+
+class BehindHaproxy(programs.ProgramTest):
+    # A job that a stopped agent has got would outlast the test.
+    server_settings = {**programs.ProgramTest.server_settings, "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_JOB_LEASE": "10m"}
+
+    def start(self, program, *arguments, env):
+        arguments = [f"127.0.0.1:{self.server_port}" if each == "127.0.0.1:0" else each for each in arguments]
+        self.started[program] = super().start(program, *arguments, env=env), env
+        return self.started[program][0]
+
+    def stop(self, program):
+        self.started[program][0].terminate()
+        self.started[program][0].wait(DEADLINE_SECONDS)
+
+    def start_again(self, program):
+        process, env = self.started[program]
+        self.start(program, *process.args[1:], env=env)
+
+    def setUp(self):
+        super().setUp()
+        self.started, self.server_port = {}, free_port()
+        self.start_server()
+        self.port, self.log = free_port(), Path(self.folder, "haproxy.log")
+        text = EXAMPLE.read_text(encoding="utf-8")
+        for line, instead in (("(user|group|chroot|server server-[23]) .*", ""), ("bind .*", f"bind 127.0.0.1:{self.port}\noption httplog"),
+                              ("server server-1 .*", f"server server-1 127.0.0.1:{self.server_port}"), ("(log stdout .*) notice", r"\1 info")):
+            text, count = re.subn(f"(?m)^    {line}$", instead, text)
+            self.assertTrue(count, line)
+        Path(self.folder, "haproxy.cfg").write_text(text, encoding="utf-8")
+        with self.log.open("wb") as log:
+            self.spawn(["/usr/sbin/haproxy", "-db", "-f", f"{self.folder}/haproxy.cfg"], stdout=log)
+        wait_for(lambda: is_open(self.port) and get(self.port, "/routez")[0] == 200, "HAProxy serves")
+        self.url = f"http://127.0.0.1:{self.port}"
+        self.log_in("admin", "approver")
+        self.values = {f"K{number:03}": f"value-{number}" for number in range(100)}
+        self.write_secret("db", self.values)
+        self.start_agent()
+
+    def spawn(self, command, **options):
+        process = self.enterContext(subprocess.Popen(command, **options))
+        self.addCleanup(process.kill)
+        return process
+
+    def request(self, kind, *more):
+        return self.sbctl_json("admin", "request", kind, "file", "db", "--reason", "test", *more)["id"]
+
+    def reveals(self, status):
+        return len(re.findall(rf"/-?\d+ {status} .*/consume ", self.log.read_text(encoding="utf-8")))
+
+    def test_the_server_restarts_during_a_reveal(self):
+        request, file = self.request("read"), Path(self.folder, ".env")
+        self.sbctl("approver", "request", "approve", request)
+        self.sbctl("admin", "request", "watch", request)
+        with subprocess.Popen(["psql", "-XqAt", self.database_url], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as database:
+            # The lock holds the reveal up halfway, however fast it is.
+            print("BEGIN; SELECT key_name FROM secret_wraps WHERE key_name = 'K050' FOR UPDATE;", file=database.stdin, flush=True)
+            self.assertEqual(database.stdout.readline(), "K050\n")
+            reveal = self.spawn([f"{programs.BIN}/sbctl", "reveal", request, "--out", file], env=self.home_of("admin", SB_SERVER=self.url))
+            wait_for(lambda: self.reveals(200) >= 10, "values arrive")
+            reveal.send_signal(signal.SIGSTOP)
+        self.stop("sb-server")
+        reveal.send_signal(signal.SIGCONT)
+        wait_for(lambda: self.reveals(503), "HAProxy refuses a reveal")
+        self.start_again("sb-server")
+        self.assertEqual(reveal.wait(DEADLINE_SECONDS), 0)
+        self.assertEqual(dict(line.split("=") for line in file.read_text(encoding="utf-8").splitlines()), self.values)
+
+    def test_our_redirect_has_the_words_by_which_clients_know_it(self):
+        status, text = get(self.port, "//healthz")
+        self.assertEqual(status, 308)
+        self.assertRegex(text, "^Behind a proxy, a path must not")
+
+    def test_a_stopped_agent_gets_no_job(self):
+        request = self.request("patch", "--generate", "K000")
+        wait_for(lambda: "db" in self.sbctl("admin", "secrets"), "the agent has listed its secrets")
+        wait_for(lambda: "\nsb_http_waiting_calls 1\n" in get(self.server_port, "/metrics")[1], "the agent waits for a job")
+        self.stop("sb-agent")
+        self.sbctl("approver", "request", "approve", request)
+        self.start_again("sb-agent")
+        wait_for(lambda: self.secret("db") != self.values, "the agent writes")
+
+
+if __name__ == "__main__":
+    unittest.main()
