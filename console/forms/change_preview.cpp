@@ -117,9 +117,7 @@ Outlook outlookOf(const api::Effect &effect)
             outlook.mistake = path;
     }
     paths.removeDuplicates();
-    QStringList changes;
-    std::ranges::transform(effect.lines, std::back_inserter(changes), inRuleWords);
-    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(changes);
+    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(effect.lines);
     if (!effect.keptRules.isEmpty() && !outlook.lines.contains(oneLine(effect.keptRules)))
         outlook.lines.append(oneLine(effect.keptRules));
     if (effect.isWeaker && effect.lines.isEmpty())

@@ -3,7 +3,6 @@
 #include "console/pages/access_notice.h"
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"
-#include "console/texts/rule_words.h"
 #include "shared/model/permission.h"
 
 namespace sb::console {
@@ -28,17 +27,16 @@ std::vector<Column<Role>> roleColumns()
                    ? right.isSystem
                    : QString::localeAwareCompare(left.name, right.name) < 0;
     };
-    return {name,
-            {.id = u"permissions"_s,
-             .title = tr("Permissions"),
-             .text =
-                 [](const Role &role) {
-                     return inRuleWords(model::abilitiesOf(role.permissions).join(u", "_s));
-                 },
-             .exact = [](const Role &role) { return role.permissions.join(u' '); }},
-            textColumn(u"description"_s, tr("Description"), 240, &Role::description),
-            textColumn(u"origin"_s, tr("Type"), 88, originText),
-            timeColumn(u"updated"_s, tr("Last changed"), 136, &Role::updatedAt)};
+    return {
+        name,
+        {.id = u"permissions"_s,
+         .title = tr("Permissions"),
+         .text =
+             [](const Role &role) { return model::abilitiesOf(role.permissions).join(u", "_s); },
+         .exact = [](const Role &role) { return role.permissions.join(u' '); }},
+        textColumn(u"description"_s, tr("Description"), 240, &Role::description),
+        textColumn(u"origin"_s, tr("Type"), 88, originText),
+        timeColumn(u"updated"_s, tr("Last changed"), 136, &Role::updatedAt)};
 }
 
 /// A role without permissions is there for its rules, so they are counted.

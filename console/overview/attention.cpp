@@ -4,7 +4,6 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
-#include "console/texts/rule_words.h"
 #include "console/texts/store_type.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -61,8 +60,7 @@ Attention lineOfFinding(const api::LintFinding &finding)
             .icon = u"down"_s,
             .title = hasRule ? title.arg(u"“%1”"_s.arg(oneLine(finding.policyName)))
                              : tr("The rules have a gap"),
-            .note = oneLine(
-                inRuleWords(hasRule ? QString(finding.detail).remove(remedy) : finding.detail)),
+            .note = oneLine(hasRule ? QString(finding.detail).remove(remedy) : finding.detail),
             .button = hasRule ? tr("Show rule") : tr("Show rules"),
             .page = u"policies"_s,
             .argument = hasRule ? core::toText(finding.policyId) : QString()};
@@ -264,17 +262,16 @@ private:
             if (!row.looksLikeProduction)
                 continue;
             const QString secrets = counted(row.secrets, tr("secret has"), tr("secrets have"));
-            const QString change = oneLine(requirementText(row.rules.change.text));
+            const QString change = oneLine(row.rules.change.text);
             bare.push_back(
                 {.name = u"folder"_s,
                  .icon = u"project"_s,
                  .title = tr("%1 looks like production").arg(oneLine(row.folder)),
-                 .note =
-                     row.rules.change.policy == row.rules.read.policy
-                         ? tr("%1 the default rule: %2.").arg(secrets, change)
-                         : tr("%1 the default rule for changes or for reads. A change needs "
-                              "%2, and a read needs %3.")
-                               .arg(secrets, change, oneLine(requirementText(row.rules.read.text))),
+                 .note = row.rules.change.policy == row.rules.read.policy
+                             ? tr("%1 the default rule: %2.").arg(secrets, change)
+                             : tr("%1 the default rule for changes or for reads. A change needs "
+                                  "%2, and a read needs %3.")
+                                   .arg(secrets, change, oneLine(row.rules.read.text)),
                  .button = mayProtect ? tr("Protect folder…") : tr("Show folders"),
                  .deed = mayProtect ? Attention::Deed::ProtectFolder : Attention::Deed::OpenPage,
                  .page = u"coverage"_s,

@@ -100,10 +100,8 @@ private:
 
     CardLine lineOf(const QString &deed, const api::Requirement &needed)
     {
-        CardLine line{
-            .name = deed,
-            .title =
-                Sentence(deed + u' ').add(oneLine(requirementText(needed.text)), Stress::Bold)};
+        CardLine line{.name = deed,
+                      .title = Sentence(deed + u' ').add(oneLine(needed.text), Stress::Bold)};
         const auto rule = std::ranges::find_if(m_rules, [&](const Rule &each) {
             return needed.policy.isEmpty() ? each.id == needed.workflowId
                                            : each.isPolicy() && each.name == needed.policy;
@@ -131,7 +129,7 @@ private:
             .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
                         .addItem(oneLine(row.rules.environment)),
             .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
-                       withBoldStart(oneLine(inRuleWords(note)))}},
+                       withBoldStart(oneLine(note))}},
             .sections = {{.name = u"needs"_s,
                           .lines = {lineOf(deed(row.rules.change, tr("change")), row.rules.change),
                                     lineOf(deed(row.rules.read, tr("read")), row.rules.read)}}}};
@@ -164,7 +162,7 @@ private:
         for (const api::PathCheck &path : coverage.paths)
             (path.isMistake() ? mistakes : notes).append(oneLine(uncoveredText(path)));
         for (const QString &gap : coverage.gaps)
-            mistakes.append(oneLine(inRuleWords(gap)));
+            mistakes.append(oneLine(gap));
         const QStringList lines = mistakes + notes;
         m_gaps->parentWidget()->setVisible(!lines.isEmpty());
         m_gaps->show(mistakes.isEmpty() ? Tone::Info : Tone::Warning, lines.mid(0, 2).join(u'\n'),
@@ -239,19 +237,18 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
          .isHidden = true},
         {.id = u"change"_s,
          .title = tr("Change"),
-         .text = [](const Row &row) { return requirementText(row.rules.change.text); },
+         .text = [](const Row &row) { return row.rules.change.text; },
          .width = 240},
         {.id = u"read"_s,
          .title = tr("Read"),
          .text =
              [](const Row &row) {
-                 return row.rules.read.text == row.rules.change.text
-                            ? tr("the same")
-                            : requirementText(row.rules.read.text);
+                 return row.rules.read.text == row.rules.change.text ? tr("the same")
+                                                                     : row.rules.read.text;
              },
          .width = 160,
          .rank = 1,
-         .exact = [](const Row &row) { return requirementText(row.rules.read.text); }},
+         .exact = [](const Row &row) { return row.rules.read.text; }},
         {.id = u"note"_s,
          .title = tr("Note"),
          .text = &Row::note,

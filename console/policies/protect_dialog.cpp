@@ -7,7 +7,6 @@
 #include "console/pages/records.h"
 #include "console/parts/chip_field.h"
 #include "console/session/error_text.h"
-#include "console/texts/rule_words.h"
 #include "console/texts/store_type.h"
 #include "shared/api/protection.h"
 #include "shared/api/rule_text.h"
@@ -41,8 +40,6 @@ Outlook protectionOutlook(const api::Protection &protection)
         outlook.lines.append(oneLine(line));
     if (!protection.effect.keptRules.isEmpty())
         outlook.lines.append(oneLine(protection.effect.keptRules));
-    for (QString &line : outlook.lines)
-        line = inRuleWords(line);
     outlook.lines.removeDuplicates();
     return outlook;
 }

@@ -1,7 +1,6 @@
 #include "console/policies/rule_dialog.h"
 
 #include "console/requests/submit/access_field.h"
-#include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
 #include "shared/client/usual_channels.h"
@@ -122,10 +121,7 @@ void RuleDialog::addApprovers()
     add(u"further_groups"_s, tr("Who a&pproves"), m_approvers, &ApproversEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_approvers->show(each); },
          .read = [this](RuleDraft &each) { m_approvers->read(each); },
-         .tell =
-             [this](const RuleDraft &each) {
-                 return requirementText(needsOf(each, std::cref(m_names)));
-             },
+         .tell = [this](const RuleDraft &each) { return needsOf(each, std::cref(m_names)); },
          .problem = [this] { return m_approvers->problem(); }});
     addBesideLabel(*m_approvers, {m_approvers->adder()});
     onlyIfOwn();
@@ -266,8 +262,7 @@ void RuleDialog::addWorkflowChoice()
     const auto textOf = [this](const NameDirectory::Entry &entry) {
         const Workflow each = m_names.workflow(entry.first).value_or(Workflow());
         return oneLine(u"%1 (%2)"_s.arg(
-            entry.second,
-            each.enabled ? requirementText(needsOf(each, std::cref(m_names))) : tr("disabled")));
+            entry.second, each.enabled ? needsOf(each, std::cref(m_names)) : tr("disabled")));
     };
     // No existing workflow is preset, because it could let requests through without approval.
     reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("Who a&pproves"),

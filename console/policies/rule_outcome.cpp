@@ -34,8 +34,7 @@ bool keepsItsRule(const api::EffectRow &row)
 QString shiftOf(const api::EffectRow &row)
 {
     const QString subject = u": "_s + row.folder;
-    return inRuleWords(row.text.contains(subject) ? row.text.section(subject, 1) : row.text)
-        .trimmed();
+    return (row.text.contains(subject) ? row.text.section(subject, 1) : row.text).trimmed();
 }
 
 /// Under one workflow, reads lose all that changes lose. So a part only for changes is no loss.
@@ -90,7 +89,7 @@ Sentence warningsOf(const api::Effect &effect)
     for (const QString &loss : losses.mid(0, mostLosses))
         line().add(tr("Weaker: "), Stress::Bold).add(loss);
     for (const QString &other : std::as_const(others))
-        line().add(oneLine(inRuleWords(other)));
+        line().add(oneLine(other));
     return note;
 }
 

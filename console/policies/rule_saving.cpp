@@ -1,6 +1,5 @@
 // Loads, tries and saves the policy and the workflow of a RuleDialog.
 #include "console/policies/rule_dialog.h"
-#include "console/texts/rule_words.h"
 #include "shared/client/trial_calls.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -167,10 +166,9 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
             return done(Found{
                 .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
                             .arg(core::quoted(finding->policyName),
-                                 inRuleWords(finding->summary.isEmpty() ? finding->detail
-                                                                        : finding->summary))});
+                                 finding->summary.isEmpty() ? finding->detail : finding->summary)});
         if (!finding || !finding->otherPolicyId)
-            return done(Found{.text = inRuleWords(finding.value_or(api::LintFinding()).detail)});
+            return done(Found{.text = finding.value_or(api::LintFinding()).detail});
         offerPlaceAbove(*finding, context, done);
     });
 }
@@ -186,7 +184,7 @@ void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *conte
         };
         done(Doubt<std::any>{.text =
                                  finding.summary.isEmpty()
-                                     ? inRuleWords(finding.detail)
+                                     ? finding.detail
                                      : tr("%1 The rule %2 comes first.")
                                            .arg(finding.summary, core::quoted(other->value.name)),
                              .action = tr("Move above"),

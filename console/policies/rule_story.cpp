@@ -161,7 +161,7 @@ ListRow RuleTeller::rowOf(const Rule &rule) const
             .title = whereOf(rule, nameOf()),
             .aside = insights.coverage && rule.position > 0 ? ruleSecretsText(secrets) : QString(),
             .chips = chipsOf(rule),
-            .note = requirementText(needsOf(rule, nameOf()))};
+            .note = needsOf(rule, nameOf())};
 }
 
 Action RuleTeller::moving(const QUuid &id, const QUuid &otherId, bool isAbove) const
@@ -188,9 +188,8 @@ Note RuleTeller::noteOf(const Rule &rule, const api::LintFinding &finding) const
     const auto other = finding.otherPolicyId ? find(*finding.otherPolicyId) : rules.end();
     if (finding.code != api::LintCode::Shadowed || other == rules.end() ||
         finding.summary.isEmpty())
-        return {Tone::Warning,
-                withBoldStart(oneLine(finding.summary.isEmpty() ? inRuleWords(finding.detail)
-                                                                : finding.summary))};
+        return {Tone::Warning, withBoldStart(oneLine(finding.summary.isEmpty() ? finding.detail
+                                                                               : finding.summary))};
     const QString cause = finding.isOtherWeaker
                               ? tr(" %1 comes first, and is less strict.")
                               : tr(" %1 or another earlier rule fits all its requests.");

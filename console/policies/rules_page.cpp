@@ -3,7 +3,6 @@
 #include "console/policies/rule_story.h"
 #include "console/tables/columns.h"
 #include "console/tables/row_mover.h"
-#include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
 #include "shared/client/trial_calls.h"
 #include "shared/core/uuid_text.h"
@@ -209,8 +208,7 @@ Record<Rule> RulesPage::record()
              {u"position"_s, tr("Position"),
               [=](const Rule &rule) { return number(rule.position, rule.position > 0); }},
              {u"where"_s, tr("Where"), [=](const Rule &rule) { return whereOf(rule, nameOf); }},
-             {u"needs"_s, tr("Needs"),
-              [=](const Rule &rule) { return requirementText(needsOf(rule, nameOf)); }},
+             {u"needs"_s, tr("Needs"), [=](const Rule &rule) { return needsOf(rule, nameOf); }},
              {u"workflow"_s, tr("Workflow"), [](const Rule &rule) { return rule.workflow.name; }},
              {u"priority"_s, tr("Priority"),
               [=](const Rule &rule) { return number(rule.priority, rule.isPolicy()); }},

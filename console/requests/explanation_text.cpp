@@ -2,7 +2,6 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
-#include "console/texts/rule_words.h"
 #include "shared/api/access_text.h"
 #include "shared/api/emergency.h"
 #include "shared/api/rule_text.h"
@@ -14,7 +13,7 @@ using namespace Qt::StringLiterals;
 QString approversText(const api::Explanation &explanation)
 {
     if (explanation.quorum)
-        return approvalInRuleWords(api::groupLines(*explanation.quorum, true).join(u'\n'));
+        return api::groupLines(*explanation.quorum, true).join(u'\n');
     QStringList names;
     // If the workflow asks for a role, that one counts.
     const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;
@@ -29,11 +28,10 @@ QString approversText(const api::Explanation &explanation)
 QString ruleText(const api::Explanation &explanation)
 {
     const api::AppliedWorkflow workflow = explanation.workflow.value_or(api::AppliedWorkflow());
-    const QString needs =
-        requirementText(api::needsText({.minApprovers = workflow.minApprovers,
-                                        .approverRoleId = workflow.approverRoleId,
-                                        .approverRoleName = workflow.approverRoleName,
-                                        .furtherGroups = workflow.furtherGroups}));
+    const QString needs = api::needsText({.minApprovers = workflow.minApprovers,
+                                          .approverRoleId = workflow.approverRoleId,
+                                          .approverRoleName = workflow.approverRoleName,
+                                          .furtherGroups = workflow.furtherGroups});
     const QString rule = explanation.policy
                              ? tr("Rule “%1”").arg(oneLine(explanation.policy->name))
                              : tr("The default rule “%1” applies").arg(oneLine(workflow.name));

@@ -2,7 +2,6 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
-#include "console/texts/rule_words.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
@@ -24,7 +23,6 @@ QStringList firstAbilities(const QStringList &keys)
 {
     constexpr qsizetype most = 3;
     QStringList all = model::abilitiesOf(keys);
-    std::ranges::transform(all, all.begin(), inRuleWords);
     if (all.size() <= most)
         return all;
     return all.first(most - 1) << tr("do %1 more things").arg(all.size() - most + 1);
@@ -49,13 +47,13 @@ QString withoutFullStop(const QString &text)
 
 QString permissionLabel(const QString &key)
 {
-    return withCapitalStart(oneLine(inRuleWords(model::abilityOf(key))));
+    return withCapitalStart(oneLine(model::abilityOf(key)));
 }
 
 QString permissionTip(const QString &key)
 {
     const model::Permission *known = model::findPermission(key);
-    return known ? u"%1: %2"_s.arg(key, inRuleWords(known->description))
+    return known ? u"%1: %2"_s.arg(key, known->description)
                  : tr("Only a newer console knows this permission.");
 }
 
@@ -63,9 +61,8 @@ QString permissionsText(const QStringList &keys)
 {
     if (keys.isEmpty())
         return tr("No permissions");
-    return areAllPermissions(keys)
-               ? tr("Everything")
-               : withCapitalStart(inRuleWords(model::abilitiesOf(keys).join(u", "_s)));
+    return areAllPermissions(keys) ? tr("Everything")
+                                   : withCapitalStart(model::abilitiesOf(keys).join(u", "_s));
 }
 
 QString abilitiesText(const QStringList &keys)

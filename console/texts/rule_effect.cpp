@@ -4,7 +4,6 @@
 #include "console/style/tr.h"
 #include "console/texts/permission_text.h"
 #include "console/texts/rule_sentence.h"
-#include "console/texts/rule_words.h"
 #include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
@@ -105,10 +104,7 @@ QString approvalsEffect(const api::Workflow &workflow, Access access)
 
 Sentence withNeeds(Sentence start, const QString &needs)
 {
-    const QStringList groups = groupsIn(needs);
-    for (qsizetype at = 0; at < groups.size(); ++at)
-        start.add(at == 0 ? QString() : tr(" and ")).add(groups[at], Stress::Bold);
-    return start.add(u"."_s);
+    return start.add(needs, Stress::Bold).add(u"."_s);
 }
 
 QString freshLoginEffect(const api::Workflow &workflow, Access access)
@@ -246,7 +242,7 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
     QStringList able;
     QStringList unable;
     for (const QString &key : role->permissions)
-        (hasEffectIn(scope, key) ? able : unable).append(inRuleWords(model::abilityOf(key)));
+        (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
     // Such a role can still be the approver role of a workflow.
     if (able.isEmpty())
         return {unable.isEmpty() ? tr("The role “%1” has no permissions.").arg(oneLine(role->name))

@@ -4,7 +4,6 @@
 #include "console/style/tr.h"
 #include "shared/core/wording.h"
 
-#include <QRegularExpression>
 #include <QUrl>
 
 namespace sb::console {
@@ -26,47 +25,6 @@ QString checkedPlaceText(const api::Scope &place)
 }
 
 } // namespace
-
-QStringList groupsIn(const QString &needs)
-{
-    // The name of a role can have a plus, too.
-    static const QRegularExpression plus(uR"( \+ (?=\d+ of ))"_s);
-    return needs.split(plus);
-}
-
-QString requirementText(const QString &needs)
-{
-    return groupsIn(needs).join(tr(" and "));
-}
-
-QString inRuleWords(const QString &sentence)
-{
-    const auto unquoted = [](const QString &pattern) {
-        return QRegularExpression(u"“[^”]*”(*SKIP)(*FAIL)|"_s + pattern);
-    };
-    // Whole phrases, because folders and roles stand in these sentences without quotes.
-    static const std::pair<QRegularExpression, QString> phrases[] = {
-        {unquoted(u"^The workflow of this policy"_s), u"This rule"_s},
-        {unquoted(u"^Policies that"_s), u"Rules that"_s},
-        {unquoted(uR"(\b([Tt]his|[Tt]he|[Aa]|No|strict|stricter) policy(?=[ .,]))"_s),
-         u"\\1 rule"_s},
-        {unquoted(uR"(\b(edit|simulate) policies\b)"_s), u"\\1 rules"_s},
-        {unquoted(u" has a stricter workflow"_s), u" has a stricter rule"_s},
-        {unquoted(u" gets the workflow (?=“)"_s), u" gets the settings of "_s},
-        {unquoted(uR"( \+ (?=\d+ of ))"_s), u" and "_s}};
-    QString text = sentence;
-    for (const auto &[phrase, words] : phrases)
-        text.replace(phrase, words);
-    return text;
-}
-
-QString approvalInRuleWords(QString text)
-{
-    static const QRegularExpression extras(
-        uR"(“[^”]*”(*SKIP)(*FAIL)|\d+ approvals: | \(workflow “[^”]*”\)(?=\.$))"_s);
-    static const QRegularExpression share(uR"(“[^”]*”(*SKIP)(*FAIL)|(?<=\d) from (?=“))"_s);
-    return text.remove(extras).replace(share, u" of "_s);
-}
 
 QString coveredText(const api::PathCheck &path, bool isPartial)
 {

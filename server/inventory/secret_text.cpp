@@ -153,10 +153,10 @@ QString approvalText(const Resolution &resolution)
     const int needed = api::approvalsNeeded(*rules);
     QString who = needed == 0 ? u"No approval"_s : countText(needed, u"approval"_s);
     if (!rules->furtherGroups.empty())
-        who += u": "_s + api::groupsText(api::groupsOf(*rules));
+        who = api::groupsText(api::groupsOf(*rules));
     else if (needed > 0)
         who += u" from "_s + api::groupName(rules->approverRoleName);
-    return withDoubledBraces(u"%1 (workflow %2)."_s.arg(who, core::quoted(rules->workflowName)));
+    return withDoubledBraces(who + u'.');
 }
 
 } // namespace sb::domain

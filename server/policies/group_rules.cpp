@@ -35,7 +35,7 @@ QString peopleText(QStringList names)
     return u"only "_s + core::enumeration(names);
 }
 
-/// Returns `1 from “security”, but nobody can approve for this group.`
+/// Returns `1 of “security”, but nobody can approve for this group.`
 QString shortageText(const api::ApproverGroups &groups, const QStringList &people,
                      bool hasApprovals)
 {
@@ -151,7 +151,7 @@ QString shortageOf(const api::ApproverGroups &groups, const std::vector<GroupMem
             continue;
         largest = missing;
         shortage =
-            u"Too few people can approve. The workflow of this policy needs %1 Give more people the role and the permission secret.approve, or edit the workflow."_s
+            u"Too few people can approve. This rule needs %1 Give more people the role and the permission secret.approve, or edit its workflow."_s
                 .arg(shortageText(some, names, false));
     }
     return shortage;

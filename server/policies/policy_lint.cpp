@@ -60,7 +60,7 @@ QString quorumText(int wanted, int possible)
     const QString voters = possible == 0   ? u"nobody can approve"_s
                            : possible == 1 ? u"only 1 person can approve"_s
                                            : u"only %1 people can approve"_s.arg(possible);
-    return u"The workflow of this policy needs %1, but %2."_s.arg(needed, voters);
+    return u"This rule needs %1, but %2."_s.arg(needed, voters);
 }
 
 /// Names each group in which a single person can approve.
@@ -103,7 +103,7 @@ public:
             lookAtPrefix(rule);
             const QString dead = validateReach(rule);
             if (!dead.isEmpty()) {
-                report(LintCode::NeverMatches, rule, u"This policy matches no request. "_s + dead);
+                report(LintCode::NeverMatches, rule, u"This rule matches no request. "_s + dead);
                 continue;
             }
             if (lookForShadow(at))
@@ -185,7 +185,7 @@ private:
         if (!shadow)
             return false;
         report(LintCode::Shadowed, m_rules[at],
-               u"Policies that rank higher, such as %1, already match all requests of this policy. "
+               u"Rules that rank higher, such as %1, already match all requests of this rule. "
                "Raise its priority or delete it."_s.arg(core::quoted(shadow->name)),
                shadow)
             .summary = u"It never decides."_s;
@@ -236,9 +236,9 @@ private:
                 continue;
             LintFinding &finding = report(
                 LintCode::Shadowed, m_rules[at],
-                u"In %1, the less strict policy %2 comes first and decides instead. Raise the "
-                "priority of this policy above %3."_s.arg(listed, core::quoted(lax.policy->name),
-                                                          QString::number(lax.policy->priority)),
+                u"In %1, the less strict rule %2 comes first and decides instead. Raise the "
+                "priority of this rule above %3."_s.arg(listed, core::quoted(lax.policy->name),
+                                                        QString::number(lax.policy->priority)),
                 lax.policy);
             finding.summary = u"It does not decide in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
@@ -325,7 +325,7 @@ private:
             report(
                 LintCode::LaxByEnvironment, rule,
                 u"Requesters choose project and environment themselves, so they can use this "
-                "policy instead of the stricter %1. Add secret_ref_prefix to its selector, or "
+                "rule instead of the stricter %1. Add secret_ref_prefix to its selector, or "
                 "let environments claim their locations."_s.arg(core::quoted(other.policy->name)),
                 other.policy)
                 .summary =
@@ -388,7 +388,7 @@ private:
         if (const std::optional<LiveRule> softer = softerWithout({mountKey}, at))
             report(LintCode::LaxWhenLeftOut, rule,
                    u"Requests that leave out kv_mount get the less strict %1. Let an environment "
-                   "claim these locations, or add a policy without kv_mount."_s.arg(core::quoted(
+                   "claim these locations, or add a rule without kv_mount."_s.arg(core::quoted(
                        softer->policy ? softer->policy->name : softer->workflow->name)),
                    softer->policy)
                 .summary =
@@ -461,8 +461,8 @@ private:
         LintFinding finding{
             .code = LintCode::LaxByEnvironment,
             .detail =
-                u"No policy is for production in %1, so only the default workflow applies. Add a "
-                "policy with environment_type=prod."_s.arg(listed),
+                u"No rule is for production in %1, so only the default workflow applies. Add a "
+                "rule with environment_type=prod."_s.arg(listed),
             .summary =
                 u"No rule is for production in %1. Add a rule for the environment type Production."_s
                     .arg(listed)};

@@ -12,7 +12,9 @@ namespace {
 
 QString shareText(int minApprovers, const QString &roleName)
 {
-    return u"%1 from %2"_s.arg(QString::number(minApprovers), groupName(roleName));
+    if (roleName.isEmpty())
+        return minApprovers == 1 ? u"1 approver"_s : u"%1 approvers"_s.arg(minApprovers);
+    return u"%1 of %2"_s.arg(QString::number(minApprovers), core::quoted(roleName));
 }
 
 QString stateOf(const GroupVotes &group, bool isPending)

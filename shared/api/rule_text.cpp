@@ -1,5 +1,7 @@
 #include "shared/api/rule_text.h"
 
+#include "shared/core/wording.h"
+
 #include <QRegularExpression>
 
 namespace sb::api {
@@ -107,7 +109,7 @@ QString needsText(const Workflow &workflow)
                      : group.minApprovers == 1 ? u"1 approver"_s
                                                : u"%1 approvers"_s.arg(number));
     }
-    return parts.isEmpty() ? u"no approval"_s : parts.join(u" + "_s);
+    return parts.isEmpty() ? u"no approval"_s : core::enumeration(parts);
 }
 
 qsizetype endOfProduction(const QString &name)

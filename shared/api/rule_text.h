@@ -13,7 +13,7 @@ namespace sb::api {
 [[nodiscard]] QString whereText(const Selector &selector, const QString &projectName,
                                 const SecretNames *names = nullptr);
 
-/// Returns `2 of leads`, `1 of team + 1 of security`, `1 approver` or `no approval`.
+/// Returns `2 of leads`, `1 of team and 1 of security`, `1 approver` or `no approval`.
 [[nodiscard]] QString needsText(const Workflow &workflow);
 
 /// Returns where the first word for production ends in a name, with the separator behind it. 0:

@@ -386,7 +386,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
         u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
     person.look(u"groups-list"_s);
     person.press(u"shop/prod/db"_s);
-    person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
+    person.see(u"The request needs 1 of “security”, but nobody can approve for this group."_s);
     person.look(u"groups-nobody"_s);
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);

@@ -6,7 +6,6 @@
 #include "console/requests/submit/secret_list.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
-#include "console/texts/rule_words.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/placed_draft.h"
@@ -201,8 +200,7 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
     showLockIn(*entry.lockNote, entry.draft);
     entry.isProduction = preview.isProduction;
     const QStringList rule{preview.isProduction ? tr("Production.") : QString(),
-                           approvalInRuleWords(api::withLocalTimes(preview.approvalText)),
-                           preview.justificationHint};
+                           api::withLocalTimes(preview.approvalText), preview.justificationHint};
     entry.rule = oneLine(rule.join(u' ').simplified());
     showEffect();
     showPreviewWarnings(*entry.warnings, preview);

@@ -2,7 +2,6 @@
 
 #include "console/requests/submit/draft_preview.h"
 #include "console/style/text_style.h"
-#include "console/texts/rule_words.h"
 #include "shared/api/request_text.h"
 
 namespace sb::console {
@@ -51,7 +50,7 @@ void DeleteSecretDialog::showPreview(const api::RequestPreview &preview)
     showPreviewWarnings(*m_warnings, preview);
     showReasonHint(preview.justificationHint);
     showEffectIn(*m_effect, preview.isProduction, tr("Deletes the secret."),
-                 {oneLine(approvalInRuleWords(api::withLocalTimes(preview.approvalText))),
+                 {oneLine(api::withLocalTimes(preview.approvalText)),
                   tr("An undo can bring the secret back.")});
     sendButton().setAccessibleDescription(m_warnings->text() + u'\n' + m_effect->text());
     m_hasShownPreview = true;

@@ -6,7 +6,6 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "console/texts/rule_words.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
@@ -290,8 +289,7 @@ void SubmitRequestDialog::showPreview()
         *m_effect, isProduction, hasDeed ? deedOfDraft(draftToPreview(), known) : QString(),
         {m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")
                      : QString(),
-         isAlone ? oneLine(approvalInRuleWords(api::withLocalTimes(preview.approvalText)))
-                 : QString(),
+         isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
          m_isRotation ? tr("“Random” does not change the password in the database or service that "
                            "checks it.")
                       : QString()});

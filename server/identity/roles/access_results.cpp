@@ -284,8 +284,8 @@ AccessRemoval::answer(const std::function<api::AccessResult(const AccessResults 
         // The lint needs this permission.
         result.warnings.append(
             m_call.actor.holdsGlobally(model::permissions::policyEdit)
-                ? u"Policy %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
-                : u"A policy now has too few approvers. Tell somebody who may edit policies."_s);
+                ? u"Rule %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
+                : u"A rule now has too few approvers. Tell somebody who may edit rules."_s);
     }
     result.warnings.removeDuplicates();
     return {.access = result};

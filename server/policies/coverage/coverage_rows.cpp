@@ -81,7 +81,7 @@ QString obstacleText(Obstacle obstacle)
 {
     switch (obstacle) {
     case Obstacle::NoWorkflow:
-        return u"No policy matches, and no default workflow is enabled."_s;
+        return u"No rule matches, and no default workflow is enabled."_s;
     case Obstacle::UnknownStoreName:
         return u"A rule names a store that does not exist, and this store has no name."_s;
     case Obstacle::UnknownMount:
@@ -193,7 +193,7 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
         return {};
     const QString name = core::quoted(
         rules.names.longNameOf({.providerType = store.providerType, .clusterName = store.name}));
-    return u"Other mounts have weaker rules: the policy %1 covers only the mount %2. To cover "
+    return u"Other mounts have weaker rules: the rule %1 covers only the mount %2. To cover "
            u"every "
            "mount, %3protect %4."_s.arg(
                core::quoted(inside.choice.policy->name), core::quoted(*store.defaultMount),

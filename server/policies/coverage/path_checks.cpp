@@ -108,7 +108,7 @@ QString placeWords(const Scope &place, const Scope &known)
 
 QString subjectWords(const PathCheck &check)
 {
-    const QString rule = check.kind == RuleKind::Policy   ? u"the policy "_s
+    const QString rule = check.kind == RuleKind::Policy   ? u"the rule "_s
                          : check.kind == RuleKind::Target ? u"the environment "_s
                                                           : u"a grant of "_s;
     return placeWords(withRule(check.place, providerKey, {}), {}) + u" of "_s + rule +

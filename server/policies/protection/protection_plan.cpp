@@ -84,7 +84,7 @@ void tellOfSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &
     if (folder.check.secrets == 0 && prefix.endsWith(u'/') && std::ranges::any_of(secrets, hasIt))
         folder.check.text =
             u"%1 is a single secret, and only a folder can be protected. The rules for "
-            "%2 would not cover that secret. Protect its folder, or create a policy for "
+            "%2 would not cover that secret. Protect its folder, or create a rule for "
             "its path."_s.arg(core::quoted(folder.label), core::quoted(folder.name));
 }
 
@@ -280,10 +280,9 @@ QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
     }
     names.removeDuplicates();
     if (names.size() > maxNamed)
-        return u", except where %1 other policies decide"_s.arg(names.size());
-    return names.isEmpty()
-               ? QString()
-               : u", except where the policy %1 decides"_s.arg(core::alternatives(names));
+        return u", except where %1 other rules decide"_s.arg(names.size());
+    return names.isEmpty() ? QString()
+                           : u", except where the rule %1 decides"_s.arg(core::alternatives(names));
 }
 
 struct RivalPolicies
@@ -299,15 +298,14 @@ QString keptPartNote(const api::Policy &policy, const RuleSet &rules, const api:
     const api::Workflow &kept =
         *std::ranges::find(rules.workflows, policy.workflowId, &api::Workflow::id);
     const QString path = ruleIn(policy.selector, refPrefixKey);
-    QString note =
-        u"The policy %1 keeps its part of the folder: its requests%2 still need %3."_s.arg(
-            core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
-            api::needsText(kept));
+    QString note = u"The rule %1 keeps its part of the folder: its requests%2 still need %3."_s.arg(
+        core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
+        api::needsText(kept));
     // Reads have all the requirements of changes.
     if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
         note +=
-            u" These are FEWER approvals than in the rest. The policy stays because the "
-            "folder's workflow %1. To protect that part, too, give the policy a workflow "
+            u" These are FEWER approvals than in the rest. The rule stays because the "
+            "folder's workflow %1. To protect that part, too, give the rule a workflow "
             "with more approvals."_s.arg(core::enumeration(lossesOf(kept, own, RequestType::Read)));
     return note;
 }
@@ -491,7 +489,7 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
         rank.priority = std::max(rank.priority, policy->priority + 1);
         if (!policy->selector.empty())
             rank.notes.append(
-                u"The policy %1 does not decide in this folder."_s.arg(core::quoted(policy->name)));
+                u"The rule %1 does not decide in this folder."_s.arg(core::quoted(policy->name)));
     }
     for (const api::Policy *kept : rivals.kept) {
         rank.notes.append(keptPartNote(*kept, rules, workflow));
@@ -501,7 +499,7 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
         for (const api::Policy *other : rivals.outranked) {
             if (rank.priority <= other->priority)
                 return failure(ErrorCode::Conflict,
-                               u"The folder needs a policy that outranks %1, but not %2, which has "
+                               u"The folder needs a rule that outranks %1, but not %2, which has "
                                "requirements of its own. Give %2 a priority above %3 first."_s.arg(
                                    core::quoted(other->name), core::quoted(kept->name),
                                    QString::number(other->priority + 1)));
@@ -534,8 +532,8 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
                 .needs = u"weaken"_s,
                 .isAccepted = true,
                 .text =
-                    u"The folder's own policy outranks the policy %1, which holds for its new "
-                    "environment. Compared with that policy, the folder gets WEAKER: it %2."_s.arg(
+                    u"The folder's own rule outranks the rule %1, which holds for its new "
+                    "environment. Compared with that rule, the folder gets WEAKER: it %2."_s.arg(
                         core::quoted(policy->name), core::enumeration(losses))};
     }
     return std::nullopt;

@@ -57,7 +57,7 @@ private Q_SLOTS:
     {
         const SbctlRun disabled = admin(u"user disable cem@example.org"_s);
         QCOMPARE(disabled.out, "disabled\n"_ba);
-        VERIFY_MATCH(disabled.ending(), u"^0 .*Warning: Policy .*nobody can approve"_s);
+        VERIFY_MATCH(disabled.ending(), u"^0 .*Warning: Rule .*nobody can approve"_s);
         test::Terminal list = atTerminal(u"grant list --role shop"_s);
         QVERIFY2(list.has("ENABLED") && list.has(" no\r"), list.shown());
         test::Terminal enabling = atTerminal(u"user enable cem@example.org"_s);

@@ -60,7 +60,7 @@ private Q_SLOTS:
         const QString lax = said(m_protect);
         VERIFY_MATCH(
             lax, u"in crm/prod/ci/ still need no approval. These are FEWER .* needs no ticket"_s);
-        VERIFY_MATCH(lax, u"Saved.*, except where the policy “own” decides"_s);
+        VERIFY_MATCH(lax, u"Saved.*, except where the rule “own” decides"_s);
         addRule("min_approvers: 3", "crm/prod/ci/");
         VERIFY_MATCH(said(m_protect), u"still need 3 approvers.\n"_s);
     }

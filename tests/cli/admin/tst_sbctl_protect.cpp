@@ -62,7 +62,7 @@ private Q_SLOTS:
             u"protect crm/prod/ --approver approver@secret-broker.dev --production --anyway"_s
                 .split(u' '),
             fixture.environmentOf(u"admin"_s));
-        QVERIFY2(terminal.hasNext("outranks the policy “production”") && terminal.hasNext("[y/N]"),
+        QVERIFY2(terminal.hasNext("outranks the rule “production”") && terminal.hasNext("[y/N]"),
                  terminal.shown());
         terminal.type("\n");
         QCOMPARE(terminal.exitCode(), 1);

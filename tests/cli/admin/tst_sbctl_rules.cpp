@@ -171,7 +171,7 @@ void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone()
     const SbctlRun lint = run(u"policy lint"_s);
     QCOMPARE(lint.exitCode, 1);
     for (const QString &rule :
-         {u"This policy"_s, u"A target of “shop/live”"_s, u"A grant of the role “developer”"_s})
+         {u"This rule"_s, u"A target of “shop/live”"_s, u"A grant of the role “developer”"_s})
         VERIFY_MATCH(QString::fromUtf8(lint.out), u"never_matches.*%1.*%2"_s.arg(rule, why));
 
     const SbctlRun whole = run(

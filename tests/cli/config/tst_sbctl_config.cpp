@@ -232,7 +232,7 @@ void TestSbctlConfig::typesOfEnvironments()
         "projects: [{name: shop, environments: [{name: live, type: prod, targets: "
         "[{provider_type: file, secret_ref_prefix: live/}]}]}]\n";
     const SbctlRun bare = with(production, {u"diff"_s});
-    QVERIFY2(bare.error.contains("No policy is for production in “shop/live”"),
+    QVERIFY2(bare.error.contains("No rule is for production in “shop/live”"),
              bare.error.constData());
     const QByteArray file =
         production +

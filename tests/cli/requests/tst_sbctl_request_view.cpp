@@ -413,7 +413,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         piped(admin, u"policy create both --workflow both --match secret_ref_prefix=pay/"_s);
         QVERIFY(shows(seen(admin, u"workflow show both"_s), "security=1"));
         QVERIFY(shows(m_fixture->run(admin, {u"policy"_s, u"lint"_s}).out,
-                      "1 from “security”, but nobody can approve"));
+                      "1 of “security”, but nobody can approve"));
         QVERIFY(
             shows(seen(admin, u"policy simulate file pay/key"_s), "Too few people can approve."));
         QVERIFY(
@@ -438,7 +438,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(shows(seen(u"approver"_s, u"request approve --yes "_s + id),
                       "1 more approval is needed from “security”."));
         QVERIFY(shows(seen(u"developer"_s, u"request show "_s + id),
-                      "1 from “security”: open. Can approve: "));
+                      "1 of “security”: open. Can approve: "));
         QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
         piped(admin, u"request approve "_s + id);
         piped(u"developer"_s, u"request watch "_s + id);

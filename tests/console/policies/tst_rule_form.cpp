@@ -1,6 +1,5 @@
 // What the form of a rule shows, and the words of the pages around it.
 #include "console/pages/table_page.h"
-#include "console/texts/rule_words.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/sample_company.h"
@@ -124,13 +123,6 @@ private Q_SLOTS:
         QCOMPARE(table.shownColumns().size(), 5U);
         for (const int column : table.shownColumns())
             QVERIFY(table.widthOfTexts(column) <= table.columnWidth(column));
-    }
-
-    void namesKeepTheirWords()
-    {
-        QCOMPARE(console::inRuleWords(
-                     u"In policy/, the policy “the policy + 1 of us” needs 1 of a + b + 2 of c."_s),
-                 u"In policy/, the rule “the policy + 1 of us” needs 1 of a + b and 2 of c."_s);
     }
 
 private:

@@ -1,7 +1,6 @@
 // Sentences that tell what a policy, a workflow or an environment's secrets cause.
 #include "console/texts/rule_effect.h"
 #include "console/texts/rule_sentence.h"
-#include "console/texts/rule_words.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -127,14 +126,6 @@ private Q_SLOTS:
         const RuleEffect effect = policyEffect({.selector = selector}, workflow, nameOf);
         QVERIFY2(effect.text.endsWith(text), qPrintable(effect.text));
         QCOMPARE(effect.tone, isWarning ? Tone::Warning : Tone::Info);
-    }
-
-    void anApprovalIsWordedAsARule()
-    {
-        QCOMPARE(
-            approvalInRuleWords(
-                u"This request needs 2 approvals: 1 from “a” and 1 from “2 approvals: b” (workflow “standard”)."_s),
-            u"This request needs 1 of “a” and 1 of “2 approvals: b”."_s);
     }
 
     void aDisabledPolicyHasNoEffect()

@@ -143,8 +143,7 @@ void TestSecretPages::detailsTellPlaceKeysAndApprovers()
     QVERIFY(details["keys"_L1][0]["last_set_at"_L1].isString());
     QVERIFY(details["keys"_L1][1]["last_set_at"_L1].isUndefined());
     QVERIFY(details["change_approval_text"_L1].toString().startsWith("1 approval "_L1));
-    QCOMPARE(details["read_approval_text"_L1].toString(),
-             u"2 approvals from any approver (workflow “strict”)."_s);
+    QCOMPARE(details["read_approval_text"_L1].toString(), u"2 approvals from any approver."_s);
     QVERIFY(details["may_request"_L1].toBool() && !details["may_edit"_L1].toBool());
 }
 

@@ -72,14 +72,14 @@ private Q_SLOTS:
             {.roleName = u"<sec>"_s, .minApprovers = 2}};
         QVERIFY(notify::mailTextOf(notification).contains(u"Warning: Only Sam.\n"_s));
         QVERIFY(notify::mailTextOf(notification, {})
-                    .contains(u"Approvals: 2 from “<sec>”: open. Can approve: Sam\n"_s));
+                    .contains(u"Approvals: 2 of “<sec>”: open. Can approve: Sam\n"_s));
         QVERIFY(!notify::mailHtmlOf(notification, {}).contains(u"<sec>"_s));
         const QByteArray webhook = notify::webhookBodyOf(notification, {});
         QVERIFY(webhook.contains(R"("groups":[{"min_approvers":1},{"role_name":)"));
         const QByteArray slack = notify::slackBodyOf(notification, {});
-        QVERIFY(slack.contains("Approvals: `1 from any approver and 2 from "));
+        QVERIFY(slack.contains("Approvals: `1 approver and 2 of "));
         const QByteArray teams = notify::teamsBodyOf(notification, {});
-        QVERIFY(teams.contains("1 from any approver and 2 from "));
+        QVERIFY(teams.contains("1 approver and 2 of "));
         QVERIFY(!QByteArray(webhook + slack + teams).contains("Sam"));
     }
 

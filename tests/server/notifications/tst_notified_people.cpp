@@ -67,7 +67,7 @@ private Q_SLOTS:
                                    letter(u"sam"_s, u"needs approval"_s)};
         QTRY_COMPARE(lettersOf(mail), expected);
         const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
-        QVERIFY2(text.contains(u"Approvals: 1 from “security”: open. Can approve: sam"_s),
+        QVERIFY2(text.contains(u"Approvals: 1 of “security”: open. Can approve: sam"_s),
                  qPrintable(text));
     }
 

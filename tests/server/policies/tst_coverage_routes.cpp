@@ -425,7 +425,7 @@ void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
                QString::fromUtf8(test::jsonText(path[u"correction"].toObject()));
     };
     QCOMPARE(tryPolicy(R"({"cluster_name":"eu"})")[u"effect"][u"paths"][0][u"text"].toString(),
-             u"Covers 5 secrets: the store “eu” of the policy “new”. They are eu:crm/prod/db, "
+             u"Covers 5 secrets: the store “eu” of the rule “new”. They are eu:crm/prod/db, "
              "eu:products, eu:shop/prod/db and 2 more."_s);
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"bank/"})"), u"empty {}"_s);
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"crm/","cluster_name":"us"})"), u"unknown {}"_s);

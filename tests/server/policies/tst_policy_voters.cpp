@@ -80,7 +80,7 @@ private Q_SLOTS:
                                     {.roleId = leadRole, .roleName = u"lead"_s, .minApprovers = 2}};
         const std::vector<GroupMember> members = findGroupMembers({}, groups, voters, {});
         QCOMPARE(members.size(), std::size_t{5});
-        QVERIFY(shortageOf(groups, members).contains(u"2 from “lead”, but only Zoe can approve"));
+        QVERIFY(shortageOf(groups, members).contains(u"2 of “lead”, but only Zoe can approve"));
     }
 
     /// A grant for an environment covers requests that name a mount only for secrets that the

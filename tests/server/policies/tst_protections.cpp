@@ -295,7 +295,7 @@ private Q_SLOTS:
                      R"("kv_mount":"team")", 100);
         QCOMPARE(
             shop.protect({}, u"eu:"_s).json()[u"text"].toString(),
-            u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount, except where the policy “team” decides."_s);
+            u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount, except where the rule “team” decides."_s);
         QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"team"_s);
     }
 
@@ -309,7 +309,7 @@ private Q_SLOTS:
         QCOMPARE(
             test::textsOf(shop.read(u"/coverage"_s)[u"gaps"]),
             QStringList{
-                u"Other mounts have weaker rules: the policy “eu:kv//” covers only the mount “kv”. To cover every mount, protect “eu:”."_s});
+                u"Other mounts have weaker rules: the rule “eu:kv//” covers only the mount “kv”. To cover every mount, protect “eu:”."_s});
         const Reply widened = shop.protect({}, u"eu:"_s);
         VERIFY_STATUS(widened, 200);
         QCOMPARE(test::textsOf(widened.json()[u"steps"]).filter(u"Edit"_s),
@@ -356,7 +356,7 @@ private Q_SLOTS:
             QVERIFY2(objection[u"text"].toString().endsWith(
                          u"it needs 2 of shop/prod approvers instead of 3 approvers."),
                      reply.body.constData());
-            QVERIFY2(reply.body.contains("New warning about the policy “production”"),
+            QVERIFY2(reply.body.contains("New warning about the rule “production”"),
                      reply.body.constData());
         }
         QCOMPARE(shop.objections(production), QStringList());

@@ -56,7 +56,7 @@ const std::vector<WorkflowChange> &workflowChanges()
              w.minApprovers = 1;
              w.furtherGroups.push_back({securityId, u"security"_s, 1});
          },
-         u"needs 1 of leads + 1 of security instead of 2 of leads"_s, false},
+         u"needs 1 of leads and 1 of security instead of 2 of leads"_s, false},
         {"the role becomes a further group",
          [](Workflow &w) {
              w.minApprovers = 1;

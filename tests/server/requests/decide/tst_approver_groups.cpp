@@ -270,9 +270,9 @@ void TestApproverGroups::eachGroupMustApprove()
     const api::AccessRequest listed = fixture.inboxOf(sam).at(0);
     QVERIFY(api::needsCaller(listed.quorum));
     QCOMPARE(listed.approveCount, 1);
-    QCOMPARE(api::groupLines(*listed.quorum, true),
-             (QStringList{u"1 from “team”: complete"_s,
-                          u"1 from “security”: open. Can approve: Sam"_s}));
+    QCOMPARE(
+        api::groupLines(*listed.quorum, true),
+        (QStringList{u"1 of “team”: complete"_s, u"1 of “security”: open. Can approve: Sam"_s}));
     QVERIFY(fixture.query.get(fixture.as(sam), id)->mayDecide);
     QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, 2).error().code,
              ErrorCode::PreconditionFailed);
@@ -329,7 +329,7 @@ void TestApproverGroups::tooFewPeopleAreNamed()
     QCOMPARE(made.warnings.count(u"quorum_unreachable"_s), 1);
     QCOMPARE(
         made.quorum->warning,
-        u"Too few people can approve. The request needs 1 from “team” and 1 from “security”, but only Bo can approve for these groups. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
+        u"Too few people can approve. The request needs 1 of “team” and 1 of “security”, but only Bo can approve for these groups. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
     QVERIFY(fixture.approve(both, made.id).quorum->warning.contains(u"nobody can still approve"_s));
     const api::Explanation explained = fixture.explainer.explain(dora, made.id).value();
     QCOMPARE(explained.warnings.count(u"quorum_unreachable"_s), 1);
@@ -358,7 +358,7 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
     QCOMPARE(quorum.warning, QString());
     QCOMPARE(
         api::groupLines(quorum, true).first(),
-        u"12 from “team”: open. Can approve: T100, T101, T102, T103, T104, T105, T106, T107 and others"_s);
+        u"12 of “team”: open. Can approve: T100, T101, T102, T103, T104, T105, T106, T107 and others"_s);
 }
 
 void TestApproverGroups::aRequestKeepsTheGroupsOfItsSubmission()

@@ -387,9 +387,8 @@ private Q_SLOTS:
                                                 {u"target_secret_ref"_s, u"shop/new"_s}},
                                                m_developer)
                                         .object();
-        QCOMPARE(
-            preview[u"approval_text"].toString(),
-            u"This request goes to “shop/prod” and needs 2 approvals from any approver (workflow “standard”)."_s);
+        QCOMPARE(preview[u"approval_text"].toString(),
+                 u"This request goes to “shop/prod” and needs 2 approvals from any approver."_s);
         QVERIFY(preview[u"is_production"].toBool() && preview[u"require_justification"].toBool());
         QCOMPARE(preview[u"max_access_seconds"], 3600);
         QCOMPARE(preview[u"justification_hint"], u"A ticket"_s);
