@@ -123,14 +123,19 @@ void saySummary(const api::AccessRequest &request)
 void sayRequests(const QJsonArray &rows)
 {
     for (const QJsonValue row : rows) {
-        const auto request = parsed<api::AccessRequest>(row.toObject());
+        auto request = parsed<api::AccessRequest>(row.toObject());
+        const bool isOpen = request.isPending() || request.status == api::RequestStatus::Approved;
+        const auto start =
+            isOpen ? api::waitsUntil(request, core::SystemClock().now()) : std::nullopt;
+        if (start && request.summary)
+            std::erase_if(request.summary->tags, [](const api::RequestTag &tag) {
+                // Servers before 0.8.0 send no code.
+                return (tag.code.isEmpty() ? tag.text : tag.code) == "later"_L1;
+            });
         QStringList tags{u"[%1]"_s.arg(harmless(statusText(request)))};
         tags += bracketedTags(request);
-        const auto start = api::waitsUntil(request, core::SystemClock().now());
-        if (start && (request.isPending() || request.status == api::RequestStatus::Approved)) {
-            tags.removeOne(u"[later]"_s);
+        if (start)
             tags.append(u"[not before %1]"_s.arg(api::laterText(*start)));
-        }
         tags.removeDuplicates();
         sayRequestRows(request, tags);
     }

@@ -6,14 +6,12 @@
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
 #include "console/widgets/banner.h"
-#include "shared/api/rule_text.h"
 #include "shared/client/report_api.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/model/permission.h"
 
 #include <QHideEvent>
-#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -39,25 +37,9 @@ QString reportedFactor(const AccessReportRow &row)
     return row.secondFactor ? tr("Yes") : tr("No");
 }
 
-/// Puts `cluster_name=eu, secret_ref_prefix=shop/` into words.
 QString reportedScope(const AccessReportRow &row)
 {
-    static const QRegularExpression beforeKey(u", (?=[a-z_]+=)"_s);
-    if (row.scope == "everywhere"_L1)
-        return tr("Everywhere");
-    api::Scope scope;
-    QString project;
-    for (const QString &bound : row.scope.split(beforeKey)) {
-        const QString key = bound.section(u'=', 0, 0);
-        const QString value = bound.section(u'=', 1);
-        const bool isProject = key == "project"_L1 || key == "project_id"_L1;
-        if (isProject)
-            project = value;
-        // A value that itself looks like a list must lose nothing.
-        if (value.isEmpty() || !scope.emplace(isProject ? u"project_id"_s : key, value).second)
-            return row.scope;
-    }
-    return api::whereText(scope, project);
+    return row.whereText.isEmpty() ? row.scope : row.whereText;
 }
 
 QString grantOriginText(const AccessReportRow &row)

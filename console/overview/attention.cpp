@@ -11,7 +11,6 @@
 #include <algorithm>
 
 #include <QLocale>
-#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -53,14 +52,12 @@ Attention lineOfFinding(const api::LintFinding &finding)
         title = tr("The rule %1 never decides");
     else if (finding.code == api::LintCode::QuorumTooLarge)
         title = tr("The rule %1 has too few approvers");
-    // The page of the rule has the remedy, which follows the first sentence.
-    static const QRegularExpression remedy(uR"((?<=\.) [A-Z].*)"_s);
     const bool hasRule = !finding.policyId.isNull();
     return {.name = u"finding"_s,
             .icon = u"down"_s,
             .title = hasRule ? title.arg(u"“%1”"_s.arg(oneLine(finding.policyName)))
                              : tr("The rules have a gap"),
-            .note = oneLine(hasRule ? QString(finding.detail).remove(remedy) : finding.detail),
+            .note = oneLine(finding.detail),
             .button = hasRule ? tr("Show rule") : tr("Show rules"),
             .page = u"policies"_s,
             .argument = hasRule ? core::toText(finding.policyId) : QString()};

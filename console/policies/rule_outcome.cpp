@@ -30,35 +30,18 @@ bool keepsItsRule(const api::EffectRow &row)
            row.before.read.policy == row.after.read.policy;
 }
 
-/// Returns `needs no reason.` from `2 secrets get WEAKER: shop/ needs no reason.`
-QString shiftOf(const api::EffectRow &row)
-{
-    const QString subject = u": "_s + row.folder;
-    return (row.text.contains(subject) ? row.text.section(subject, 1) : row.text).trimmed();
-}
-
-/// Under one workflow, reads lose all that changes lose. So a part only for changes is no loss.
-QString lossOf(const api::EffectRow &row)
-{
-    const auto isOne = [](const api::FolderRules &rules) {
-        return rules.change == rules.read && rules.read.namedEnvironment.isEmpty();
-    };
-    const QStringList parts = shiftOf(row).split(u" for changes, and "_s);
-    return parts.size() == 2 && isOne(row.before) && isOne(row.after) ? parts.back() : shiftOf(row);
-}
-
 CardLine lineOfFolder(const api::EffectRow &row)
 {
-    const bool isStricter = row.text.section(u':', 0, 0).endsWith("stricter"_L1);
+    const QString change = row.change.isEmpty() ? row.text : row.change;
     const QString secrets = row.secrets == 0 ? tr("no known secret")
                                              : counted(row.secrets, tr("secret"), tr("secrets"));
     return {.badge = {.icon = u"project"_s},
             .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Stress::Muted),
             // Otherwise the changes of the rule say it.
-            .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(shiftOf(row))),
-            .status = row.isWeaker ? Chip{tr("weaker"), Tone::Bad}
-                      : isStricter ? Chip{tr("stricter"), Tone::Good}
-                                   : Chip()};
+            .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(change)),
+            .status = row.isWeaker     ? Chip{tr("weaker"), Tone::Bad}
+                      : row.isStricter ? Chip{tr("stricter"), Tone::Good}
+                                       : Chip()};
 }
 
 Sentence warningsOf(const api::Effect &effect)
@@ -77,9 +60,11 @@ Sentence warningsOf(const api::Effect &effect)
     QStringList losses;
     for (const api::EffectRow &row : effect.rows) {
         others.removeOne(row.text);
-        if (row.isWeaker)
-            losses.append(
-                oneLine(u"%1 %2"_s.arg(keepsItsRule(row) ? tr("it") : row.folder, lossOf(row))));
+        if (!row.isWeaker)
+            continue;
+        const QString subject = keepsItsRule(row) ? tr("it") : row.folder;
+        losses.append(
+            oneLine(row.change.isEmpty() ? row.text : u"%1 %2"_s.arg(subject, row.change)));
     }
     losses.removeDuplicates();
     if (effect.isWeaker && losses.isEmpty())
@@ -127,7 +112,7 @@ Sentence RuleOutcome::showOutlook(const Outlook &outlook)
 {
     const api::Effect effect = outlook.effect.value_or(api::Effect());
     showFolders(effect);
-    showKept(effect.keptRules);
+    m_kept->show({.name = u"kept"_s, .text = effect.keptRules});
     return outlook.effect ? warningsOf(effect) : Sentence(outlook.lines.join(u'\n'));
 }
 
@@ -149,21 +134,6 @@ void RuleOutcome::showFolders(const api::Effect &effect)
         remarks.append(tr("Secrets that you may not list are left out."));
     section.text = remarks.join(u' ');
     m_folders->show(section);
-}
-
-/// The server's sentence ends with the IDs of the requests. They appear on a click.
-void RuleOutcome::showKept(const QString &kept)
-{
-    const auto showText = [this](const Sentence &text) {
-        m_kept->show({.name = u"kept"_s, .text = text});
-    };
-    const QString start = kept.section(u':', 0, 0);
-    const qsizetype verb = start.indexOf(" keep"_L1);
-    if (start == kept || verb < 0)
-        return showText(kept);
-    showText(Sentence()
-                 .addLink(start.first(verb), [=] { showText(kept); })
-                 .add(start.sliced(verb) + u'.'));
 }
 
 } // namespace sb::console

@@ -21,7 +21,6 @@ public:
 
 private:
     void showFolders(const api::Effect &effect);
-    void showKept(const QString &kept);
 
     TextBlock *m_rule;
     SectionView *m_changes;

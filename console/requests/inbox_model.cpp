@@ -77,6 +77,8 @@ void addChips(const AccessRequest &request, std::vector<Chip> &chips)
     const std::vector<api::RequestTag> tags = summaryOf(request).tags;
     for (const Tone tone : {Tone::Bad, Tone::Info, Tone::Neutral}) {
         for (const api::RequestTag &tag : tags) {
+            if (tag.code == "production"_L1)
+                continue;
             if (tone == (tag.level == "danger"_L1    ? Tone::Bad
                          : tag.level == "warning"_L1 ? Tone::Info
                                                      : Tone::Neutral))

@@ -42,10 +42,9 @@ QString coveredText(const api::PathCheck &path, bool isPartial)
                             : path.state == api::PathState::Unknown
                                 ? tr("cannot be checked, because no secret is known %1.")
                                 : tr("covers no known secret %1.");
-    // Only the server's text has the cause. It follows the sentence that names the rule.
-    const QString end = core::quoted(path.rule) + u'.';
-    return verdict.arg(place) +
-           (path.text.contains(end) ? path.text.section(end, 1) : QString(u' ' + path.text));
+    // Servers before 0.8.0 send no advice.
+    const QString advice = path.advice.isEmpty() && path.isMistake() ? path.text : path.advice;
+    return u"%1 %2"_s.arg(verdict.arg(place), advice).trimmed();
 }
 
 QStringList withHostsOnly(QStringList channels)

@@ -65,7 +65,7 @@ const levels = {warning: 'accent', danger: 'bad'};
 const remarkLevels = {warning: 'warning', danger: 'bad'};
 
 /** @param {Tag} told */
-export const levelTag = ({text, level}) => tag(text, text === 'Production' ? 'production' : levels[level] ?? 'plain');
+export const levelTag = ({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain');
 
 /** @param {AccessRequest} request What is unusual about it. */
 export function summaryTags({summary, order}) {

@@ -154,6 +154,7 @@ interface Undo {
 interface Tag {
   text: string;
   level: string;
+  code?: string;
 }
 
 interface Warned {

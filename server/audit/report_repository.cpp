@@ -3,6 +3,7 @@
 #include "server/platform/database/object_rows.h"
 #include "server/platform/transactions/audit_event_repository.h"
 #include "server/projects/secret_name_repository.h"
+#include "shared/api/rule_text.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::storage {
@@ -40,6 +41,10 @@ reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
                          FROM jsonb_each_text(e.scope) part
                          LEFT JOIN projects p ON p.id = CASE WHEN part.key = 'project_id' AND part.value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                                                              THEN part.value::uuid END), '') AS scope,
+               e.scope AS bounds,
+               coalesce((SELECT p.name FROM projects p
+                         WHERE p.id = CASE WHEN e.scope ->> 'project_id' ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
+                                           THEN (e.scope ->> 'project_id')::uuid END), e.scope ->> 'project_id') AS project,
                e.from_groups, e.password_keeps_role,
                coalesce(u.email, a.name, s.name, e.actor) AS granted_by, e.granted_at, e.ends_at, e.last_login_at,
                (SELECT max(q.created_at) FROM access_requests q WHERE q.requester_id = e.user_id) AS last_request_at,
@@ -66,10 +71,18 @@ reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
                                             {"email", email},
                                             id,
                                             page.limit + 1});
-    return keyPageOf(objectsFrom<api::AccessReportRow>(rows), page.limit,
-                     [](const api::AccessReportRow &last) {
-                         return QStringList{last.email, core::toText(last.id)};
-                     });
+    std::vector<api::AccessReportRow> found;
+    found.reserve(rows.size());
+    for (const Row &row : rows) {
+        api::Scope bounds;
+        readColumn(row, "bounds"_L1, bounds);
+        found.push_back(objectFrom<api::AccessReportRow>(row));
+        found.back().whereText =
+            bounds.empty() ? u"Everywhere"_s : api::whereText(bounds, row.text("project"_L1));
+    }
+    return keyPageOf(std::move(found), page.limit, [](const api::AccessReportRow &last) {
+        return QStringList{last.email, core::toText(last.id)};
+    });
 }
 
 std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,

@@ -178,6 +178,8 @@ struct PathCheck
     Scope correction = {};
     /// The mount that stands before the path, if one does.
     QString leadingMount = {};
+    /// The sentences of `text` about the cause and the correction. Every mistake has some.
+    QString advice = {};
     /// Says all of this to people.
     QString text = {};
 
@@ -204,6 +206,7 @@ struct PathCheck
                          field("secret_names", &C::secretNames).readableIfSet(),
                          field("correction", &C::correction).readableIfSet(),
                          field("leading_mount", &C::leadingMount).readableIfSet(),
+                         field("advice", &C::advice).readableIfSet(),
                          field("text", &C::text).readable()};
     }
 };

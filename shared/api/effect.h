@@ -14,6 +14,10 @@ struct EffectRow : SecretFolder
     FolderRules after = {};
     /// Some requirement does not provably stay or grow.
     bool isWeaker = false;
+    /// Some requirement grows, and the row is not weaker.
+    bool isStricter = false;
+    /// Follows the folder's name: `needs no reason.` A weaker row leaves out what gets stricter.
+    QString change = {};
     /// Says all of this to people.
     QString text = {};
 
@@ -21,10 +25,13 @@ struct EffectRow : SecretFolder
 
     static constexpr auto fields()
     {
-        return SecretFolder::fields().with(field("before", &EffectRow::before).readable(),
-                                           field("after", &EffectRow::after).readable(),
-                                           field("is_weaker", &EffectRow::isWeaker).readable(),
-                                           field("text", &EffectRow::text).readable());
+        return SecretFolder::fields().with(
+            field("before", &EffectRow::before).readable(),
+            field("after", &EffectRow::after).readable(),
+            field("is_weaker", &EffectRow::isWeaker).readable(),
+            field("is_stricter", &EffectRow::isStricter).readableIfSet(),
+            field("change", &EffectRow::change).readableIfSet(),
+            field("text", &EffectRow::text).readable());
     }
 };
 

@@ -41,6 +41,8 @@ struct AccessReportRow
     int trusts = 0;
     /// The role comes from a group, and the user can log in without the identity provider.
     bool passwordKeepsRole = false;
+    /// The scope for people: `Environment shop/prod`, or `Everywhere`.
+    QString whereText = {};
 
     bool operator==(const AccessReportRow &) const = default;
 
@@ -67,7 +69,8 @@ struct AccessReportRow
                          field("tokens", &R::tokens).readable(),
                          field("trusts", &R::trusts).readable(),
                          field("id", &R::id).readable(),
-                         field("password_keeps_role", &R::passwordKeepsRole).readableIfSet()};
+                         field("password_keeps_role", &R::passwordKeepsRole).readableIfSet(),
+                         field("where_text", &R::whereText).readableIfSet().computed()};
     }
 };
 

@@ -12,13 +12,16 @@ struct RequestTag
     /// `info`, `warning` for what needs a closer look, or `danger` for what is probably a mistake.
     /// Only `danger` is red. Clients show other words as `info`.
     QString level = {};
+    /// `production` or `later`. Only the tags that clients show in their own way have one.
+    QString code = {};
 
     bool operator==(const RequestTag &) const = default;
 
     static constexpr auto fields()
     {
         return FieldList{field("text", &RequestTag::text).readable(),
-                         field("level", &RequestTag::level).readable()};
+                         field("level", &RequestTag::level).readable(),
+                         field("code", &RequestTag::code).readableIfSet()};
     }
 };
 

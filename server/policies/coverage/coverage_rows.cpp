@@ -276,13 +276,16 @@ std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &ch
                    other.correction == check.correction;
         });
         // The check of a policy is never dropped, because the lint reports each policy by itself.
-        if (same == told.end() || check.kind == api::RuleKind::Policy)
+        if (same == told.end() || check.kind == api::RuleKind::Policy) {
             told.push_back(check);
-        else
-            same->text +=
-                (check.kind == api::RuleKind::Target ? u" The environment %1 has the same path."_s
-                                                     : u" A grant of %1 has the same path."_s)
-                    .arg(core::quoted(check.rule));
+            continue;
+        }
+        const QString repeat =
+            (check.kind == api::RuleKind::Target ? u" The environment %1 has the same path."_s
+                                                 : u" A grant of %1 has the same path."_s)
+                .arg(core::quoted(check.rule));
+        same->text += repeat;
+        same->advice = QString(same->advice + repeat).trimmed();
     }
     return told;
 }

@@ -322,8 +322,7 @@ private:
         return u"No store has the name %1."_s.arg(core::quoted(store));
     }
 
-    [[nodiscard]] QString textOfNothing(const TypedPath &path, const PathCheck &check,
-                                        const QString &cause) const
+    [[nodiscard]] QString textOfNothing(const PathCheck &check) const
     {
         QString verdict = u"Covers nothing"_s;
         if (m_isPartial && check.state != PathState::Dead)
@@ -332,7 +331,13 @@ private:
             verdict = u"Not checked, because no secret is known there"_s;
         else if (check.state == PathState::Empty)
             verdict = u"Covers no known secret yet"_s;
-        QStringList sentences{u"%1: %2."_s.arg(verdict, subjectWords(check)), cause};
+        return u"%1: %2. %3"_s.arg(verdict, subjectWords(check), check.advice).trimmed();
+    }
+
+    [[nodiscard]] QString adviceFor(const TypedPath &path, const PathCheck &check,
+                                    const QString &cause) const
+    {
+        QStringList sentences{cause};
         if (!check.correction.empty()) {
             const QString differing = placeWords(check.correction, check.place);
             sentences.append(u"Did you mean %1 (%2)?"_s.arg(
@@ -360,7 +365,8 @@ private:
         }
         if (check.secrets == 0) {
             const QString cause = findCause(path, check);
-            check.text = textOfNothing(path, check, cause);
+            check.advice = adviceFor(path, check, cause);
+            check.text = textOfNothing(check);
             return check;
         }
         check.state = PathState::Covers;

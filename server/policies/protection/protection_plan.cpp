@@ -82,7 +82,7 @@ void tellOfSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &
                std::ranges::count(area.paths, prefix.chopped(1)) > 0;
     };
     if (folder.check.secrets == 0 && prefix.endsWith(u'/') && std::ranges::any_of(secrets, hasIt))
-        folder.check.text =
+        folder.check.text = folder.check.advice =
             u"%1 is a single secret, and only a folder can be protected. The rules for "
             "%2 would not cover that secret. Protect its folder, or create a rule for "
             "its path."_s.arg(core::quoted(folder.label), core::quoted(folder.name));

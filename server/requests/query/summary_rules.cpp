@@ -67,9 +67,10 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
 std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Timestamp now)
 {
     std::vector<api::RequestTag> tags;
-    const auto add = [&](bool holds, const QString &text, const QString &level) {
+    const auto add = [&](bool holds, const QString &text, const QString &level,
+                         const QString &code = {}) {
         if (holds && std::ranges::find(tags, text, &api::RequestTag::text) == tags.end())
-            tags.push_back({.text = text, .level = level});
+            tags.push_back({.text = text, .level = level, .code = code});
     };
     add(request.isUrgent, u"urgent"_s, warningLevel);
     add(request.isToReview(), u"emergency to review"_s, dangerLevel);
@@ -94,7 +95,7 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
         });
         add(added > 0, added == 1 ? u"new key"_s : u"%1 new keys"_s.arg(added), infoLevel);
     }
-    add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel);
+    add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel, u"later"_s);
     add(request.lacksValues(), u"waits for a value"_s, infoLevel);
     for (const ShortWarning &one : shortWarnings) {
         if (request.warnings.contains(one.code))
@@ -184,7 +185,9 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
                             return tag.level == infoLevel;
                         });
     if (request.isProduction())
-        summary.tags.insert(summary.tags.begin(), {.text = u"Production"_s, .level = warningLevel});
+        summary.tags.insert(
+            summary.tags.begin(),
+            {.text = u"Production"_s, .level = warningLevel, .code = u"production"_s});
     return summary;
 }
 

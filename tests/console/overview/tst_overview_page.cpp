@@ -110,6 +110,18 @@ private Q_SLOTS:
                     .contains(u"analytics/prod/"_s));
     }
 
+    void aFindingNamesTheGroupThatLacksApprovers()
+    {
+        ConsoleFixture fixture;
+        const test::SampleCompany company(fixture.broker);
+        fixture.broker.sql("DELETE FROM user_roles WHERE role_id = (SELECT id FROM roles WHERE "
+                           "name = 'security')");
+        QCOMPARE(lackIn(sectionIn(overviewOf(fixture, u"admin"_s), u"attention"_s),
+                        {u"has too few approvers"_s,
+                         u"This rule needs 1 of “security”, but nobody can approve"_s}),
+                 QString());
+    }
+
     void aNameInAToolTipStaysText()
     {
         console::ActionButton button(nullptr);

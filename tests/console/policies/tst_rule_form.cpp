@@ -61,9 +61,8 @@ private Q_SLOTS:
                      cards.contains(u"shop/prod/  2 secrets, weaker"_s),
                  qPrintable(cards));
         const QString kept = test::sectionIn(m_form, u"kept"_s);
-        QVERIFY2(kept.endsWith(u"former rules."_s), qPrintable(kept));
-        test::followLink(m_form, kept.section(u" keep"_s, 0, 0));
-        QVERIFY(test::sectionIn(m_form, u"kept"_s).contains(m_company->openChange.first(8)));
+        QVERIFY2(kept.contains(u"former rules"_s) && kept.contains(m_company->openChange.first(8)),
+                 qPrintable(kept));
         test::settle(m_fixture->session());
         QCOMPARE(m_form->size(), size);
         for (auto *fold : m_form->findChildren<console::Fold *>())

@@ -101,6 +101,7 @@ private Q_SLOTS:
         QCOMPARE(scoped[u"enabled"], false);
         QCOMPARE(scoped[u"second_factor"], true);
         QCOMPARE(scoped[u"scope"], u"environment=prod, project=shop"_s);
+        QCOMPARE(scoped[u"where_text"], u"Environment shop/prod"_s);
         // The other permissions of the role need a grant without a scope.
         QCOMPARE(scoped[u"permissions"], QJsonArray{u"secret.list"_s});
         QCOMPARE(scoped[u"granted_by"], u"admin@example.org"_s);
@@ -108,6 +109,7 @@ private Q_SLOTS:
         const QJsonObject service = rowWith(rows, u"kind", u"service"_s);
         QCOMPARE(service[u"tokens"], 1);
         QCOMPARE(service[u"trusts"], 1);
+        QCOMPARE(service[u"where_text"], u"Everywhere"_s);
         QCOMPARE(service[u"scope"], u"everywhere"_s);
         const QJsonObject developer = rowWith(rows, u"email", u"developer@example.org"_s);
         QVERIFY(developer.contains(u"last_login_at") && developer.contains(u"last_request_at"));

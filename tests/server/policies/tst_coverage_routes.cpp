@@ -339,6 +339,9 @@ void TestCoverageRoutes::aStricterRuleIsNoWeakening()
     QCOMPARE(
         textsOf(protecting.json()[u"effect"][u"lines"]),
         QStringList{u"1 secret gets stricter: eu:crm/ needs 2 of leads instead of 1 approver."_s});
+    const QJsonValue row = protecting.json()[u"effect"][u"rows"][0];
+    QVERIFY(row[u"is_stricter"].toBool());
+    QCOMPARE(row[u"change"].toString(), u"needs 2 of leads instead of 1 approver."_s);
     const Reply closing = change("DELETE", "/workflows/{workflow_definitions:spare}", {});
     QCOMPARE(textsOf(closing.json()[u"effect"][u"lines"]),
              QStringList{u"2 secrets get stricter: eu:(everything else) is refused."_s});
@@ -434,6 +437,8 @@ void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"kv/crm/"})"),
              uR"(dead {"secret_ref_prefix":"crm/"})"_s);
     QCOMPARE(pathOf(R"({"provider_type":"gcp-sm","secret_ref_prefix":"prod/"})"), u"dead {}"_s);
+    const QJsonValue missed = tryPolicy(R"({"kv_mount":"secret"})")[u"effect"][u"paths"][0];
+    QCOMPARE(missed[u"advice"].toString(), u"Did you mean the mount “kv” (5 secrets)?"_s);
     // A folder may have the name of its mount.
     m_fixture->sql(test::listedSecret("eu", "vault", "kv/old/db", "kv"));
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"kv/old/"})"), u"covers {}"_s);

@@ -392,7 +392,9 @@ private Q_SLOTS:
         QVERIFY(preview[u"is_production"].toBool() && preview[u"require_justification"].toBool());
         QCOMPARE(preview[u"max_access_seconds"], 3600);
         QCOMPARE(preview[u"justification_hint"], u"A ticket"_s);
-        QCOMPARE(rowOf(patch(), m_approver)[u"tags"][0][u"text"], u"Production"_s);
+        const QJsonValue tag = rowOf(patch(), m_approver)[u"tags"][0];
+        QCOMPARE(tag[u"text"], u"Production"_s);
+        QCOMPARE(tag[u"code"], u"production"_s);
     }
 
     void aPreviewFollowsTheNamedEnvironment()
