@@ -38,7 +38,8 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
 }
 
 /// A new default moves rights, so an administrator must confirm it. The correction of a mount that
-/// nothing has used moves none.
+/// nothing has used or named needs no confirmation, although a scoped grant without `kv_mount`
+/// follows the default to the new mount.
 AuditEvent takeOtherMount(storage::Transaction &tx, const api::Store &store)
 {
     if (!storage::stores::mayCorrectMount(tx, store.id, store.reportedMount))
