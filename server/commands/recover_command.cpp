@@ -93,12 +93,16 @@ void sayRecovered(const services::Recovered &recovered)
                 QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
 
-/// Returns why the key of the database does not count as lost, or an empty string.
-QString whyKeyIsNotLost(const Database &database, const config::ServerConfig &config)
+/// Returns which key the settings lack, and how to do without a new one. The error says why no key
+/// counts as lost.
+core::Result<QString> findLostKey(const Database &database, const config::ServerConfig &config)
 {
-    const auto causeOf = [](const core::Error &error) {
-        return u"The key may not be lost, because the key service has failed: "_s +
-               (error.internal.isEmpty() ? error.message : error.internal);
+    const auto notLost = [](const QString &why) {
+        return core::failure(core::ErrorCode::WrongState, why);
+    };
+    const auto causeOf = [&](const core::Error &error) {
+        return notLost(u"The key may not be lost, because the key service has failed: "_s +
+                       (error.internal.isEmpty() ? error.message : error.internal));
     };
     crypto::SystemRandom random;
     const auto kms = makeKms(config, random);
@@ -108,21 +112,29 @@ QString whyKeyIsNotLost(const Database &database, const config::ServerConfig &co
     Transaction tx(database.connection(), storage::Access::OneSelect);
     const auto stored = storage::fingerprint_keys::find(tx);
     if (!stored)
-        return u"The database has no key. A server starts with the key of its settings."_s;
+        return notLost(u"The database has no key. A server starts with the key of its settings."_s);
     const auto key = services::FingerprintKey::unwrap(**kms, *stored);
+    if (key && !lacksKey)
+        return notLost(u"The key in the settings still decrypts this database."_s);
     if (key)
-        return lacksKey ? QString() : u"The key in the settings still decrypts this database."_s;
+        return u"Some stored values or second factors need a key that the settings lack, as after "
+               "half a rotation. If you still have its file, name it in "
+               "SB_WRAP_MASTER_KEY_PREVIOUS_FILE instead."_s;
     if (key.error().code != core::ErrorCode::InvalidValue)
         return causeOf(key.error());
     // An HSM with a fault may reject any key.
-    const auto works = crypto::tryKms(**kms);
-    return works ? QString() : causeOf(works.error());
+    if (const auto works = crypto::tryKms(**kms); !works)
+        return causeOf(works.error());
+    return u"The key in the settings does not decrypt this database. If a setting is only "
+           u"mistyped, "
+           "correct it instead. If you have only replaced a key file, name the old one in "
+           "SB_WRAP_MASTER_KEY_PREVIOUS_FILE."_s;
 }
 
 void sayKeyLosses(const services::KeyLosses &losses)
 {
-    say(u"The key in the settings does not decrypt this database. If a setting is only mistyped, "
-        "correct it instead.\nWith a new key, you lose for good:\n"
+    say(u"The losses include what the key in the settings can still decrypt.\n"
+        "With a new key, you lose for good:\n"
         "  all open requests, stored values, timed accesses, logins, invitations and enrolment tokens"_s);
     for (const storage::KeyUser &user : losses.secondFactors)
         say(u"  the second factor of "_s + user.name);
@@ -160,11 +172,13 @@ int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSet
     const auto config = readConfiguration();
     if (!config)
         return exit_codes::usage;
-    if (const QString why = whyKeyIsNotLost(database, *config); !why.isEmpty()) {
-        complain(u"Nothing was changed. "_s + why);
+    const auto lost = findLostKey(database, *config);
+    if (!lost) {
+        complain(u"Nothing was changed. "_s + lost.error().message);
         return exit_codes::failed;
     }
     const services::Recovery recovery(database);
+    say(*lost);
     sayKeyLosses(recovery.keyLosses());
     if (!line.isConfirmed && (!isNewKeyConfirmed() || refusesRunningServer(database)))
         return exit_codes::failed;

@@ -152,8 +152,19 @@ class KeyFile(KeyFileTest):
             for command in ("serve", "check-config"):
                 self.assertRegex(self.command(78, command, self.old), f"a key that the settings lack.*{PREVIOUS}")
             # If the new key is lost, there is still a way on.
-            self.command(0, "recover --new-key --yes", self.old)
+            said = self.command(0, "recover --new-key --yes", self.old)
+            self.assertRegex(said, f"a key that the settings lack.*{PREVIOUS}.*\n.*can still decrypt")
+            self.assertNotIn("does not decrypt", said)
             self.serve(self.old)
+
+    def test_a_leaked_key_is_given_up_with_a_fresh_key_alone(self):
+        self.serve(self.new, self.old, self.port)
+        self.rewrap()
+        self.stop(self.port)
+        self.assertIn("still decrypts", self.command(1, "recover --new-key --yes", self.new))
+        fresh = self.create_key("fresh")
+        self.assertRegex(self.command(0, "recover --new-key --yes", fresh), f"does not decrypt.*{PREVIOUS}")
+        self.serve(fresh)
 
     def test_doctor_says_what_production_would_refuse(self):
         as_server = {"DATABASE_URL": self.url("upgraded_app")}
