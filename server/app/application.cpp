@@ -20,6 +20,8 @@
 #include "server/identity/sweepers.h"
 #include "server/identity/users/user_service.h"
 #include "server/inventory/sweepers.h"
+#include "server/kms/previous_key_kms.h"
+#include "server/kms/vault_transit_kms.h"
 #include "server/maintenance/recovery.h"
 #include "server/maintenance/routes.h"
 #include "server/maintenance/sweepers.h"
@@ -59,6 +61,12 @@ constexpr int maxWorkers = 16;
 storage::DatabaseOptions databaseOptions(const config::ServerConfig &config)
 {
     return {.url = config.databaseUrl, .connectionLifetime = config.databaseConnectionLifetime};
+}
+
+kms::VaultTransitKms *vaultIn(crypto::Kms &service)
+{
+    auto *both = dynamic_cast<kms::PreviousKeyKms *>(&service);
+    return dynamic_cast<kms::VaultTransitKms *>(both ? &both->current() : &service);
 }
 
 QString wordOf(sweepers::SweepOutcome outcome)
@@ -113,6 +121,8 @@ private:
     services::UnitOfWork m_unitOfWork;
     services::UserService m_users;
     std::unique_ptr<crypto::Kms> m_kms;
+    /// Part of m_kms. Null with another key service.
+    kms::VaultTransitKms *m_vault = nullptr;
     std::unique_ptr<ServiceSet> m_services;
     handlers::Routes m_routes;
     /// The same routes, also at their paths of earlier versions.
@@ -160,14 +170,21 @@ Application::Parts::~Parts()
     m_server.reset();
 }
 
+/// Returns RateLimited while Vault refuses the secret ID. It may then be called again, and keeps
+/// the session that times the logins.
 Result<void> Application::Parts::start()
 {
-    if (const auto ready = prepareSchema(); !ready)
-        return ready;
-    auto kms = makeKms(m_config, m_random);
-    if (!kms)
-        return failure(kms);
-    m_kms = std::make_unique<MeteredKms>(std::move(*kms), m_metrics);
+    if (!m_kms) {
+        if (const auto ready = prepareSchema(); !ready)
+            return ready;
+        auto kms = makeKms(m_config, m_random);
+        if (!kms)
+            return failure(kms);
+        m_vault = vaultIn(**kms);
+        m_kms = std::make_unique<MeteredKms>(std::move(*kms), m_metrics);
+    }
+    if (const QString cause = m_vault ? m_vault->trySecretId() : QString(); !cause.isEmpty())
+        return failure(ErrorCode::RateLimited, cause);
     auto fingerprints =
         services::FingerprintKey::open(m_unitOfWork, *m_kms, sweepers::systemCall());
     // An HSM with a fault may reject any key. The error is only final when the key service can open

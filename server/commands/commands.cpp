@@ -20,7 +20,9 @@
 #include <unistd.h>
 
 #include <QCoreApplication>
+#include <QEventLoop>
 #include <QFile>
+#include <QTimer>
 
 namespace sb::app {
 
@@ -30,6 +32,8 @@ namespace {
 
 /// Time for the steps after the last request: sweepers, deliveries and database connections end.
 constexpr std::chrono::seconds lastStepsTime{30};
+/// Time for the rest of a start that has waited, as TimeoutStartSec= in the unit.
+constexpr std::chrono::minutes restOfStartTime{10};
 /// Longer than the longest valid password.
 constexpr qint64 maxPasswordLineLength = 4096;
 
@@ -39,6 +43,32 @@ bool isRefusedForGood(core::ErrorCode code)
 {
     return code == core::ErrorCode::Forbidden || code == core::ErrorCode::InvalidValue ||
            code == core::ErrorCode::NotFound;
+}
+
+/// Waits while Vault refuses the secret ID. After an exit, each restart would send it again, and
+/// soon lock the role for all servers. Returns nothing if a signal has ended the wait.
+std::optional<core::Result<void>> startPatiently(Application &application,
+                                                 const process::ProcessSignals &signals_,
+                                                 process::ServiceNotifier &notifier)
+{
+    bool isStopped = false;
+    QEventLoop pause;
+    QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &pause,
+                     [&] { isStopped = true; });
+    QString told;
+    while (!isStopped) {
+        auto started = application.start();
+        if (started || started.error().code != core::ErrorCode::RateLimited)
+            return started;
+        if (told != started.error().message) {
+            told = started.error().message;
+            complain(u"The start waits for the key service. "_s + told);
+        }
+        notifier.extendTimeout(restOfStartTime);
+        QTimer::singleShot(std::chrono::seconds(1), &pause, &QEventLoop::quit);
+        pause.exec();
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -158,14 +188,17 @@ int runServe()
     process::blockReloadSignal();
     process::ReloadSignal reload;
     Application application(std::move(*config));
-    if (const auto started = application.start(); !started) {
+    const auto started = startPatiently(application, signals_, notifier);
+    if (!started)
+        return exit_codes::done;
+    if (!*started) {
         // The operator sees the internal cause. The second sentence ("Try again.") is only for API
         // clients.
-        const core::Error &error = started.error();
+        const core::Error &error = started->error();
         complain(error.internal.isEmpty()
                      ? error.message
                      : error.message.section(u'.', 0, 0) + u": "_s + error.internal);
-        return isRefusedForGood(started.error().code) ? exit_codes::refused : exit_codes::failed;
+        return isRefusedForGood(error.code) ? exit_codes::refused : exit_codes::failed;
     }
     QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &application,
                      &Application::stop);

@@ -38,6 +38,8 @@ public:
         return m_current->accessEnd();
     }
 
+    [[nodiscard]] crypto::Kms &current() { return *m_current; }
+
 private:
     std::unique_ptr<crypto::Kms> m_current;
     std::unique_ptr<crypto::Kms> m_previous;

@@ -94,6 +94,12 @@ bool VaultTransitKms::hasRootToken() const
     return reader.textList(u"policies").value_or(QStringList()).contains(u"root"_s);
 }
 
+QString VaultTransitKms::trySecretId()
+{
+    const auto token = m_session.token(sender(), {});
+    return !token && m_session.isSecretIdRefused() ? token.error().message : QString();
+}
+
 QString VaultTransitKms::currentKeyId() const
 {
     return transitIdPrefix + m_settings.mount + u'/' + m_settings.key;

@@ -29,6 +29,10 @@ public:
     /// it. Returns false if Vault does not say so.
     [[nodiscard]] bool hasRootToken() const;
 
+    /// Logs in if a login is due. Returns the cause while the secret ID is refused. Otherwise it is
+    /// empty, and the next use of a key reports any other fault.
+    [[nodiscard]] QString trySecretId();
+
 private:
     [[nodiscard]] outbound::HttpsRequest requestFor(const QString &path,
                                                     const core::SecretBytes &token) const;

@@ -73,9 +73,13 @@ void ServiceNotifier::reloading()
 void ServiceNotifier::stopping()
 {
     send("STOPPING=1");
-    // The extension counts from now. systemd never shortens its own timeout because of it.
     if (m_stopTime)
-        send("EXTEND_TIMEOUT_USEC=" + QByteArray::number(qint64(m_stopTime->count())));
+        extendTimeout(*m_stopTime);
+}
+
+void ServiceNotifier::extendTimeout(std::chrono::microseconds time)
+{
+    send("EXTEND_TIMEOUT_USEC=" + QByteArray::number(qint64(time.count())));
 }
 
 void ServiceNotifier::send(const QByteArray &state)

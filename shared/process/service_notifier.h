@@ -30,6 +30,9 @@ public:
     /// Reports that settings are being reloaded. Call ready() afterwards.
     void reloading();
 
+    /// Lets the start or the shutdown last this long from now. It never shortens systemd's timeout.
+    void extendTimeout(std::chrono::microseconds time);
+
     /// Sets the longest shutdown time. It extends a shorter TimeoutStopSec=.
     void setStopTime(std::chrono::milliseconds most) { m_stopTime = most; }
 

@@ -138,6 +138,12 @@ Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, c
         "Replace it."_s.arg(m_credentials.settings, hasFile ? u"_FILE"_s : QString()));
 }
 
+bool Session::isSecretIdRefused() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_failedLogin && m_failedLogin->refusals > 0;
+}
+
 std::optional<core::Timestamp> Session::lastDay() const
 {
     const std::int64_t micros = m_lastDay.load();

@@ -68,6 +68,10 @@ public:
     [[nodiscard]] core::Result<void> check(const core::SecretBytes &token, const QString &alsoOpen,
                                            const Send &send, const std::stop_token &stop) const;
 
+    /// Returns whether Vault has refused the secret ID of the last login, and not accepted it
+    /// since.
+    [[nodiscard]] bool isSecretIdRefused() const;
+
     /// Returns when the given token expires despite renewals. Unset for logins and for tokens
     /// without such a limit.
     [[nodiscard]] std::optional<core::Timestamp> lastDay() const;
