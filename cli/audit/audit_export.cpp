@@ -29,6 +29,7 @@ client::HttpRequest requestFor(const Session &session, const client::Query &filt
     const QString path = contract::pathOf(contract::routes::auditEvents);
     return {.url = QUrl(client::baseOf(session.server()) + path + client::queryText(filters)),
             .headers = {{"Accept"_ba, "application/x-ndjson"_ba},
+                        {"Prefer"_ba, "end-line"_ba},
                         {"Authorization"_ba,
                          "Bearer " + QByteArray(token.view().data(),
                                                 static_cast<qsizetype>(token.size()))}}};
@@ -50,9 +51,19 @@ client::ApiResult<void> readAuditExport(Session &session, const client::Query &f
         stream->disconnect(&loop);
         loop.quit();
     };
+    // Qt and some proxies can take an answer that is cut between two chunks for complete.
+    bool needsEndLine = false;
+    bool isAtEndLine = false;
+    QObject::connect(stream.get(), &HttpStream::opened, &loop, [&] {
+        needsEndLine = stream->header("Preference-Applied"_ba).contains("end-line");
+    });
     QObject::connect(stream.get(), &HttpStream::received, &loop, [&](const QByteArray &bytes) {
         const qsizetype whole = bytes.lastIndexOf('\n') + 1;
-        if (whole > 0 && !take(std::exchange(rest, {}) + bytes.first(whole))) {
+        QByteArray lines = whole > 0 ? std::exchange(rest, {}) + bytes.first(whole) : QByteArray();
+        isAtEndLine = needsEndLine && (lines == "\n" || lines.endsWith("\n\n"));
+        if (isAtEndLine)
+            lines.chop(1);
+        if (!lines.isEmpty() && !take(lines)) {
             end({});
             return;
         }
@@ -61,7 +72,9 @@ client::ApiResult<void> readAuditExport(Session &session, const client::Query &f
             end(ApiError::malformed(u"A line of the export has more than 16 MiB."_s, 200));
     });
     QObject::connect(stream.get(), &HttpStream::ended, &loop, [&] {
-        if (rest.isEmpty())
+        if (needsEndLine && !isAtEndLine)
+            end(ApiError::unreachable(u"The export was cut off before its end."_s));
+        else if (rest.isEmpty())
             end({});
         else
             end(ApiError::malformed(u"The export ends in the middle of a line."_s, 200));

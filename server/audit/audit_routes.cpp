@@ -2,6 +2,7 @@
 #include "server/audit/audit_query.h"
 #include "server/audit/routes.h"
 #include "server/identity/login/authentication.h"
+#include "server/platform/rest/prefer_header.h"
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 
@@ -53,12 +54,15 @@ QByteArray lineOf(const domain::ChangeEvent &event)
 class AuditExportStream final : public http::StreamSource
 {
 public:
-    explicit AuditExportStream(services::AuditExport rows) : m_rows(std::move(rows)) {}
+    AuditExportStream(services::AuditExport rows, bool hasEndLine)
+        : m_rows(std::move(rows)), m_hasEndLine(hasEndLine)
+    {}
 
     [[nodiscard]] http::Piece next() override;
 
 private:
     services::AuditExport m_rows;
+    bool m_hasEndLine;
 };
 
 http::Piece AuditExportStream::next()
@@ -70,6 +74,8 @@ http::Piece AuditExportStream::next()
     http::Piece piece{.isLast = m_rows.isOver()};
     for (const domain::ChangeEvent &row : *rows)
         piece.bytes += lineOf(row) + '\n';
+    if (piece.isLast && m_hasEndLine)
+        piece.bytes += '\n';
     return piece;
 }
 
@@ -93,7 +99,10 @@ Response exportLines(const services::UnitOfWork &unitOfWork,
     services::AuditExport rows(unitOfWork, authentication, request.call.actor, std::move(wanted));
     orRefuse(rows.check());
     Response response{.contentType = lineType};
-    response.stream.source = std::make_shared<AuditExportStream>(std::move(rows));
+    const bool hasEndLine = preferenceOf(request, "end-line").has_value();
+    if (hasEndLine)
+        response.headers.emplace_back("Preference-Applied", "end-line");
+    response.stream.source = std::make_shared<AuditExportStream>(std::move(rows), hasEndLine);
     return response;
 }
 

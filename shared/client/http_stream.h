@@ -22,6 +22,12 @@ public:
     HttpStream(QNetworkReply *reply, std::chrono::milliseconds silence);
     ~HttpStream() override;
 
+    /// Empty before opened(), and if the answer lacks this header.
+    [[nodiscard]] QByteArray header(const QByteArray &name) const
+    {
+        return m_reply->rawHeader(name);
+    }
+
 Q_SIGNALS:
     /// The headers of a 2xx answer have arrived, with the type that the request accepts.
     void opened();
