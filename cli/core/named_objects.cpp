@@ -184,6 +184,10 @@ QJsonArray fetchAll(Session &session, const QString &path, const client::Query &
     query.emplace_back(u"limit"_s, u"1000"_s);
     for (;;) {
         const auto page = session.get(path, query);
+        if (!page.value.isArray() && !page.value[u"items"].isArray())
+            stop(
+                u"The answer is not a list. A proxy or another service has answered in place of the server."_s,
+                exit_codes::unavailable);
         for (const QJsonValue &element : itemsOf(page.value))
             all.append(element);
         if (page.nextCursor.isEmpty())

@@ -90,6 +90,10 @@ bool meansRequest(Session &session, const QString &text)
         return false;
     const auto requests = session.tryGet(contract::pathOf(contract::routes::requests),
                                          {{contract::query_names::idPrefix, text}});
+    if (requests && !requests->value.isArray())
+        stop(
+            u"The answer is not a list. A proxy or another service has answered in place of the server."_s,
+            exit_codes::unavailable);
     if (!isFound(requests) || requests->value.toArray().isEmpty())
         return false;
     const client::InventoryApi inventory(session.api());

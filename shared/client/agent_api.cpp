@@ -241,6 +241,14 @@ QByteArray envelopeJson(const QUuid &requestId, const QString &keyName,
     return json.take();
 }
 
+/// For calls that every server confirms with 204. Any other answer is judged as a foreign page.
+ApiResult<void> confirmation(const HttpResponse &response)
+{
+    if (auto error = errorIn({.status = response.status}, "application/json"))
+        return apiFailure(std::move(*error));
+    return {};
+}
+
 } // namespace
 
 AgentApi::AgentApi(HttpClient &client, const QUrl &server, const QUuid &agentId,
@@ -389,7 +397,7 @@ void AgentApi::recordWrite(const JobClaim &claim, const WriteRecord &record, QOb
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), noContent);
+               context, std::move(callback), confirmation);
 }
 
 void AgentApi::release(const JobClaim &claim, const JobRelease &given, QObject *context,
@@ -407,7 +415,7 @@ void AgentApi::release(const JobClaim &claim, const JobRelease &given, QObject *
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), noContent);
+               context, std::move(callback), confirmation);
 }
 
 void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject *context,
@@ -434,7 +442,7 @@ void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject 
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), noContent);
+               context, std::move(callback), confirmation);
 }
 
 void AgentApi::issueDek(const JobClaim &claim, QObject *context,

@@ -70,6 +70,31 @@ bool isRefusalOfServer(const HttpResponse &response)
            !textOf(u"correlation_id").isEmpty();
 }
 
+/// True for JSON such as {"message":"Back soon"}. Each result of the server has other members.
+/// Headers cannot decide this, because proxies add and remove them.
+bool isMereNotice(const HttpResponse &response)
+{
+    constexpr qsizetype longestNotice = 4096;
+    if (std::cmp_greater(response.body.size(), longestNotice))
+        return false;
+    const auto document = codec::JsonDocument::parseObject(response.text());
+    if (!document)
+        return false;
+    static const QStringList telling{u"message"_s, u"msg"_s, u"error"_s, u"detail"_s,
+                                     u"maintenance"_s};
+    static const QStringList beside{u"status"_s,      u"statuscode"_s, u"code"_s,
+                                    u"title"_s,       u"success"_s,    u"timestamp"_s,
+                                    u"retry_after"_s, u"request_id"_s};
+    bool isNotice = false;
+    for (const auto &[name, value] : document->root().members()) {
+        if (telling.contains(name, Qt::CaseInsensitive))
+            isNotice = true;
+        else if (!beside.contains(name, Qt::CaseInsensitive))
+            return false;
+    }
+    return isNotice;
+}
+
 QString adviceOnForeign(const HttpResponse &response)
 {
     const int status = response.status;
@@ -219,8 +244,9 @@ std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView acc
 {
     const int status = response.status;
     // A stream is never 204.
-    if (status == 204 ? accepted == "application/json"_ba
-                      : status / 100 == 2 && hasMediaType(response, accepted))
+    if (status == 204
+            ? accepted == "application/json"_ba
+            : status / 100 == 2 && hasMediaType(response, accepted) && !isMereNotice(response))
         return std::nullopt;
     if (status >= 400 && isRefusalOfServer(response))
         return refusalOf(response);
