@@ -212,7 +212,10 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         // A firewall or proxy may object to the names of keys. The outcome must still arrive.
         const bool isRefused = (!error.isTransient() || error.isStandIn()) &&
                                error.error.code != core::ErrorCode::ClaimLost;
-        if (!isRefused || !dropKeys(told))
+        if (isRefused && dropKeys(told))
+            continue;
+        // A success outlasts a stand-in for as long as any other outage.
+        if (isTooLate || isInOutage || !error.isStandIn() || !retry.pauseAfter(error, stop))
             return JobOutcome::Lost;
     }
 }

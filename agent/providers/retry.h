@@ -25,10 +25,14 @@ public:
     [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error, const std::stop_token &stop)
     {
         // A firewall may answer only this call with its page, while the lease is renewed for ever.
-        constexpr int maxStandIns = 5;
-        m_standIns += error.isStandIn() ? 1 : 0;
-        return error.isTransient() && (!error.isStandIn() || m_standIns < maxStandIns) &&
-               pauseAfter(error, stop);
+        constexpr std::chrono::seconds longestStandIn{15};
+        if (error.isStandIn()) {
+            const auto now = std::chrono::steady_clock::now();
+            m_firstStandIn = std::min(m_firstStandIn, now);
+            if (now - m_firstStandIn > longestStandIn)
+                return false;
+        }
+        return error.isTransient() && pauseAfter(error, stop);
     }
 
     [[nodiscard]] bool pauseAfter(const client::ApiError &error, const std::stop_token &stop)
@@ -38,7 +42,8 @@ public:
 
 private:
     client::Backoff m_backoff;
-    int m_standIns = 0;
+    std::chrono::steady_clock::time_point m_firstStandIn =
+        std::chrono::steady_clock::time_point::max();
 };
 
 /// Awaits `start(context, callback)`, with the retries of ServerRetry. Only for idempotent calls.
