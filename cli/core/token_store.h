@@ -16,6 +16,8 @@ public:
     /// `runtimeDirectory` is XDG_RUNTIME_DIR. If it is empty, usualLoginDirectory() is used.
     TokenStore(const QString &runtimeDirectory, const QUrl &server);
 
+    [[nodiscard]] const QString &directory() const { return m_directory; }
+
     /// Creates the directory of the file. Fails if the login could not be stored safely.
     [[nodiscard]] core::Result<void> prepareDirectory() const;
     /// Returns an empty value without a login. Returns Forbidden if other users can access the file

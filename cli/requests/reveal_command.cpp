@@ -25,6 +25,7 @@
 
 #include <algorithm>
 
+#include <QFileInfo>
 #include <QJsonObject>
 #include <QTime>
 #include <QTimer>
@@ -250,10 +251,9 @@ bool usesParts(const Invocation &given)
 
 /// Returns the values that failed reveals have saved. Ends the command unless the wraps have all
 /// the rest.
-std::vector<RevealedValue> savedValues(const QString &file, const QString &requestId,
-                                       const std::vector<WrapInfo> &wraps)
+std::vector<RevealedValue> savedValues(const PartPlace &place, const std::vector<WrapInfo> &wraps)
 {
-    SavedParts parts = orStop(readParts(file, requestId), exit_codes::refused);
+    SavedParts parts = orStop(readParts(place), exit_codes::refused);
     for (const WrapInfo &wrap : wraps) {
         if (!wrap.consumed)
             parts.missing.removeAll(wrap.keyName);
@@ -261,7 +261,7 @@ std::vector<RevealedValue> savedValues(const QString &file, const QString &reque
     if (!parts.missing.isEmpty())
         stop(harmless(u"%1 is unchanged, because these keys can no longer be revealed: %2. Request "
                       "the values again. Then delete %3, with the secrets that had arrived."_s.arg(
-                          file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
+                          place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
              exit_codes::conflict);
     return std::move(parts.values);
 }
@@ -314,10 +314,10 @@ int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
     return exit_codes::done;
 }
 
-void keepAsPart(const Invocation &given, const QString &requestId, const RevealProgress &progress)
+void keepAsPart(const PartPlace &place, const RevealProgress &progress)
 {
-    const QString file = given.value(u"--out"_s);
-    const auto path = savePart(file, requestId, progress.values, progress.missing);
+    const QString file = QFileInfo(place.file).absoluteFilePath();
+    const auto path = savePart(place, progress.values, progress.missing);
     if (!path)
         return printError(harmless(u"The revealed values are lost. "_s + path.error().message));
     printError(
@@ -325,20 +325,23 @@ void keepAsPart(const Invocation &given, const QString &requestId, const RevealP
                       ? u"%1 is unchanged. %2 lists the missing keys."_s
                       : u"%1 is unchanged. What has arrived is in %2, which holds secrets."_s)
                      .arg(file, *path)));
-    printError(
-        u"To get the rest and the whole file, run “sbctl reveal %1” with the same -o and --out. That deletes the part."_s
-            .arg(shortenedId(requestId)));
+    const QString id = shortenedId(place.readId);
+    printError(harmless(
+        progress.missing.isEmpty()
+            ? u"The part is JSON with Base64. To get a file with all keys, run “sbctl reveal %1” with another --out, and without --key. That deletes the part."_s
+                  .arg(id)
+            : u"To get the rest and the whole file, run “sbctl reveal %1” with the same -o, and with --out %2. That deletes the part."_s
+                  .arg(id, file)));
 }
 
 /// Reveals what is left of the wraps, and outputs it. Returns the exit code.
 int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
-               const QString &requestId, std::vector<WrapInfo> wraps,
-               const api::AccessRequest &known)
+               const PartPlace &place, std::vector<WrapInfo> wraps, const api::AccessRequest &known)
 {
-    const QString file = given.value(u"--out"_s);
+    const QString &requestId = place.readId;
     RevealProgress progress;
     if (usesParts(given))
-        progress.values = savedValues(file, requestId, wraps);
+        progress.values = savedValues(place, wraps);
     const QStringList saved = keyNamesOf(progress.values);
     for (const QString &key : saved)
         opener.noteOpened(key);
@@ -353,7 +356,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         refuseKeysForShell(saved + progress.missing);
     // A value can be revealed only once. Check first that it can be written.
     if (given.has(u"--out"_s))
-        orStop(core::probePrivateFile(file, roomFor(progress.values.size() + wraps.size())),
+        orStop(core::probePrivateFile(place.file, roomFor(progress.values.size() + wraps.size())),
                exit_codes::refused);
     warnBeforeReveal(session, QUuid(requestId), known);
     if (!revealedBefore.isEmpty())
@@ -362,6 +365,11 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
     if (exitCode == exit_codes::done) {
         const int handed = hand(session, given, progress.values);
+        if (handed != exit_codes::done && given.has(u"--out"_s)) {
+            if (progress.hasUsedUp)
+                keepAsPart(place, progress);
+            return handed;
+        }
         if (!given.has(u"--key"_s))
             opener.tellMissing();
         opener.finish();
@@ -372,7 +380,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         printError(
             harmless(u"These keys have not arrived: %1."_s.arg(progress.missing.join(u", "_s))));
     if (usesParts(given) && progress.hasUsedUp)
-        keepAsPart(given, requestId, progress);
+        keepAsPart(place, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
         (void)hand(session, given, progress.values);
     return exitCode;
@@ -388,9 +396,9 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         stop(u"The argument <request> is empty. Give the ID of the request."_s);
     if (isNamed)
         session.requireLogin();
-    QString requestId = isNamed
-                            ? core::toText(findRequest(session, given.argument(requestArgument)))
-                            : proposeRequest(session);
+    const QString requestId =
+        isNamed ? core::toText(findRequest(session, given.argument(requestArgument)))
+                : proposeRequest(session);
     ValueOpener opener(session, QUuid(requestId));
     if (!isNamed &&
         !askYesNo(u"Reveal the values now? Each can be revealed only once."_s, Usual::No))
@@ -402,16 +410,19 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
         });
-    const QString namedId = requestId;
+    PartPlace place{.file = given.value(u"--out"_s),
+                    .namedId = requestId,
+                    .readId = requestId,
+                    .login = session.tokens()};
     if (const QString look =
             isAnyMissing && !opener.isSealed() ? lookAgain(session, requestId, key) : QString();
         !look.isEmpty()) {
-        requestId = look;
+        place.readId = look;
         wraps = wrapsOf(session, look, key);
     }
-    const int exitCode = revealRest(session, given, opener, requestId, std::move(wraps), known);
+    const int exitCode = revealRest(session, given, opener, place, std::move(wraps), known);
     if (exitCode == exit_codes::done && usesParts(given))
-        removeParts(given.value(u"--out"_s), namedId);
+        removeParts(place);
     return exitCode;
 }
 

@@ -19,13 +19,50 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList pathsOfParts(const QString &file, const QString &requestId)
+const QString partNoteSuffix = u".path"_s;
+
+QString folderOfParts(const PartPlace &place)
 {
-    const QDir folder = QFileInfo(file).dir();
-    QStringList paths =
-        folder.entryList({u"*.%1.*.part"_s.arg(requestId)}, QDir::Files | QDir::Hidden);
+    const QDir folder = QFileInfo(place.file).dir();
+    return folder.exists() ? folder.canonicalPath() : folder.absolutePath();
+}
+
+QStringList pathsMatching(const QDir &folder, const QString &pattern)
+{
+    QStringList paths = folder.entryList({pattern}, QDir::Files | QDir::Hidden);
     for (QString &path : paths)
         path = folder.filePath(path);
+    return paths;
+}
+
+QStringList notesOfParts(const PartPlace &place, const QString &pattern)
+{
+    const QStringList notes = pathsMatching(place.login.directory(), pattern + partNoteSuffix);
+    // sbctl writes no notes into a directory that others can change.
+    return !notes.isEmpty() && place.login.prepareDirectory() ? notes : QStringList();
+}
+
+core::Result<void> notePart(const TokenStore &login, const QString &path)
+{
+    if (auto ready = login.prepareDirectory(); !ready)
+        return ready;
+    return core::writePrivateFile(
+        QDir(login.directory()).filePath(QFileInfo(path).fileName() + partNoteSuffix),
+        path.toUtf8());
+}
+
+/// Also looks beside the file, because the notes end with the user's session.
+core::Result<QStringList> pathsOfParts(const PartPlace &place, const QString &pattern)
+{
+    QStringList paths = pathsMatching(folderOfParts(place), pattern);
+    for (const QString &note : notesOfParts(place, pattern)) {
+        const auto text = core::readPrivateFile(note);
+        if (!text)
+            return core::failure(text);
+        if (const QString path = QString::fromUtf8(viewOf(*text)); QFile::exists(path))
+            paths.append(path);
+    }
+    paths.removeDuplicates();
     return paths;
 }
 
@@ -68,9 +105,13 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
 
 } // namespace
 
-core::Result<SavedParts> readParts(const QString &file, const QString &requestId)
+core::Result<SavedParts> readParts(const PartPlace &place)
 {
-    SavedParts parts{.paths = pathsOfParts(file, requestId)};
+    // Only the last ID in a name counts, so that the values of two reads never mix.
+    const auto paths = pathsOfParts(place, u"*.%1.????????.part"_s.arg(place.readId));
+    if (!paths)
+        return core::failure(paths);
+    SavedParts parts{.paths = *paths};
     for (const QString &path : parts.paths) {
         if (const auto added = addPart(parts, path); !added)
             return core::failure(added);
@@ -81,7 +122,7 @@ core::Result<SavedParts> readParts(const QString &file, const QString &requestId
     return parts;
 }
 
-core::Result<QString> savePart(const QString &file, const QString &requestId,
+core::Result<QString> savePart(const PartPlace &place,
                                const std::vector<client::RevealedValue> &values,
                                const QStringList &missing)
 {
@@ -95,19 +136,32 @@ core::Result<QString> savePart(const QString &file, const QString &requestId,
     QByteArray text = json.take();
     // The file's name comes first, for patterns such as `.env*` in .gitignore. It is cut, because a
     // name has at most 255 bytes. With the random end, no run replaces the part of another.
-    const QFileInfo whole(file);
-    QString path = whole.dir().filePath(u"%1.%2.%3.part"_s.arg(
-        whole.fileName().left(60), requestId, QUuid::createUuid().toString(QUuid::Id128).left(8)));
+    const QString ids =
+        place.namedId == place.readId ? place.readId : place.namedId + u'.' + place.readId;
+    QString path =
+        QDir(folderOfParts(place))
+            .filePath(u"%1.%2.%3.part"_s.arg(QFileInfo(place.file).fileName().left(48), ids,
+                                             QUuid::createUuid().toString(QUuid::Id128).left(8)));
     const auto written = core::writePrivateFile(path, text);
     core::wipe(text);
     if (!written)
         return core::failure(written);
+    if (const auto noted = notePart(place.login, path); !noted)
+        printError(harmless(u"sbctl will find the part only with --out in the same folder. "_s +
+                            noted.error().message));
     return path;
 }
 
-void removeParts(const QString &file, const QString &requestId)
+void removeParts(const PartPlace &place)
 {
-    for (const QString &path : pathsOfParts(file, requestId)) {
+    const QString pattern = u"*.%1.*.part"_s.arg(place.namedId);
+    const auto paths = pathsOfParts(place, pattern);
+    if (!paths)
+        return printError(harmless(u"A part with secrets may be left. "_s + paths.error().message));
+    // A note that stays has no secret, and no effect without its part.
+    for (const QString &note : notesOfParts(place, pattern))
+        QFile::remove(note);
+    for (const QString &path : *paths) {
         if (!QFile::remove(path))
             printError(harmless(u"%1 holds secrets, and cannot be deleted."_s.arg(path)));
     }

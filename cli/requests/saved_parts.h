@@ -2,6 +2,7 @@
 // private files beside the file of --out, until a later reveal of the request completes them.
 #pragma once
 
+#include "cli/core/token_store.h"
 #include "shared/client/people_api.h"
 #include "shared/core/result.h"
 
@@ -11,6 +12,18 @@
 
 namespace sb::cli {
 
+struct PartPlace
+{
+    /// The file of --out.
+    QString file;
+    /// The request that the user has named.
+    QString namedId;
+    /// The request that has the values. During a timed access, it can be a repeat read.
+    QString readId;
+    /// A note beside the login leads to each part, from any folder.
+    TokenStore login;
+};
+
 struct SavedParts
 {
     QStringList paths = {};
@@ -19,15 +32,15 @@ struct SavedParts
     QStringList missing = {};
 };
 
-/// Reads the request's parts in the folder of `file`, whichever file they were meant for.
-[[nodiscard]] core::Result<SavedParts> readParts(const QString &file, const QString &requestId);
+/// Reads the parts of `readId`, whichever file they were meant for.
+[[nodiscard]] core::Result<SavedParts> readParts(const PartPlace &place);
 
 /// Writes a new part, and returns its path. It has the form of `-o json`, with null for `missing`.
-[[nodiscard]] core::Result<QString> savePart(const QString &file, const QString &requestId,
+[[nodiscard]] core::Result<QString> savePart(const PartPlace &place,
                                              const std::vector<client::RevealedValue> &values,
                                              const QStringList &missing);
 
-/// Deletes what readParts() reads. Warns of each part that stays.
-void removeParts(const QString &file, const QString &requestId);
+/// Deletes the parts of `namedId` and of its repeat reads. Warns of each part that stays.
+void removeParts(const PartPlace &place);
 
 } // namespace sb::cli
