@@ -14,12 +14,14 @@ import programs
 from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 
-# `arrives`: the server gets the call. Without a status, the connection breaks.
+# `arrives`: the server gets the call. Without a status, the connection breaks. `body` can be a function of the server's body.
 Fault = collections.namedtuple("Fault", "status arrives headers body", defaults=(False, {}, b"<html>Back soon</html>\n"))
 BUSY = Fault(503)
 LOST = Fault(None, arrives=True)
 PAGE = Fault(200)
 PAGE_AFTERWARDS = Fault(200, arrives=True)
+JSON = {"Content-Type": "application/json"}
+NOTICE = Fault(200, headers=JSON, body=b'{"message":"Back soon"}\n')
 BLOCKED = Fault(403)
 # No client waits so long, so this stands for an outage that outlasts all retries.
 OUTAGE = Fault(503, headers={"Retry-After": "60"})
@@ -50,7 +52,9 @@ class Relay(http.server.BaseHTTPRequestHandler):
             status, headers, answer = self.forward(body)
             if status == 201 and name in ("POST /requests", "POST /requests/read"):
                 self.server.on_request(json.loads(answer)["id"])
-        if fault:
+        if fault and callable(fault.body):
+            answer = fault.body(answer)
+        elif fault:
             status, headers, answer = fault.status, {"Content-Type": "text/html", **fault.headers}, fault.body
         if status:
             self.send_response_only(status)

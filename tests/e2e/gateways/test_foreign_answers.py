@@ -3,12 +3,11 @@
 import json
 import os
 import re
+import time
 import unittest
 from pathlib import Path
 
-from gateway import BLOCKED, CONSUME, FOREIGN, LINES, LOST, OUTAGE, PAGE, Call, Fault, GatewayTest
-
-JSON = {"Content-Type": "application/json"}
+from gateway import BLOCKED, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, Call, Fault, GatewayTest
 
 
 class ForeignAnswers(GatewayTest):
@@ -23,7 +22,7 @@ class ForeignAnswers(GatewayTest):
                     self.assertNotRegex(run.stdout + run.stderr, "Log in again|too old|canary|html")
                     self.assertEqual("https://login.example.org/start" in run.stderr, fault == moved)
         with self.subTest("JSON is neither an export nor a sign of health"):
-            self.gateway.spoil(lambda _: Fault(200, headers=JSON, body=b'{"message":"Back soon"}\n'))
+            self.gateway.spoil(lambda _: NOTICE)
             self.check(self.attempt("audit export"), 7, FOREIGN)
             self.check(self.attempt("doctor"), 7)
         for name, fault in (("GET /group-roles", Fault(404)), ("GET /argocd-endpoints", OUTAGE)):
@@ -52,6 +51,66 @@ class ForeignAnswers(GatewayTest):
                 self.gateway.spoil(lambda call: call.name.startswith("POST") and (LOST if call.number == 1 else BLOCKED))
                 self.check(self.attempt(line), 7, "The server may have done this")
 
+    def test_exit_codes_of_the_manual(self):
+        for status, code in {400: 1, 405: 1, 413: 1, 501: 1, 403: 7, 429: 7, 500: 7, 502: 7}.items():
+            self.gateway.spoil(lambda _, status=status: Fault(status))
+            self.check(self.attempt("audit export"), code, FOREIGN)
+
+    def test_a_cut_export_fails(self):
+        lines = ("audit export", f"audit mirror {self.folder}/mirror")
+        self.assertRegex(self.sbctl("admin", "audit", "export"), r"\A(\{.*\}\n)+\Z")
+        self.assertEqual(self.sbctl("admin", "audit", "export", "--action", "no.such"), "")
+        for kept in (0, 1, -1):
+            cut = Fault(200, arrives=True, body=lambda whole, kept=kept: b"".join(whole.splitlines(True)[:kept]))
+            # The mirror's first call is for a page of the list.
+            for number, line in enumerate(lines, 1):
+                self.gateway.spoil_one(Call("GET /audit-events", number), cut)
+                self.check(self.attempt(line), 7, "cut off")
+        self.gateway.spoil()
+        self.check(self.attempt(lines[1]), 0)
+        self.gateway.spoil(lambda _: Fault(200, headers={"Content-Type": "application/x-ndjson"}, body=b"{}\n"))
+        self.assertEqual(self.sbctl("admin", "audit", "export"), "{}\n", "an older server sends no end line")
+
+    def change_other(self):
+        self.check(self.attempt("request patch file other --generate A --reason test"), 0)
+        self.assertEqual(self.end_of(self.requests[-1])["status"], "executed")
+
+    def test_foreign_json_is_neither_a_list_nor_consent(self):
+        for fault in (NOTICE, NOTICE._replace(body=b'{"back":"soon"}')):
+            for name, line in (("GET /requests", "show abcd1234"), ("GET /group-roles", "export --grants")):
+                self.gateway.spoil(lambda call, name=name, fault=fault: call.name == name and fault)
+                self.check(self.attempt(line), 7, FOREIGN)
+            write = Call("POST /agents/ID/jobs/ID/write", 1)
+            self.agents_gateway.spoil_one(write, fault)
+            self.change_other()
+            self.assertIn(write._replace(number=2), self.agents_gateway.calls)
+
+    def test_the_agent_outlasts_404(self):
+        began, seconds = {}, {"write": 5, "complete": 22}
+
+        def rule(call):
+            now = time.monotonic()
+            return now - began.setdefault(call.name, now) < seconds.get(call.name.split("/")[-1], 0) and Fault(404)
+        self.agents_gateway.spoil(rule)
+        self.change_other()
+        self.assertNotRegex(Path(f"{self.folder}/sb-agent.log").read_text(encoding="utf-8"), r"\blost\b")
+
+    def test_a_failed_write_saves_the_values(self):
+        for more in ("", "--key A"):
+            request = self.ready_read()
+            self.gateway.spoil(lambda call: call == Call(CONSUME, 1) and os.mkdir(self.file))
+            self.check(self.attempt(f"reveal {request} {more} --out {self.file}"), 1, "holds secrets")
+            os.rmdir(self.file)
+            self.check(self.attempt(f"reveal {request} --out {self.folder}/another"), 0)
+            self.assertEqual((Path(f"{self.folder}/another").read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
+
+    def test_a_part_is_found_from_another_folder(self):
+        request, elsewhere = self.ready_read(), Path(f"{self.folder}/admin/.env")
+        self.file = os.path.relpath(self.file)
+        self.check(self.fail_second_value(request), 7, f"--out {self.folder}/.env", f"is in {self.folder}/.env.")
+        self.check(self.attempt(f"reveal {request} --out {elsewhere}"), 0)
+        self.assertEqual((elsewhere.read_text(encoding="utf-8"), list(Path(self.folder).rglob("*.part*"))), (LINES, []))
+
     def fail_second_value(self, request):
         self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
         run = self.attempt(f"reveal {request} -o env --out {self.file}")
@@ -77,9 +136,9 @@ class ForeignAnswers(GatewayTest):
         for workflow in self.sbctl_json("admin", "workflow", "list"):
             self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h")
         request = self.ready_read("--for", "1h")
-        for _ in range(2):
+        for same in (None, None, f"reveal {request}"):
             advised = re.search("sbctl (reveal [0-9a-f]+)", self.fail_second_value(request).stderr)[1]
-            self.check(self.attempt(f"{advised} --out {self.file}"), 0)
+            self.check(self.attempt(f"{same or advised} --out {self.file}"), 0)
             self.assertEqual((Path(self.file).read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
 
     def test_parts_are_kept_until_the_file_is_whole(self):

@@ -11,10 +11,11 @@ import json
 import unittest
 from pathlib import Path
 
-from gateway import BLOCKED, BUSY, FOREIGN, LINES, LOST, OUTAGE, PAGE, PAGE_AFTERWARDS, VALUES, GatewayTest
+from gateway import BLOCKED, BUSY, FOREIGN, LINES, LOST, NOTICE, OUTAGE, PAGE, PAGE_AFTERWARDS, VALUES, GatewayTest
 
 # The fault of the chosen call, and that of all later calls.
-WAYS = {"503": (BUSY, None), "lost": (LOST, None), "page": (PAGE_AFTERWARDS, None), "blocked": (BLOCKED, None), "outage": (LOST, OUTAGE)}
+WAYS = {"503": (BUSY, None), "lost": (LOST, None), "page": (PAGE_AFTERWARDS, None), "blocked": (BLOCKED, None), "outage": (LOST, OUTAGE),
+        "notice": (NOTICE, None)}
 LASTING = ("blocked", "outage")
 OLD = "OLD=1\n"
 
@@ -142,8 +143,8 @@ class Sweep(GatewayTest):
         # A claim is open already, and a heartbeat comes by the clock.
         chosen = [call for call in self.agents_gateway.calls if call.number == 1 and not call.name.endswith(("/claim", "/heartbeat", "/renew"))]
         self.assertGreaterEqual(len(chosen), 3)
-        for call, fault in itertools.product(chosen, (BUSY, LOST, PAGE, PAGE._replace(status=404))):
-            with self.subTest(call=call, fault=fault.status):
+        for call, fault in itertools.product(chosen, (BUSY, LOST, NOTICE, PAGE, PAGE._replace(status=404))):
+            with self.subTest(call=call, fault=fault):
                 self.agents_gateway.spoil_one(call, fault)
                 work()
                 self.assertIn(call._replace(number=1 if fault.arrives else 2), self.agents_gateway.calls)
