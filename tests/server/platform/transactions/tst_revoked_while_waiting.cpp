@@ -353,6 +353,10 @@ void TestRevokedWhileWaiting::addStoresAndSecrets()
             R"({"abilities":["inspect"],"stores":[{"provider_type":"vault","cluster_name":"eu","default_mount":")" +
             mount + R"("}]})";
         QCOMPARE(m_fixture->asAgent(agent, "POST", u"/heartbeat"_s, beat).status, 204);
+        // Without secrets, the second mount would need no confirmation.
+        if (mount == "old")
+            m_fixture->sql(test::listedSecret("eu", "vault", "a", "old") +
+                           test::listedSecret("eu", "vault", "b", "old"));
     }
     const QString store = m_fixture->value("SELECT id FROM stores WHERE name = 'eu'");
     add("PUT", "/api/v1/stores/{id}/discovery", {store}, {{u"auto_discover"_s, false}});
@@ -366,8 +370,6 @@ void TestRevokedWhileWaiting::addStoresAndSecrets()
         {m_fixture->value(
             "INSERT INTO stores (provider_type, name) VALUES ('aws-sm', 'gone') RETURNING id")});
 
-    m_fixture->sql(test::listedSecret("eu", "vault", "a", "old") +
-                   test::listedSecret("eu", "vault", "b", "old"));
     const QString secret = m_fixture->value("SELECT id FROM secrets WHERE secret_ref = 'a'");
     add("PUT", "/api/v1/secrets/{id}/due", {secret}, {{u"never_due"_s, true}});
     add("PUT", "/api/v1/secrets/{id}/watch", {secret}, {{u"outside_changes"_s, false}});
