@@ -57,7 +57,7 @@ Attention lineOfFinding(const api::LintFinding &finding)
             .icon = u"down"_s,
             .title = hasRule ? title.arg(u"“%1”"_s.arg(oneLine(finding.policyName)))
                              : tr("The rules have a gap"),
-            .note = oneLine(finding.detail),
+            .note = oneLine(finding.summary.isEmpty() ? finding.detail : finding.summary),
             .button = hasRule ? tr("Show rule") : tr("Show rules"),
             .page = u"policies"_s,
             .argument = hasRule ? core::toText(finding.policyId) : QString()};
