@@ -230,7 +230,7 @@ private Q_SLOTS:
         for (char letter = 'a'; letter <= 'f'; ++letter)
             vault.put(QByteArray("kv/data/") + letter, "{}");
         vault.intercept([](const ScriptedRequest &request) {
-            return request.method == "GET" && request.target.contains("/metadata/")
+            return request.target.contains("/metadata/") && !request.target.endsWith("?list=true")
                        ? std::optional(ScriptedResponse{
                              .body = "{\"data\":{\"current_version\":1}}", .delay = 2s})
                        : std::nullopt;
