@@ -86,7 +86,8 @@ class Installation(DatabaseTest):
                 file.parent.mkdir(parents=True, exist_ok=True)
                 file.write_text('{"USER": "shop", "PASSWORD": "first"}', "utf-8")
             self.start_agent(programs, self.create_agent("file"))
-            wait_for(lambda: self.ask(200, "admin", "GET /stores"), "the agent has reported its store")
+            # This job has other members once a step has named the store.
+            wait_for(lambda: self.ask(200, "admin", "GET /jobs"), "the store has its first discovery")
             with socket.socket() as closed:
                 closed.bind(("127.0.0.1", 0))
                 settings = {"PATH": f"{os.path.abspath(programs)}:{os.environ['PATH']}", "LANG": "C.UTF-8", "PASSWORD": PASSWORD,
