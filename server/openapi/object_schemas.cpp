@@ -88,6 +88,7 @@ QJsonObject objectSchemas()
         {u"EffectRow"_s, answerSchema<api::EffectRow>()},
         {u"FolderList"_s, answerSchema<api::FolderList>()},
         {u"FolderRules"_s, answerSchema<api::FolderRules>()},
+        {u"RuleDecision"_s, answerSchema<api::RuleDecision>()},
         {u"GrantGain"_s, answerSchema<api::GrantGain>()},
         {u"PathCheck"_s, answerSchema<api::PathCheck>()},
         {u"Requirement"_s, answerSchema<api::Requirement>()},

@@ -35,7 +35,7 @@ struct EffectRow : SecretFolder
     }
 };
 
-/// The grants of one role and scope, which cover more secrets than before.
+/// The grants of one role and scope, which cover more or fewer secrets than before.
 struct GrantGain
 {
     static constexpr QLatin1StringView schemaName{"GrantGain"};
@@ -57,6 +57,37 @@ struct GrantGain
     }
 };
 
+/// Whether a policy decides the requests that it matches.
+struct RuleDecision
+{
+    static constexpr QLatin1StringView schemaName{"RuleDecision"};
+
+    QUuid policyId = {};
+    /// The known secrets whose reads or changes it decides.
+    int secrets = 0;
+    /// The highest policy that decides in its place, for some or all secrets.
+    std::optional<QUuid> otherPolicyId = {};
+    std::optional<int> otherPriority = {};
+    /// It cannot decide for a new secret either, so the lint reports it.
+    bool isShadowed = false;
+    QString text = {};
+
+    bool operator==(const RuleDecision &) const = default;
+
+    [[nodiscard]] bool isOutranked() const { return otherPolicyId && secrets == 0; }
+
+    static constexpr auto fields()
+    {
+        using D = RuleDecision;
+        return FieldList{field("policy_id", &D::policyId).readable(),
+                         field("secrets", &D::secrets).readable(),
+                         field("other_policy_id", &D::otherPolicyId).readableIfSet(),
+                         field("other_priority", &D::otherPriority).readableIfSet(),
+                         field("is_shadowed", &D::isShadowed).readableIfSet(),
+                         field("text", &D::text).readable()};
+    }
+};
+
 struct Effect
 {
     static constexpr QLatin1StringView schemaName{"Effect"};
@@ -71,12 +102,15 @@ struct Effect
     /// The first thousand, weaker ones first. A row without secrets is always a weaker one.
     std::vector<EffectRow> rows = {};
     std::vector<GrantGain> gains = {};
-    /// Sentences about the first rows and gains. Empty if nothing changes.
+    std::vector<GrantGain> losses = {};
+    /// Sentences about the first rows, gains and losses. Empty if nothing changes.
     QStringList lines = {};
     /// The last of the lines, if open requests or running accesses escape a stricter rule.
     QString keptRules = {};
     /// For the policies, targets and grants that the change has written, mistakes first.
     std::vector<PathCheck> paths = {};
+    /// For the policies in force that the change has written, or whose workflow it has.
+    std::vector<RuleDecision> decisions = {};
     /// The caller may not list all secrets.
     bool isPartial = false;
 
@@ -90,9 +124,11 @@ struct Effect
                          field("changed_secrets", &Effect::changedSecrets).readable(),
                          field("rows", &Effect::rows).readable(),
                          field("gains", &Effect::gains).readable(),
+                         field("losses", &Effect::losses).readableIfSet(),
                          field("lines", &Effect::lines).readable(),
                          field("kept_rules", &Effect::keptRules).readableIfSet(),
                          field("paths", &Effect::paths).readable(),
+                         field("decisions", &Effect::decisions).readableIfSet(),
                          field("is_partial", &Effect::isPartial).readable()};
     }
 };

@@ -179,11 +179,14 @@ struct WrittenWorkflow : Workflow
     /// The findings for its policies, and the channels that cannot be notified.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
+    /// What need not be a mistake, such as production that lacks a requirement of the default rule.
+    QStringList notes = {};
 
     static constexpr auto fields()
     {
         return Workflow::fields().with(field("warnings", &WrittenWorkflow::warnings).readable(),
-                                       field("effect", &WrittenWorkflow::effect).readableIfSet());
+                                       field("effect", &WrittenWorkflow::effect).readableIfSet(),
+                                       field("notes", &WrittenWorkflow::notes).readableIfSet());
     }
 };
 
