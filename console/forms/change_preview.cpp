@@ -257,7 +257,8 @@ void ChangePreview::present(const Outlook &outlook)
     if (note.text.isEmpty())
         hide();
     else
-        show(outlook.tone, note, m_correct && outlook.mistake ? tr("Correct it") : QString());
+        show(outlook.tone, note, m_correct && outlook.mistake ? tr("Correct it") : QString(),
+             outlook.details.join(u'\n'));
     Q_EMIT answered(isNews);
 }
 

@@ -22,6 +22,8 @@ struct Outlook
 {
     /// Empty: there is nothing to say.
     QStringList lines = {};
+    /// Further lines, behind “Details”.
+    QStringList details = {};
     Tone tone = Tone::Info;
     /// One of the paths can never match.
     bool isDead = false;

@@ -79,6 +79,8 @@ void FormFrame::setSubheading(const QString &text)
 void FormFrame::addBelowForm(QWidget &widget)
 {
     m_notes->column().addWidget(&widget);
+    if (const auto *note = qobject_cast<Banner *>(&widget))
+        connect(note, &Banner::detailsToggled, this, &FormFrame::makeRoom);
 }
 
 void FormFrame::hideNotes()

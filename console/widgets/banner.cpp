@@ -2,8 +2,6 @@
 
 #include "console/style/text_style.h"
 
-#include <QHBoxLayout>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -22,30 +20,59 @@ Banner::Banner(QWidget *parent)
     layout->setContentsMargins(14, scaled(10), 14, scaled(9));
     layout->setSpacing(10);
     layout->addWidget(m_icon, 0, Qt::AlignTop);
-    auto *middle = new QVBoxLayout;
-    middle->addWidget(m_text);
-    layout->addLayout(middle, 1);
-    layout->addWidget(m_action, 0, Qt::AlignTop);
+    m_middle->addWidget(m_text, 1);
+    m_middle->addWidget(m_action, 0, Qt::AlignTop | Qt::AlignLeft);
+    layout->addLayout(m_middle, 1);
     connect(m_action, &QPushButton::clicked, this, &Banner::actionTriggered);
     hide();
 }
 
-void Banner::show(Tone tone, const Sentence &text, const QString &action)
+void Banner::show(Tone tone, const Sentence &text, const QString &action, const QString &details)
 {
     m_icon->showIcon(messageIcon(tone), tone);
-    m_text->show(text);
+    m_sentence = text;
+    m_details = details;
+    showText();
     m_action->setText(action);
     m_action->setAccessibleDescription(text.text);
     m_action->setVisible(!action.isEmpty());
     setTone(*this, toneName(tone));
+    placeAction();
     setVisible(true);
+}
+
+void Banner::showText()
+{
+    Sentence shown = m_sentence;
+    if (!m_details.isEmpty()) {
+        shown.add(u" "_s).addLink(m_showsDetails ? tr("Hide details") : tr("Details"), [this] {
+            m_showsDetails = !m_showsDetails;
+            showText();
+            Q_EMIT detailsToggled();
+        });
+        if (m_showsDetails)
+            shown.add(u'\n' + m_details);
+    }
+    m_text->show(shown);
+}
+
+void Banner::placeAction()
+{
+    const bool squeezesText = !m_action->isHidden() && m_action->sizeHint().width() > width() / 4;
+    m_middle->setDirection(squeezesText ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+}
+
+void Banner::resizeEvent(QResizeEvent *event)
+{
+    QFrame::resizeEvent(event);
+    placeAction();
 }
 
 void Banner::makeRoomForButton(bool hasButton)
 {
     const int lowered = hasButton ? scaled(5) : 0;
     m_icon->setFixedHeight(scaled(20) + 2 * lowered);
-    layout()->itemAt(1)->layout()->setContentsMargins(0, lowered, 0, lowered);
+    m_middle->setContentsMargins(0, lowered, 0, lowered);
     layout()->setContentsMargins(14, scaled(hasButton ? 7 : 10), hasButton ? 10 : 14,
                                  scaled(hasButton ? 7 : 9));
 }
