@@ -70,6 +70,8 @@ struct SecretPageRequest
 struct ListedSecret : api::DiscoveredSecret
 {
     domain::SecretDates dates = {};
+    /// It is missing because a request has deleted it.
+    bool isDeleted = false;
 };
 
 /// SQL columns of a row `s` of secrets, for `secretDatesFrom`.

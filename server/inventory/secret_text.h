@@ -11,6 +11,8 @@ struct SecretAlarms
 {
     Due due = {};
     bool isMissing = false;
+    /// It is missing because a request has deleted it.
+    bool isDeleted = false;
     bool changeWaits = false;
     bool isChangedOutside = false;
 };

@@ -69,6 +69,8 @@ struct RequestFilter
     bool isOpen = false;
     /// Only requests on which the viewer has voted. They are sorted by the time of that vote.
     bool decidedByMe = false;
+    /// The viewer's own requests with values to reveal, or with a comment to answer.
+    bool awaitsMe = false;
     /// Only requests that the viewer can approve in an emergency now.
     bool mayUseEmergency = false;
     /// Each must occur in the place, a key, the justification, or the requester's name or address.
@@ -89,7 +91,7 @@ struct OpenedRequest
     bool isOverdue = false;
     bool isRequesterEnabled = false;
     RequestWarnings warnings = {};
-    /// Only `open` and `openMany` set it.
+    /// Only `openMany` sets it.
     QString projectName = {};
 };
 

@@ -211,6 +211,7 @@ inline const QString clusterName = QStringLiteral("cluster_name");
 inline const QString correlationId = QStringLiteral("correlation_id");
 inline const QString cursor = QStringLiteral("cursor");
 inline const QString days = QStringLiteral("days");
+inline const QString awaitsMe = QStringLiteral("awaits_me");
 inline const QString decidedByMe = QStringLiteral("decided_by_me");
 inline const QString dueBefore = QStringLiteral("due_before");
 inline const QString email = QStringLiteral("email");
