@@ -30,8 +30,12 @@ struct AccessResult
 
     /// Sentences for people. Show them with `withGrantEnds`.
     QString text = {};
+    /// For a person's grant: one sentence with the name, about this grant alone. Shown like `text`.
+    QString summary = {};
     /// Where the result may differ from what the caller wanted. They have no placeholders.
     QStringList warnings = {};
+    /// Those of the warnings that tell of less access than the caller may have wanted.
+    QStringList shortfalls = {};
     /// For a new grant without a scope: the scope that was probably meant.
     Scope probableScope = {};
 
@@ -40,7 +44,9 @@ struct AccessResult
     static constexpr auto fields()
     {
         return FieldList{field("text", &AccessResult::text).readable(),
+                         field("summary", &AccessResult::summary).readableIfSet(),
                          field("warnings", &AccessResult::warnings).readable(),
+                         field("shortfalls", &AccessResult::shortfalls).readableIfSet(),
                          field("probable_scope", &AccessResult::probableScope).readableIfSet()};
     }
 };

@@ -41,14 +41,15 @@ core::Result<QJsonObject> claimsFrom(const QStringList &pairs)
     QJsonObject claims;
     for (const QString &pair : pairs) {
         const qsizetype at = pair.indexOf(u'=');
-        if (at <= 0)
+        const QString name = pair.left(at).trimmed();
+        if (at < 0 || name.isEmpty())
             return core::failure(
                 core::ErrorCode::InvalidValue,
                 u"%1 is no claim. Write NAME=VALUE, such as repository_id=456789."_s.arg(
                     core::quoted(pair)));
-        QJsonArray values = claims.value(pair.first(at)).toArray();
-        values.append(pair.sliced(at + 1));
-        claims.insert(pair.first(at), values);
+        QJsonArray values = claims.value(name).toArray();
+        values.append(pair.sliced(at + 1).trimmed());
+        claims.insert(name, values);
     }
     return claims;
 }

@@ -63,6 +63,12 @@ const Permission *findPermission(QStringView key)
     return found == catalogue.end() ? nullptr : &*found;
 }
 
+bool hasEffectInScope(QStringView key)
+{
+    const Permission *known = findPermission(key);
+    return known && known->scopable;
+}
+
 QString abilityOf(const QString &key)
 {
     const Permission *known = findPermission(key);

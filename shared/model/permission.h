@@ -27,6 +27,8 @@ const std::vector<Permission> &permissionCatalogue();
 [[nodiscard]] QStringList allPermissions();
 /// Returns nullptr for an unknown key.
 const Permission *findPermission(QStringView key);
+/// False for a permission that the server ignores in a grant with a scope, and for an unknown key.
+[[nodiscard]] bool hasEffectInScope(QStringView key);
 /// Returns the ability, or `use “KEY”` for a key that only a newer version knows.
 [[nodiscard]] QString abilityOf(const QString &key);
 
