@@ -58,7 +58,9 @@ Result<void> checkPermission(const http::Request &request)
     const QString &wanted = request.route->permission;
     if (wanted.isEmpty())
         return {};
-    if (domain::hasRoutePermission(request.call.actor, wanted))
+    if (domain::hasRoutePermission(request.call.actor, wanted) ||
+        (request.route->admitsAuditors &&
+         domain::hasRoutePermission(request.call.actor, model::permissions::auditRead)))
         return {};
     const model::Permission *permission = model::findPermission(wanted);
     const bool isScopable = permission && permission->scopable;

@@ -121,6 +121,8 @@ struct Route
     /// An act of administrators, for which they may have to prove their identity again
     /// (SB_ADMIN_FRESH_LOGIN).
     bool needsFreshLogin = false;
+    /// audit.read will do instead of `permission`.
+    bool admitsAuditors = false;
 };
 
 using RouteTable = std::vector<Route>;
