@@ -122,6 +122,8 @@ struct SecretsSummary
     /// Such as `9 overdue, 7 of them have a change waiting. 2 changed outside.` Empty if all
     /// numbers are 0.
     QString text = {};
+    /// Says where changes outside are not noticed, and how to switch that on.
+    QString watchNote = {};
 
     bool operator==(const SecretsSummary &) const = default;
 
@@ -131,7 +133,8 @@ struct SecretsSummary
         return FieldList{field("overdue", &S::overdue).readable(),
                          field("overdue_with_change", &S::overdueWithChange).readable(),
                          field("changed_outside", &S::changedOutside).readable(),
-                         field("text", &S::text).readable()};
+                         field("text", &S::text).readable(),
+                         field("watch_note", &S::watchNote).readableIfSet()};
     }
 };
 

@@ -30,6 +30,8 @@ struct Policy
     QString whereText = {};
     /// For people: `1 of team-leads and 1 of security`.
     QString needsText = {};
+    /// Protecting a folder has made it. Only the list of policies tells this.
+    bool isProtection = false;
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -53,7 +55,8 @@ struct Policy
             field("created_at", &Policy::createdAt).readable(),
             field("updated_at", &Policy::updatedAt).readable(),
             field("where_text", &Policy::whereText).readableIfSet().computed(),
-            field("needs_text", &Policy::needsText).readableIfSet().computed()};
+            field("needs_text", &Policy::needsText).readableIfSet().computed(),
+            field("is_protection", &Policy::isProtection).readableIfSet().computed()};
     }
 };
 

@@ -14,7 +14,8 @@ struct ProtectionInput
 {
     /// A name as in secret_name.h. A missing slash at its end is added.
     QString folder = {};
-    /// Addresses of users. With the groups, they replace those of an earlier call.
+    /// Addresses of users. With the groups, they replace those of an earlier call. Without both,
+    /// `production` makes the folder join the rule for production.
     QStringList approvers = {};
     /// Groups of the identity provider.
     QStringList approverGroups = {};
@@ -41,6 +42,30 @@ struct ProtectionInput
             field("weaken", &P::weaken).creatable(),
             field("anyway", &P::anyway).creatable(),
             field("dry_run", &P::dryRun).creatable()};
+    }
+};
+
+/// Takes a protection back. It has either `folder` or `policyId`.
+struct ProtectionRemoval
+{
+    QString folder = {};
+    /// The policy is then deleted even if it was changed by hand.
+    std::optional<QUuid> policyId = {};
+    /// Also deletes the environment that was made for the folder.
+    bool environment = false;
+    /// These two are as in ProtectionInput.
+    bool weaken = false;
+    bool dryRun = false;
+
+    bool operator==(const ProtectionRemoval &) const = default;
+
+    static constexpr auto fields()
+    {
+        using P = ProtectionRemoval;
+        return FieldList{
+            field("folder", &P::folder).creatable(), field("policy_id", &P::policyId).creatable(),
+            field("environment", &P::environment).creatable(),
+            field("weaken", &P::weaken).creatable(), field("dry_run", &P::dryRun).creatable()};
     }
 };
 
@@ -88,11 +113,15 @@ struct Protection
     QString environment = {};
     /// Says in a sentence what requests in the folder need afterwards.
     QString text = {};
+    /// The same in short, with the names of the approvers.
+    QString summary = {};
     /// A line for each change, such as `Create the role “shop/prod approvers”`. Empty if
     /// everything is as wanted already.
     QStringList steps = {};
     /// What else the person should know, such as stricter rules that stay.
     QStringList notes = {};
+    /// Those of the notes that a client must not fold away, such as ways past the approvers.
+    QStringList warnings = {};
     Effect effect = {};
     std::vector<Objection> objections = {};
     /// False for a dry run.
@@ -109,8 +138,10 @@ struct Protection
                          field("secrets", &P::secrets).readable(),
                          field("environment", &P::environment).readable(),
                          field("text", &P::text).readable(),
+                         field("summary", &P::summary).readableIfSet(),
                          field("steps", &P::steps).readable(),
                          field("notes", &P::notes).readable(),
+                         field("warnings", &P::warnings).readableIfSet(),
                          field("effect", &P::effect).readable(),
                          field("objections", &P::objections).readable(),
                          field("is_saved", &P::isSaved).readable()};

@@ -114,9 +114,9 @@ QString needsText(const Workflow &workflow)
 
 qsizetype endOfProduction(const QString &name)
 {
-    static const QRegularExpression word(
-        uR"((?<![a-z0-9])(?:prod|production|prd|live)(?:[^a-z0-9]|\z))"_s,
-        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression word(uR"((?<![a-z0-9])(?<!(?<![a-z0-9])(?:non|not|pre)[-_. ]))"
+                                         uR"((?:prod|production|prd|live)(?:[^a-z0-9]|\z))"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = word.match(name);
     return match.hasMatch() ? match.capturedEnd() : 0;
 }

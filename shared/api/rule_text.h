@@ -17,7 +17,7 @@ namespace sb::api {
 [[nodiscard]] QString needsText(const Workflow &workflow);
 
 /// Returns where the first word for production ends in a name, with the separator behind it. 0:
-/// there is none.
+/// there is none. `non-prod`, `not-prod` and `pre-prod` are no such words.
 [[nodiscard]] qsizetype endOfProduction(const QString &name);
 
 } // namespace sb::api

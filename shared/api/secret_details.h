@@ -96,6 +96,8 @@ struct SecretDetails
     std::optional<core::Timestamp> changedOutsideAt = {};
     /// False if changes outside are ignored for this secret, whatever its environment watches.
     bool outsideChanges = true;
+    /// Says that no environment watches the secret for changes outside, and how to switch that on.
+    QString watchNote = {};
     /// As in DiscoveredSecret.
     std::vector<RequestTag> tags = {};
     /// IDs of the secrets with the same name in other environments of the project, as far as the
@@ -152,6 +154,7 @@ struct SecretDetails
                          field("due_text", &S::dueText).readableIfSet(),
                          field("changed_outside_at", &S::changedOutsideAt).readableIfSet(),
                          field("outside_changes", &S::outsideChanges).readable().changeable(),
+                         field("watch_note", &S::watchNote).readableIfSet(),
                          field("tags", &S::tags).readableIfSet(),
                          field("siblings", &S::siblings).readableIfSet(),
                          field("history_note", &S::historyNote).readableIfSet(),

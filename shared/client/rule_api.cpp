@@ -200,6 +200,12 @@ RuleApi::RuleApi(const PeopleApi &people)
                                  .path = contract::pathOf(routes::protections),
                                  .body = api::creationBody(input)};
               }),
+      unprotect(people,
+                [](const api::ProtectionRemoval &input) {
+                    return ApiCall{.method = "POST",
+                                   .path = contract::pathOf(routes::protectionsRemove),
+                                   .body = api::creationBody(input)};
+                }),
       approvers(people, callAt(routes::policyApprovers)),
       emergencyApprovers(people,
                          [](const QUuid &id) {

@@ -43,6 +43,8 @@ public:
     /// Fails with Conflict for an objection that the input does not accept, unless it is a dry run.
     /// Other refusals fail a dry run, too. Repeating the call changes nothing.
     const Method<api::Protection, api::ProtectionInput> protect;
+    /// Deletes what `protect` has made. It treats objections alike.
+    const Method<api::Protection, api::ProtectionRemoval> unprotect;
     /// Returns who can approve requests of the policy.
     const Method<Page<api::PolicyApprover>, QUuid> approvers;
     /// Returns who can approve them in an emergency. Servers before 0.6.0 answer with 400.

@@ -96,6 +96,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.6.0", "listing the holders of a role", {"role_id"}},
         {"0.7.0", "warnings about accounts", {"only_warnings"}},
         {"0.7.0", "checking a change before a copy", {requestsCheck}},
+        {"0.8.0", "taking a protection back", {protectionsRemove}},
     };
     return features;
 }

@@ -150,6 +150,7 @@ inline constexpr char policiesSimulate[] = "/api/v1/policies/simulate";
 inline constexpr char coverage[] = "/api/v1/coverage";
 inline constexpr char coverageFolders[] = "/api/v1/coverage/folders";
 inline constexpr char protections[] = "/api/v1/protections";
+inline constexpr char protectionsRemove[] = "/api/v1/protections/remove";
 inline constexpr char projects[] = "/api/v1/projects";
 inline constexpr char project[] = "/api/v1/projects/{id}";
 inline constexpr char projectStatus[] = "/api/v1/projects/{id}/status";

@@ -65,6 +65,7 @@ constexpr AuditAction namedActions[] = {
     {u"project.looks_alike", u"Notice similar name of project"},
     {u"project.update", u"Edit project"},
     {u"protection.apply", u"Apply configuration"},
+    {u"protection.remove", u"Unprotect folder"},
     {u"protection.set", u"Protect folder"},
     {u"protection.weaken", u"Weaken rules"},
     {u"report.access", u"Export access report"},
